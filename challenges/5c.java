@@ -7,24 +7,23 @@
 
 import com.fasterxml.jackson.annotation.JsonFormat;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import kv.Kv;
-import kv.Tso;
+import kv.Incarnation;
 import node.Node;
 import node.Request;
 import tools.jackson.databind.JsonNode;
 
 /**
  * 5c: Logs in one order that nobody has to be asked for. Each node takes every key's messages, with offsets by a Lamport clock:
- * greater than all that it knows of, and no other node's. Now and then it fetches what the others took. A poll must not show a
- * message while an earlier one may turn up. So nodes promise each other that what they take later comes later, and polls see what
- * lies below the least promise: the stable prefix, the same for all. What nobody fetched dies with its node; the stage ends none.
+ * greater than all that it knows of, and no other node's. A poll must not show a message while an earlier one may turn up. So
+ * nodes promise that what they take later comes later, and polls see what lies below the least promise: the stable prefix. News
+ * and promises go through a hub, the first node. What a node has not yet told dies with it; the stage ends none.
  */
 final class LogNode extends Node {
-    private static final Duration PERIOD = Duration.ofMillis(150); // a message is seen after one or two
-    private static final int BATCH = 10_000; // the most events that a node tells at once
+    private static final Duration PERIOD = Duration.ofMillis(70); // all see a message after four at most
     private static final long EPOCH = 1_000_000_000_000L; // a node that begins anew takes all clocks to the next
 
     record Send(String key, JsonNode msg) implements Request<SendOk> {}
@@ -46,103 +45,104 @@ final class LogNode extends Node {
 
     record ListCommittedOffsetsOk(Map<String, Long> offsets) {}
 
-    // tag::state[]
-    /** A message, or a committed offset, which has an offset of its own: its place among all events. */
-    record Event(long offset, String key, boolean isCommit, long committed, JsonNode msg) {}
+    // tag::clients[]
+    record Event(String key, long offset, boolean isCommit, JsonNode msg) {}
 
-    /** Asks for what the other took after an offset; a node that begins anew, for all that the other has. */
-    record Fetch(boolean all, long after, long clock) implements Request<News> {}
+    /** With these the sender has told so many events, and heard so many; no other message comes up to {@code promise}. */
+    record News(List<Event> events, int told, int heard, long promise, long clock) implements Request<News> {}
 
-    /** As many as go into a message; if that is all, nothing else comes up to {@code promise}. */
-    record News(List<Event> events, long promise, long clock) {}
+    private final class Link { // between the hub and a leaf, for one epoch
+        final List<Event> outbox = new ArrayList<>(events);
+        int delivered, heard; // how many events of this outbox, and of the other end's
+        long ourPromise = Long.MIN_VALUE, theirPromise = -1;
+    }
 
-    private final Map<String, TreeMap<Long, Event>> logs = new TreeMap<>();
-    private final Map<String, Long> committed = new TreeMap<>();
-    private final TreeMap<Long, Event> events = new TreeMap<>(); // of all nodes, by offset
-    private final Map<String, Long> promises = new TreeMap<>(); // by peer
-    private final Kv<Boolean> hasLived = new Kv<>(this, Kv.LIN, Boolean.class); // by node
-    private long clock = -1; // the greatest offset that is known; -1 until the node knows its epoch
-    private boolean hasHistory; // all that its earlier lives told
-    // end::state[]
+    private final List<Event> events = new ArrayList<>();
+    private final Map<String, TreeMap<Long, Entry>> logs = new TreeMap<>(), commits = new TreeMap<>();
+    private final Map<String, Link> links = new TreeMap<>();
+    private long clock, stable, birth = Long.MAX_VALUE; // offsets: greatest known, last to show, where this life began
+    private boolean hubHasAsked; // in this period: then a leaf need not
 
     LogNode() {
-        on(Send.class, m -> new SendOk(take(m.key(), false, 0, m.msg())));
+        on(Send.class, m -> {
+            while (stable < birth) sleep(PERIOD);
+            clock = (clock / nodes().size() + 1) * nodes().size() + nodes().indexOf(id());
+            keep(new Event(m.key(), clock, false, m.msg()), null);
+            return new SendOk(clock);
+        });
         on(Poll.class, m -> {
-            while (!hasHistory) sleep(PERIOD);
+            while (stable < birth) sleep(PERIOD);
             var msgs = new TreeMap<String, List<Entry>>();
-            m.offsets().forEach((key, offset) -> msgs.put(key, page(key, offset)));
-            msgs.values().removeIf(List::isEmpty);
+            m.offsets().forEach((key, from) -> {
+                var shown = logs.getOrDefault(key, new TreeMap<>()).subMap(from, Math.max(from, stable + 1));
+                if (!shown.isEmpty())
+                    msgs.put(key, shown.values().stream().limit(1000).toList()); // a page
+            });
             return new PollOk(msgs);
         });
+        // end::clients[]
         on(CommitOffsets.class, m -> {
-            m.offsets().entrySet().removeIf(e -> e.getValue() <= committed.getOrDefault(e.getKey(), -1L));
-            m.offsets().forEach((key, offset) -> take(key, true, offset, null));
+            m.offsets().forEach((key, offset) -> keep(new Event(key, offset, true, null), null));
             return new CommitOffsetsOk();
         });
         on(ListCommittedOffsets.class, m -> {
-            while (!hasHistory) sleep(PERIOD);
-            var offsets = new TreeMap<>(committed);
-            offsets.keySet().retainAll(m.keys());
+            while (stable < birth) sleep(PERIOD);
+            var offsets = new TreeMap<String, Long>();
+            for (var key : m.keys())
+                if (commits.containsKey(key)) offsets.put(key, commits.get(key).lastKey());
             return new ListCommittedOffsetsOk(offsets);
         });
-        // tag::fetch[]
-        on(Fetch.class, m -> {
-            while (clock < 0) sleep(PERIOD);
-            clock = Math.max(clock, m.clock());
-            var later = events.tailMap(m.after(), false).values().stream();
-            var own = later.filter(event -> m.all() || event.offset() % nodes().size() == nodes().indexOf(id()));
-            return new News(own.limit(BATCH).toList(), hasHistory ? clock : 0, clock); // 0: it may lack what it took
+        on(News.class, (news, from) -> {
+            while (links.isEmpty()) sleep(PERIOD);
+            hubHasAsked = from.equals(nodes().getFirst());
+            learn(from, news);
+            return newsFor(links.get(from));
         });
         whenInitialised(() -> go(() -> {
-            boolean isFirst = retry(() -> hasLived.read(id())).isEmpty();
-            retry(() -> hasLived.casOrCreate(id(), true, true));
-            clock = isFirst ? 0 : (retry(new Tso(this)::next) + 1) * EPOCH; // above all earlier lives
-            peers().forEach(peer -> every(PERIOD, () -> {
-                long heard = promises.getOrDefault(peer, -1L);
-                if (heard < clock) fetch(peer, clock / EPOCH, heard);
-            }));
-            for (long epoch = 0; epoch < clock / EPOCH; ) { // once more if another one begins anew meanwhile
-                epoch = clock / EPOCH;
-                promises.clear();
-                while (promises.size() < peers().size()) sleep(PERIOD);
-            }
-            hasHistory = true;
+            clock = birth = Incarnation.of(this) * EPOCH;
+            for (var peer : peers()) if (List.of(id(), peer).contains(nodes().getFirst())) links.put(peer, new Link());
+            links.keySet().forEach(peer -> every(PERIOD, () -> exchange(peer, links.get(peer))));
+            if (links.isEmpty()) stable = Long.MAX_VALUE - 1; // nothing turns up at a node alone
         }));
     }
 
-    private void fetch(String peer, long epoch, long after) {
-        var news = retry(() -> rpc(peer, new Fetch(!hasHistory, after, clock)));
+    // tag::exchange[]
+    private void exchange(String peer, Link link) {
+        var news = newsFor(link);
+        if (!hubHasAsked && (news.told() > link.delivered || news.promise() > link.ourPromise)) {
+            learn(peer, retry(() -> rpc(peer, newsFor(links.get(peer)))));
+            link.ourPromise = news.promise();
+        }
+        hubHasAsked = false;
+    }
+
+    private News newsFor(Link link) {
+        int told = Math.min(link.outbox.size(), link.delivered + 10_000); // the rest goes a period later
+        long promise = told < link.outbox.size() ? -1 : clock;
+        for (var other : links.values()) if (other != link) promise = Math.min(promise, other.theirPromise);
+        return new News(link.outbox.subList(link.delivered, told), told, link.heard, promise, clock);
+    }
+
+    private void learn(String from, News news) {
+        if (news.clock() / EPOCH < clock / EPOCH) return; // told by a life that has ended, perhaps
+        if (news.clock() / EPOCH > clock / EPOCH) links.replaceAll((peer, old) -> new Link());
+        var link = links.get(from);
+        news.events().forEach(event -> keep(event, link));
+        link.heard = Math.max(link.heard, news.told());
+        link.delivered = Math.max(link.delivered, news.heard());
+        link.theirPromise = Math.max(link.theirPromise, news.promise());
         clock = Math.max(clock, news.clock());
-        if (clock / EPOCH > epoch) return; // told by a life that has ended, perhaps
-        news.events().forEach(this::keep);
-        if (news.events().size() < BATCH) promises.merge(peer, news.promise(), Math::max);
-        else fetch(peer, epoch, news.events().getLast().offset());
-    }
-    // end::fetch[]
-
-    // tag::take[]
-    private long take(String key, boolean isCommit, long committed, JsonNode msg) {
-        while (!hasHistory) sleep(PERIOD);
-        clock = (clock / nodes().size() + 1) * nodes().size() + nodes().indexOf(id());
-        keep(new Event(clock, key, isCommit, committed, msg));
-        return clock;
+        stable = Math.max(stable, Math.min(link.theirPromise, newsFor(link).promise())); // both sides: all nodes
     }
 
-    private void keep(Event event) {
-        events.put(event.offset(), event);
-        if (event.isCommit()) committed.merge(event.key(), event.committed(), Math::max);
-        else logs.computeIfAbsent(event.key(), key -> new TreeMap<>()).put(event.offset(), event);
+    private void keep(Event event, Link from) {
+        var log = (event.isCommit() ? commits : logs).computeIfAbsent(event.key(), key -> new TreeMap<>());
+        if (event.isCommit() ? log.ceilingKey(event.offset()) != null : log.containsKey(event.offset())) return;
+        log.put(event.offset(), new Entry(event.offset(), event.msg()));
+        events.add(event);
+        for (var link : links.values()) if (link != from) link.outbox.add(event);
     }
-
-    private List<Entry> page(String key, long offset) {
-        long stable = promises.values().stream().reduce(promises.size() < peers().size() ? 0 : clock, Math::min);
-        return logs.getOrDefault(key, new TreeMap<>()).tailMap(offset).values().stream()
-                .takeWhile(event -> event.offset() <= stable)
-                .limit(1000) // the most in a poll
-                .map(event -> new Entry(event.offset(), event.msg()))
-                .toList();
-    }
-    // end::take[]
+    // end::exchange[]
 
     void main() {
         serve();

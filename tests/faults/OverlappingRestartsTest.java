@@ -147,9 +147,43 @@ final class OverlappingRestartsTest {
         }
     }
 
-    /** Some node has the message at all times, but none of them when a asks it. */
+    /** A node that begins anew has had a promise of one epoch when the next begins, and must hear all again. */
     @ParameterizedTest
-    @CsvSource({"n0, n1, n2, n3", "n1, n2, n3, n0", "n2, n3, n0, n1", "n3, n0, n1, n2"})
+    @CsvSource({"n0, n1, n2", "n0, n2, n1", "n1, n0, n2", "n1, n2, n0", "n2, n0, n1", "n2, n1, n0"})
+    void keepNoPromiseOfAnEarlierEpoch(String a, String b, String c) throws SourceProblem {
+        var cluster = cluster("5c", 3);
+        var world = cluster.lab.world;
+        cluster.lab.run(() -> {
+            cluster.ids.forEach(cluster::begin);
+            pass(cluster, 5_000);
+            var fromA = silence(cluster, a, c);
+            cluster.send(a, 1);
+            pass(cluster, 500);
+            cluster.send(b, 2);
+            pass(cluster, 1_000);
+            world.remove(a);
+            world.end(fromA);
+            var fromB = silence(cluster, b, a);
+            cluster.begin(a);
+            pass(cluster, 8_000);
+            cluster.beginAnew(c);
+            pass(cluster, 8_000);
+            var cuts = List.of(fromB, silence(cluster, c, a), silence(cluster, c, b));
+            cluster.beginAnew(b);
+            for (var cut : cuts) {
+                world.end(cut);
+                pass(cluster, 10_000);
+            }
+            var last = List.of(cluster.send(a, 3), 3L);
+            pass(cluster, 1_000);
+            assertEquals(last, cluster.poll(a, 0).getLast());
+            assertLogsBeginWith(cluster.poll(a, 0), cluster);
+        });
+    }
+
+    /** Some node has the message at all times, but none of them when a asks it. It goes round by b, so that is the hub. */
+    @ParameterizedTest
+    @CsvSource({"n1, n0, n2, n3", "n1, n0, n3, n2", "n2, n0, n3, n1", "n3, n0, n1, n2"})
     void missNothingThatGoesRound(String a, String b, String c, String d) throws SourceProblem {
         var cluster = cluster("5c", 4);
         var world = cluster.lab.world;
