@@ -24,7 +24,7 @@ import node.Request;
 import node.RpcError;
 
 /**
- * As 5c.java, but a message goes to the others at once, with all that came while the last answer was awaited, and clients hear
+ * As 5c.java, but a message or a commit goes to the others in a moment, with all that has come meanwhile, and clients hear
  * when a majority has it: so it outlives its node. It costs two messages a send and peer, fewer at a high load, and a round trip.
  * Sends stand still where no majority can be reached, and polls while one node cannot be.
  *
@@ -94,9 +94,9 @@ final class MajorityNode extends LamportNode {
         events.add(event);
         apply(event);
         known.values().forEach(peer -> peer.lacks.add(event));
-        if (event.isCommit() || known.isEmpty()) return; // who loses a commit reads something again
+        if (known.isEmpty()) return;
         waiting.put(event, promise());
-        tellAll();
+        after(Duration.ofMillis(event.isCommit() ? 10 : 1), this::tellAll); // for company; a commit waits for a send
         waiting.get(event).get();
     }
 

@@ -26,7 +26,7 @@ final class IdleTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"3b", "4", "5b", "5c", "6b", "6c"})
+    @ValueSource(strings = {"3b", "4", "variants/4-in-memory", "5b", "5c", "variants/5c-majority", "6b", "6c"})
     void nodesAreSilent(String stage) throws SourceProblem {
         var cluster = new Cluster(stage, OPTIONS, 1);
         cluster.lab.run(() -> {

@@ -158,6 +158,19 @@ final class RestartTest {
     }
 
     @Test
+    void ofLogsLosesNoCommitThatAMajorityHad() throws SourceProblem {
+        var cluster = cluster(MAJORITY);
+        cluster.lab.run(() -> {
+            cluster.ids.forEach(cluster::begin);
+            long offset = cluster.send("n0", 1);
+            cluster.commit("n0", offset);
+            cluster.beginAnew("n0");
+            cluster.client.sleep(SECOND);
+            for (var id : cluster.ids) assertEquals(offset, cluster.committed(id), id);
+        });
+    }
+
+    @Test
     void ofLogsLeavesInTheStoreWhatAnEarlierLifeWrote() throws SourceProblem {
         var cluster = cluster("variants/5c-leader-batches");
         cluster.lab.run(() -> {

@@ -45,7 +45,7 @@ abstract class KafkaNode extends Node {
         });
         on(CommitOffsets.class, m -> {
             awaitRecovery();
-            m.offsets().forEach(this::commit);
+            commitAll(m.offsets());
             return new CommitOffsetsOk();
         });
         on(ListCommittedOffsets.class, m -> {
@@ -88,5 +88,9 @@ abstract class KafkaNode extends Node {
 
     Optional<Long> committed(String key) {
         return Optional.ofNullable(committed.get(key));
+    }
+
+    void commitAll(Map<String, Long> offsets) {
+        offsets.forEach(this::commit);
     }
 }

@@ -1,10 +1,11 @@
+import java.util.Map;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.NullNode;
 
 /** A log without an owner: an offset is a Lamport time and a node, so offsets are unique and those of a node rise. */
 abstract class LamportNode extends KafkaNode {
-    /** A message or a committed offset that a node took. No two of a node have the same Lamport time. */
-    record Event(long time, boolean isCommit, String key, long offset, JsonNode msg) {}
+    /** A message, or the offsets of one commit, that a node took. No two of a node have the same Lamport time. */
+    record Event(long time, boolean isCommit, Map<String, Long> offsets, JsonNode msg) {}
 
     long clock;
 
@@ -12,20 +13,20 @@ abstract class LamportNode extends KafkaNode {
     long append(String key, JsonNode msg) {
         clock++;
         long offset = clock * nodes().size() + nodes().indexOf(id());
-        take(new Event(clock, false, key, offset, msg));
+        take(new Event(clock, false, Map.of(key, offset), msg));
         return offset;
     }
 
     @Override
-    final void commit(String key, long offset) {
-        take(new Event(++clock, true, key, offset, NullNode.instance));
+    final void commitAll(Map<String, Long> offsets) {
+        take(new Event(++clock, true, offsets, NullNode.instance));
     }
 
     /** Applies what a client has brought, and sees to it that the others hear of it. */
     abstract void take(Event event);
 
     void apply(Event event) {
-        if (event.isCommit()) super.commit(event.key(), event.offset());
-        else put(event.key(), event.offset(), event.msg());
+        if (event.isCommit()) super.commitAll(event.offsets());
+        else event.offsets().forEach((key, offset) -> put(key, offset, event.msg()));
     }
 }
