@@ -19,12 +19,11 @@ import tools.jackson.databind.JsonNode;
 
 /**
  * 3d: Broadcast with few messages. Each node tells a hub at once what its clients tell it, and the hub tells everybody, at most
- * once a period. The first node that seems to live is the hub; each decides that for itself, and several hubs do no harm.
+ * once a period. Whom the hub does not answer in time makes the next node the hub, and all follow who hear of it.
  *
  * <p>Each node logs what its clients tell it, so the lengths of all logs say what a node has (a version vector). Every message
  * carries them, and is an acknowledgement too. A node cares that its hub has all it has, and a hub that everybody has: who does
- * not show it in time is asked, and both give what the other lacks (anti-entropy: Demers et al., 1987). What clients tell the
- * hub, the next in line hears at once, lest a crash loses it.
+ * not show it in time is asked, and both give what the other lacks (anti-entropy: Demers et al., 1987).
  */
 class BroadcastNode extends Node {
     // tag::constants[]
@@ -48,11 +47,13 @@ class BroadcastNode extends Node {
     /** How long the teller's logs are, and the ends that its hearer lacks. Told, or asked for: then the hearer answers alike. */
     record News(Map<String, Integer> lengths, Map<String, List<JsonNode>> ends) implements Notice, Request<News> {}
 
+    record AskFor(String peer) implements Notice {} // whom the hub cannot reach, another one may
+
     private final Set<JsonNode> seen = new LinkedHashSet<>();
     private final Map<String, List<JsonNode>> logs = new HashMap<>(); // by node and life
     private final Map<String, Map<String, Integer>> known = new HashMap<>(); // the lengths that each peer last told
-    private final Set<String> suspected = new LinkedHashSet<>();
     private final List<JsonNode> own = new ArrayList<>(); // this node's log in this life
+    private int view; // how many hubs have been given up
     private boolean telling; // as the hub it has told all, and its next turn is to come
     // end::state[]
 
@@ -66,19 +67,18 @@ class BroadcastNode extends Node {
         });
         on(News.class, (news, from) -> {
             learn(from, news);
-            if (suspected.contains(from)) go(() -> ask(from)); // it speaks; does it hear, too?
             return newsFor(from);
         });
+        on(AskFor.class, m -> ask(m.peer()));
         every(Duration.ZERO, this::check); // one after the other: each takes its time
     }
 
-    private String hub() {
-        var living = nodes().stream().filter(node -> !suspected.contains(node));
-        return living.findFirst().orElseThrow();
+    private String hub(int view) {
+        return nodes().get(Math.floorMod(view, nodes().size()));
     }
 
     private Map<String, Integer> lengths() {
-        var lengths = new HashMap<String, Integer>();
+        var lengths = new HashMap<>(Map.of("view", view)); // it grows, and is compared, like a log
         logs.forEach((name, log) -> lengths.put(name, log.size()));
         return lengths;
     }
@@ -93,6 +93,7 @@ class BroadcastNode extends Node {
 
     private void learn(String from, News news) {
         known.put(from, news.lengths());
+        view = Math.max(view, news.lengths().get("view"));
         int before = seen.size();
         news.ends().forEach((name, end) -> {
             var log = logs.computeIfAbsent(name, n -> new ArrayList<>());
@@ -101,31 +102,30 @@ class BroadcastNode extends Node {
             end.stream().skip(log.size() - had).forEach(log::add);
             seen.addAll(end);
         });
-        if (seen.size() > before && !from.equals(hub()) && !telling) go(this::spread);
+        if (seen.size() > before && !from.equals(hub(view)) && !telling) go(this::spread);
         if (isBehind(lengths(), news.lengths())) go(() -> ask(from)); // it left out what an earlier life had
     }
     // end::learn[]
 
     // tag::spread[]
     private void spread() {
-        boolean tellsAll = hub().equals(id()) && !telling; // else only the hub, and as the hub the next in line
+        boolean isHub = hub(view).equals(id());
+        var next = hub(isHub ? view + 1 : view); // who hears at once: the hub, and from the hub the next in line
+        for (var peer : peers()) if (peer.equals(next) || isHub && !telling) send(peer, newsFor(peer));
+        if (!isHub || telling) return;
         var told = lengths();
-        if (tellsAll)
-            after(period.multipliedBy(1 + nodes().indexOf(id())), () -> {
-                telling = false; // a later hub waits longer, so that many hubs tell no more than a few
-                if (!told.equals(lengths())) go(this::spread);
-            });
-        telling |= tellsAll;
-        var living = peers().stream().filter(node -> !suspected.contains(node));
-        living.limit(tellsAll ? nodes().size() : 1).forEach(peer -> send(peer, newsFor(peer)));
+        telling = true;
+        after(period, () -> {
+            telling = false;
+            if (!told.equals(lengths())) spread();
+        });
     }
 
-    /** Asks those that should have shown by then that they have what is here now. */
     private void check() {
-        var now = lengths();
-        sleep(hub().equals(id()) ? PATIENCE : timeout(hub(), News.class));
+        var now = lengths(); // who has not shown after a while that it has this is asked
+        sleep(hub(view).equals(id()) ? PATIENCE : timeout(hub(view), News.class));
         for (var peer : peers()) {
-            boolean asks = peer.equals(hub()) || hub().equals(id()) && random().nextInt(1 + suspected.size() / 8) == 0;
+            boolean asks = peer.equals(hub(view)) || hub(view).equals(id());
             if (asks && isBehind(known.getOrDefault(peer, Map.of()), now)) go(() -> ask(peer));
         }
     }
@@ -135,11 +135,11 @@ class BroadcastNode extends Node {
     }
 
     private void ask(String peer) {
-        try {
-            learn(peer, rpc(peer, newsFor(peer)));
-            suspected.remove(peer);
+        try { // measured by its own answers, a hub could get ever slower
+            learn(peer, rpc(peer, newsFor(peer), timeoutOfOthers(hub(view), News.class)));
         } catch (RpcError e) {
-            if (suspected.add(peer) && !hub().equals(id())) ask(hub());
+            if (hub(view).equals(id())) send(peers().get(random().nextInt(peers().size())), new AskFor(peer));
+            else if (hub(view).equals(peer)) view++;
         }
     }
     // end::spread[]

@@ -35,16 +35,18 @@ class BroadcastNode extends Node {
 
     record ReadOk(Set<JsonNode> messages) {}
 
-    /** As in 3d; how long the oldest has waited; and a leaf's clock, or by it when to speak to be there at the hub's turn. */
+    /** As in 3d; how long the oldest has waited; and a leaf's clock, or by it when to set out for the hub's turn (0: now). */
     record News(Map<String, Integer> lengths, Map<String, List<JsonNode>> ends, long waitedMillis, long clockMillis)
             implements Notice, Request<News> {}
+
+    record AskFor(String peer) implements Notice {} // whom the hub cannot reach, another one may
 
     private final Set<JsonNode> seen = new LinkedHashSet<>();
     private final Map<String, List<JsonNode>> logs = new HashMap<>(); // by node and life
     private final Map<String, Map<String, Integer>> known = new HashMap<>(); // the lengths that each peer last told
     private final Map<String, Long> aheadMillis = new HashMap<>(); // each peer's clock at its last word, less ours then
-    private final Set<String> suspected = new LinkedHashSet<>();
     private final List<JsonNode> own = new ArrayList<>(); // this node's log in this life
+    private int view; // how many hubs have been given up
 
     BroadcastNode() {
         whenInitialised(() -> logs.put(id() + "-" + Integer.toHexString(random().nextInt()), own));
@@ -56,19 +58,18 @@ class BroadcastNode extends Node {
         });
         on(News.class, (news, from) -> {
             learn(from, news);
-            if (suspected.contains(from)) go(() -> ask(from));
             return newsFor(from);
         });
+        on(AskFor.class, m -> ask(m.peer()));
         every(Duration.ofMillis(periodMillis), () -> go(this::check)); // they overlap
     }
 
-    private String hub() {
-        var living = nodes().stream().filter(node -> !suspected.contains(node));
-        return living.findFirst().orElseThrow();
+    private String hub(int view) {
+        return nodes().get(Math.floorMod(view, nodes().size()));
     }
 
     private Map<String, Integer> lengths() {
-        var lengths = new HashMap<String, Integer>();
+        var lengths = new HashMap<>(Map.of("view", view)); // it grows, and is compared, like a log
         logs.forEach((name, log) -> lengths.put(name, log.size()));
         return lengths;
     }
@@ -78,12 +79,13 @@ class BroadcastNode extends Node {
         var ends = new HashMap<>(logs);
         ends.replaceAll((name, log) -> log.subList(Math.min(has.getOrDefault(name, 0), log.size()), log.size()));
         long now = now().toEpochMilli();
-        long clock = hub().equals(id()) ? turnMillis + aheadMillis.getOrDefault(peer, -turnMillis) : now; // 0: at once
+        long clock = hub(view).equals(id()) ? turnMillis + aheadMillis.getOrDefault(peer, -turnMillis) : now;
         return new News(lengths(), ends, Math.max(0, now - oldestMillis), clock);
     }
 
     private void learn(String from, News news) {
         known.put(from, news.lengths());
+        view = Math.max(view, news.lengths().get("view"));
         int before = seen.size();
         news.ends().forEach((name, end) -> {
             var log = logs.computeIfAbsent(name, n -> new ArrayList<>());
@@ -92,9 +94,9 @@ class BroadcastNode extends Node {
             end.stream().skip(log.size() - had).forEach(log::add);
             seen.addAll(end);
         });
-        if (from.equals(hub())) turnMillis = news.clockMillis();
+        if (from.equals(hub(view))) turnMillis = news.clockMillis();
         else aheadMillis.put(from, news.clockMillis() - now().toEpochMilli());
-        if (seen.size() > before && !from.equals(hub())) go(() -> spread(news.waitedMillis()));
+        if (seen.size() > before && !from.equals(hub(view))) go(() -> spread(news.waitedMillis()));
     }
 
     // tag::spread[]
@@ -108,7 +110,7 @@ class BroadcastNode extends Node {
     private void spread(long waitedMillis) {
         long now = now().toEpochMilli();
         long passedMillis = now - turnMillis;
-        long waitMillis = hub().equals(id())
+        long waitMillis = hub(view).equals(id())
                 ? Math.min(periodMillis - passedMillis, periodMillis + delayMillis - waitedMillis)
                 : passedMillis < 4 * periodMillis ? Math.floorMod(-leadMillis - passedMillis, periodMillis) : 0;
         oldestMillis = Math.min(oldestMillis, now - waitedMillis);
@@ -117,30 +119,28 @@ class BroadcastNode extends Node {
         dueMillis = due;
         sleep(Duration.ofMillis(due - now));
         if (due != dueMillis) return; // it has been told
-        if (hub().equals(id()) && Math.abs(due - turnMillis) >= periodMillis) turnMillis = due;
-        for (var peer : peers())
-            if (peer.equals(hub()) || hub().equals(id()) && !suspected.contains(peer)) send(peer, newsFor(peer));
+        if (hub(view).equals(id()) && Math.abs(due - turnMillis) >= periodMillis) turnMillis = due;
+        for (var peer : peers()) if (peer.equals(hub(view)) || hub(view).equals(id())) send(peer, newsFor(peer));
         oldestMillis = dueMillis = Long.MAX_VALUE;
     }
     // end::spread[]
 
     private void check() {
         var now = lengths();
-        sleep(timeout(hub(), News.class).plusMillis(2 * periodMillis));
+        sleep(timeout(hub(view), News.class).plusMillis(2 * periodMillis));
         for (var peer : peers()) {
+            if (!hub(view).equals(peer) && !hub(view).equals(id())) continue;
             var has = known.getOrDefault(peer, Map.of());
-            boolean asks = peer.equals(hub()) || hub().equals(id()) && random().nextInt(1 + suspected.size() / 8) == 0;
-            if (asks && now.keySet().stream().anyMatch(log -> has.getOrDefault(log, -1) < now.get(log)))
-                go(() -> ask(peer));
+            if (now.keySet().stream().anyMatch(log -> has.getOrDefault(log, -1) < now.get(log))) go(() -> ask(peer));
         }
     }
 
     private void ask(String peer) {
-        try {
-            learn(peer, rpc(peer, newsFor(peer)));
-            suspected.remove(peer);
+        try { // measured by its own answers, a hub could get ever slower
+            learn(peer, rpc(peer, newsFor(peer), timeoutOfOthers(hub(view), News.class)));
         } catch (RpcError e) {
-            suspected.add(peer); // the next check, a period later, asks the next hub
+            if (hub(view).equals(id())) send(peers().get(random().nextInt(peers().size())), new AskFor(peer));
+            else if (hub(view).equals(peer)) view++;
         }
     }
 

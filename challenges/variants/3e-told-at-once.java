@@ -14,7 +14,7 @@ import java.time.Duration;
 
 /**
  * 3d.java in the time that 3e allows. 3e.java lets a value wait where it was told, for others to go with; a crash in that time
- * loses it. Here it goes to a second node at once, as in 3d, so a crash alone loses none. That is a message a value, or half a
+ * loses it. Here it goes to a second node at once, as in 3d, so one crash loses none. That is a message a value, or half a
  * message an operation, before anybody else has heard of it: who answers at once and is to survive a crash pays no less.
  */
 final class ToldAtOnceNode extends BroadcastNode {

@@ -3,6 +3,7 @@ package node;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -171,6 +172,12 @@ public abstract class Node {
      */
     public final Duration timeout(String dest, Class<?> request) {
         return roundTrips.timeout(dest, request);
+    }
+
+    /** The longest {@link #timeout} of all nodes but {@code dest}: it grows with a slow network, and not with a slow dest. */
+    public final Duration timeoutOfOthers(String dest, Class<?> request) {
+        var others = nodes.stream().filter(node -> node.equals(id) || !node.equals(dest));
+        return Collections.max(others.map(node -> timeout(node, request)).toList());
     }
 
     /**

@@ -37,6 +37,13 @@ class RecoveryTest {
         for (var id : cluster.ids) assertEquals(values, cluster.told(id, VALUES), id);
     }
 
+    private static void isSilentForAMinute(Cluster cluster) {
+        var network = cluster.lab.world.network();
+        long messages = network.traffic().servers();
+        cluster.client.sleep(Duration.ofMinutes(1));
+        assertEquals(messages, network.traffic().servers());
+    }
+
     @ParameterizedTest
     @CsvSource({"3c, n0", "3c, n3", "3d, n0", "3d, n3", "3e, n0", "3e, n3"})
     void aNodeThatBeginsAnewLearnsAllAgain(String stage, String victim) throws SourceProblem {
@@ -105,21 +112,60 @@ class RecoveryTest {
         });
     }
 
+    /** It answers, but ever later: more comes than it can handle. Relieved of that it is quick again, and must not come back. */
+    @ParameterizedTest
+    @CsvSource({"3d, 20, 600", "3d, 50, 600", "3e, 100, 2000"})
+    void aSlowHubIsReplacedForGood(String stage, long paceMillis, int limitMillis) throws SourceProblem {
+        var cluster = new Cluster(stage, "--node-count 25 --latency 100", 1);
+        var client = cluster.client;
+        cluster.lab.run(() -> {
+            cluster.ids.forEach(cluster::begin);
+            client.sleep(Duration.ofSeconds(10));
+            cluster.lab.world.begin(new Act(Fault.SLOW, 0, new Effect.Slow("n0", paceMillis * 1_000_000)));
+            for (int i = 1; i <= 2_000; i++) {
+                int value = i;
+                client.go(() -> cluster.tell("n" + (1 + value % 24), value));
+                client.sleep(Duration.ofMillis(20));
+                int due =
+                        value - (value > 1_100 ? limitMillis : 10_000) / 20; // it takes a while to be two seconds late
+                if (due > 0 && value % 25 == 0)
+                    assertTrue(cluster.told("n9", due).contains(due), "value " + due + " is late");
+            }
+        });
+    }
+
+    /** That node has nothing to tell, so it does not notice. */
+    @ParameterizedTest
+    @ValueSource(strings = {"3d", "3e"})
+    void newsGoesRoundACutLinkToTheHub(String stage) throws SourceProblem {
+        var cluster = new Cluster(stage, "--node-count 5 --latency 100", 1);
+        cluster.lab.run(() -> {
+            cluster.ids.forEach(cluster::begin);
+            cluster.client.sleep(Duration.ofSeconds(20));
+            cluster.lab.world.begin(new Act(Fault.LINK, 0, new Cut(Map.of("n0", Set.of("n3"), "n3", Set.of("n0")))));
+            cluster.tell("n1", 7);
+            cluster.client.sleep(Duration.ofSeconds(15));
+            everybodyHas(Set.of(7), cluster);
+        });
+    }
+
     /** However long a message takes: here longer than any period. */
     @ParameterizedTest
-    @ValueSource(strings = {"3c", "3d", "3e"})
-    void aSlowNetworkFallsSilentToo(String stage) throws SourceProblem {
-        var cluster = new Cluster(stage, "--node-count 5 --latency 2500", 1);
+    @CsvSource({"3c, 5", "3d, 5", "3e, 5", "3d, 2", "3e, 2", "3d, 3", "3e, 3"})
+    void aSlowNetworkFallsSilentToo(String stage, int nodes) throws SourceProblem {
+        var cluster = new Cluster(stage, "--latency 2500 --node-count " + nodes, 1);
         var client = cluster.client;
-        var network = cluster.lab.world.network();
         cluster.lab.run(() -> {
             cluster.ids.forEach(cluster::begin);
             broadcastAll(cluster);
             client.sleep(Duration.ofMinutes(3));
             everybodyHas(ALL, cluster);
-            long messages = network.traffic().servers();
-            client.sleep(Duration.ofMinutes(1));
-            assertEquals(messages, network.traffic().servers());
+            for (var id : cluster.ids) { // whoever has the last word
+                isSilentForAMinute(cluster);
+                cluster.tell(id, 100 + cluster.ids.indexOf(id));
+                client.sleep(Duration.ofMinutes(3));
+            }
+            isSilentForAMinute(cluster);
         });
     }
 
@@ -139,9 +185,7 @@ class RecoveryTest {
             network.tempt(null);
             client.sleep(Duration.ofSeconds(30));
             everybodyHas(ALL, cluster);
-            long messages = network.traffic().servers();
-            client.sleep(Duration.ofSeconds(60));
-            assertEquals(messages, network.traffic().servers());
+            isSilentForAMinute(cluster);
             for (var fault : faults) assertTrue(network.damage().strikes(fault) > 0, fault.word());
         });
     }

@@ -29,7 +29,7 @@ record Chapter(List<String> stages, Set<Fault> faults, String reason) {
             new Chapter(
                     List.of("3d"),
                     Set.of(Fault.CRASH),
-                    "A crash alone loses nothing. But a node that is cut off acknowledges too, and may then crash."),
+                    "One crash loses nothing. But a node that reaches no hub acknowledges too, and may then crash."),
             new Chapter(
                     List.of("3c", "3e", "5c", "6b", "6c"),
                     Set.of(Fault.CRASH),
