@@ -34,7 +34,7 @@ public final class Numbers {
             "3d", nodes -> nodes - 1, // the hub to all others
             "3e", nodes -> 2 * (nodes - 1), // and they to the hub
             "4", nodes -> 2 * nodes, // each to one, and an acknowledgement
-            "5c", nodes -> 2, // a question and its answer
+            "5c", nodes -> 2 * (nodes - 1), // the hub's question to each other, and the answer
             "6b", nodes -> 2 * nodes, // each to one other, and an acknowledgement
             "6c", nodes -> 2 * nodes);
 
@@ -42,13 +42,12 @@ public final class Numbers {
     private static final double COUNTS = 1 / 3d * 4 / 5;
 
     private static final Path THREE_JUDGES = Path.of("docs", "measured", "three-judges.adoc");
-    private static final Path LOG = Path.of("challenges", "5c.java");
 
     private Numbers() {}
 
     /** The files that the numbers of a page are from. */
     static List<Path> sources(Path page) {
-        if (page.equals(THREE_JUDGES)) return List.of(scores("3d"), scores("3e"), LOG);
+        if (page.equals(THREE_JUDGES)) return List.of(scores("3d"), scores("3e"), scores("5c"));
         var answer = Course.answerOf(page);
         if (answer.isEmpty()) return List.of();
         var stage = stage(answer.get());
@@ -88,7 +87,8 @@ public final class Numbers {
         constants(root, answer.get(), numbers);
         if (Files.exists(root.resolve(scores(stage)))) {
             var run = OfficialRun.of(root, stage);
-            if (run.bound() > 0) bounds(run, numbers);
+            if (run.bound() > 0) put(numbers, "bound", "%.2f", run.bound());
+            if (run.arguments().contains("--latency")) hubBounds(run, numbers);
             paced(stage, run, numbers);
             if (stage.equals("4")) put(numbers, "store-bound", "%.2f", 2 * COUNTS); // a write and its answer
             if (stage.equals("5c"))
@@ -127,8 +127,7 @@ public final class Numbers {
     }
 
     /** With a hub: what it says at least, what the others say if each value sets out at once, and the least of both together. */
-    private static void bounds(OfficialRun run, Map<String, String> numbers) {
-        put(numbers, "bound", "%.2f", run.bound());
+    private static void hubBounds(OfficialRun run, Map<String, String> numbers) {
         put(numbers, "hub-says", "%.2f", run.hubSays());
         put(numbers, "leaves-say", "%.2f", run.leavesSay());
         put(numbers, "hub-bound", "%.2f", 2 * run.hubSays());
@@ -161,8 +160,7 @@ public final class Numbers {
         put(numbers, "rest-3d", "%.0f", run.restMillis());
         put(numbers, "limit-3d-exponential", "%.0f", run.restMillis() + slowest);
         put(numbers, "limit-3e-exponential", "%.0f", OfficialRun.of(root, "3e").restMillis() + slowest);
-        constants(root, LOG, numbers);
-        double lag = 2 * Double.parseDouble(numbers.get("answer-period"));
+        double lag = OfficialRun.of(root, "5c").limitMillis();
         put(numbers, "limit-5c", "%.0f", lag);
         put(numbers, "limit-5c-delayed", "%.0f", lag + 2 * run.argument("--latency"));
         put(numbers, "limit-5c-exponential", "%.0f", lag + slowest);

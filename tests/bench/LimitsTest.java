@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 final class LimitsTest {
     private static Outcome costing(long serverMessages) {
-        var stats = new Outcome.Stats(100, 100, serverMessages, serverMessages, 0);
+        var stats = new Outcome.Stats(100, 100, serverMessages, serverMessages, 0, 0);
         return new Outcome(1, new History<>(List.of()), null, stats, List.of());
     }
 

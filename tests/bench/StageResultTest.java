@@ -19,13 +19,13 @@ class StageResultTest {
                 seed,
                 new History<>(List.of()),
                 new Opinion(Findings.of(all, null), all, null),
-                new Outcome.Stats(1, 1, 0, 0, 0),
+                new Outcome.Stats(1, 1, 0, 0, 0, 0),
                 List.of());
     }
 
     private static Outcome vacuous(long seed) {
         var opinion = new Opinion(Findings.of(List.of(), "nobody read"), List.of(), "nobody read");
-        return new Outcome(seed, new History<>(List.of()), opinion, new Outcome.Stats(1, 1, 0, 0, 0), List.of());
+        return new Outcome(seed, new History<>(List.of()), opinion, new Outcome.Stats(1, 1, 0, 0, 0, 0), List.of());
     }
 
     @Test

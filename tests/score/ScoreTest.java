@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import bench.run.Durability;
 import bench.run.Stage;
 import bench.score.Bound;
 import bench.score.CodeLines;
@@ -44,10 +45,12 @@ final class ScoreTest {
                         new Spread(servers + 2, servers + 2, servers + 2),
                         new Cost.Latency(medianMillis, 2 * medianMillis),
                         null,
-                        100),
+                        100,
+                        1),
                 List.of("loss", "crash", "clock").subList(0, survived),
                 List.of("loss", "crash", "clock").subList(survived, 3),
                 List.of(),
+                Durability.NONE,
                 50,
                 0.5,
                 false);
@@ -66,6 +69,24 @@ final class ScoreTest {
         assertEquals(List.of("cheap"), front(row("cheap", "pass", 1, 100, 2), row("dear", "pass", 2, 100, 2)));
         assertEquals(
                 List.of("cheap", "robust"), front(row("cheap", "pass", 1, 100, 1), row("robust", "pass", 2, 100, 2)));
+    }
+
+    private static Row row(String name, double servers, double waitMillis, String fatal, Durability durability) {
+        var messages = new Spread(servers, servers, servers);
+        var cost = new Cost(messages, messages, null, null, 100, waitMillis);
+        return new Row(name, "", "", "pass", "", cost, List.of(), List.of(fatal), List.of(), durability, 50, 0, false);
+    }
+
+    @Test
+    void messagesMayBuyAShorterWaitAnotherFaultOrDurability() {
+        assertEquals(
+                List.of("cheap", "prompt", "other", "durable"),
+                front(
+                        row("cheap", 1, 200, "loss", Durability.NONE),
+                        row("dear", 2, 200, "loss", Durability.NONE),
+                        row("prompt", 2, 1, "loss", Durability.NONE),
+                        row("other", 2, 200, "clock", Durability.NONE),
+                        row("durable", 2, 200, "loss", Durability.ONE_CRASH)));
     }
 
     @Test
@@ -99,6 +120,8 @@ final class ScoreTest {
     void theBoundIsAMessageANodeWheneverAValueMightElseBeLate() {
         var run = Stage.find("3d").orElseThrow().runs().getFirst().with(List.of());
         assertEquals(25 / 0.6 / 100, Bound.serverMessagesPerOp(run.options(), run.limits()), 1e-9);
+        var log = Stage.find("5c").orElseThrow().runs().getFirst().with(List.of());
+        assertEquals(2 / 0.3 / 1000, Bound.serverMessagesPerOp(log.options(), log.limits()), 1e-9);
         var unlimited = Stage.find("4").orElseThrow().runs().getFirst().with(List.of());
         assertEquals(0, Bound.serverMessagesPerOp(unlimited.options(), unlimited.limits()));
     }

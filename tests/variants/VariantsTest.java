@@ -1,6 +1,7 @@
 package variants;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import bench.gallery.Exhibit;
@@ -8,13 +9,16 @@ import bench.gallery.Gallery;
 import bench.gallery.Gallery.LookAlike;
 import bench.gallery.Variant;
 import bench.run.Arguments;
+import bench.run.Failure;
 import bench.run.Limits;
+import bench.run.Outcome;
 import bench.run.Simulation;
 import bench.run.Stage;
 import bench.run.Trial;
 import bench.run.Verdict;
 import bench.source.NodeSource;
 import bench.source.SourceProblem;
+import bench.story.Investigation;
 import bench.workload.Workloads;
 import java.nio.file.Path;
 import java.util.List;
@@ -67,7 +71,7 @@ final class VariantsTest {
 
     private static String firstAlarm(Supplier<Node> nodes, Trial trial) {
         for (long seed = 1; seed <= SEEDS_TO_SHOW_SOMETHING; seed++) {
-            var outcome = Simulation.run(nodes, Workloads.named(trial.options().workload()), trial, seed);
+            var outcome = run(nodes, trial, seed);
             if (!outcome.anomalies().isEmpty()) return "seed " + seed + ": " + outcome.anomalies();
             if (outcome.verdict() == Verdict.PASS) return "";
         }
@@ -77,9 +81,25 @@ final class VariantsTest {
     @Tag("long")
     @ParameterizedTest(name = "{0}")
     @MethodSource("exhibits")
-    void isCaught(Exhibit exhibit) {
-        for (var each : Gallery.show(exhibit))
-            assertTrue(each.isCaught(), () -> "not " + each.claim() + ", but " + each.text());
+    void isCaughtAndToldOfByItsCause(Exhibit exhibit) throws SourceProblem {
+        var catches = Gallery.show(exhibit);
+        for (var each : catches) assertTrue(each.isCaught(), () -> "not " + each.claim() + ", but " + each.text());
+        var source = NodeSource.read(exhibit.file());
+        var nodes = source.load();
+        var failure = Exhibit.trials(exhibit.run()).stream()
+                .map(trial -> new Failure(
+                        trial.strict(),
+                        run(nodes, trial.strict(), catches.getFirst().seed())))
+                .filter(each -> each.outcome().verdict() == Verdict.FAIL)
+                .findFirst()
+                .orElseThrow();
+        var found = new Investigation(source, nodes).investigate("", failure, "", () -> {});
+        var story = found.orElseThrow().story();
+        assertNotNull(story.cause(), () -> String.join("\n", story.words()));
+    }
+
+    private static Outcome run(Supplier<Node> nodes, Trial trial, long seed) {
+        return Simulation.run(nodes, Workloads.named(trial.options().workload()), trial, seed);
     }
 
     @ParameterizedTest(name = "{0}")

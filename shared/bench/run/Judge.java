@@ -4,6 +4,7 @@ import bench.checker.Anomaly;
 import bench.checker.Findings;
 import bench.history.History;
 import bench.history.Op;
+import bench.history.Operation;
 import bench.workload.Options;
 import bench.workload.Workload;
 import bench.world.World;
@@ -87,8 +88,19 @@ public final class Judge {
                 seed,
                 history,
                 new Opinion(findings, List.copyOf(anomalies), vacuous),
-                new Outcome.Stats(invocations, oks, traffic.all(), traffic.servers(), traffic.busiest(world.nodeIds())),
+                new Outcome.Stats(
+                        invocations,
+                        oks,
+                        traffic.all(),
+                        traffic.servers(),
+                        traffic.busiest(world.nodeIds()),
+                        waitedNanos(history)),
                 List.copyOf(world.log()));
+    }
+
+    private static long waitedNanos(History<?> history) {
+        var answered = history.operations().stream().filter(Operation::isOk);
+        return answered.mapToLong(each -> each.endNanos() - each.startNanos()).sum();
     }
 
     /** Whether the memory was full: where Java was about to link something it says so only in the cause. */
@@ -123,7 +135,7 @@ public final class Judge {
                 seed,
                 history,
                 new Opinion(findings, anomalies, findings.vacuous()),
-                new Outcome.Stats(0, 0, 0, 0, 0),
+                new Outcome.Stats(0, 0, 0, 0, 0, 0),
                 List.of());
     }
 

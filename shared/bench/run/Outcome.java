@@ -20,8 +20,15 @@ public record Outcome(long seed, History<?> history, Judge.Opinion opinion, Stat
      * @param oks operations answered with ok
      * @param serverMessages those of {@code allMessages} that no client sent or got
      * @param busiestNodeMessages those of {@code serverMessages} that one node sent or got: the one that has most
+     * @param waitedNanos how long clients waited for all {@code oks} together
      */
-    public record Stats(long invocations, long oks, long allMessages, long serverMessages, long busiestNodeMessages) {}
+    public record Stats(
+            long invocations,
+            long oks,
+            long allMessages,
+            long serverMessages,
+            long busiestNodeMessages,
+            long waitedNanos) {}
 
     public Verdict verdict() {
         return opinion.verdict();

@@ -79,8 +79,15 @@ public final class Simulation {
         var world = new World(loop, trial.options(), randomness, trace);
         if (trial.areStoresCurrent()) world.keepStoresCurrent();
         var play = new Play<>(world, workload, trial, id -> settle(world, id, nodes));
+        run(world, play::run);
+        return Judge.judge(randomness.seed(), world, workload, trial, play);
+    }
+
+    /** Lets the world's time pass until {@code task} is done, or a node has ended the run. */
+    static void run(World world, Runnable task) {
+        var loop = world.loop();
         loop.after(0, () -> {
-            play.run();
+            task.run();
             loop.close();
         });
         Watchdog.watch(loop);
@@ -94,7 +101,6 @@ public final class Simulation {
         } finally {
             Watchdog.forget(loop);
         }
-        return Judge.judge(randomness.seed(), world, workload, trial, play);
     }
 
     private static void settle(World world, String id, Supplier<? extends Node> nodes) {

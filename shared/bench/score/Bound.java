@@ -18,15 +18,23 @@ import bench.workload.Options;
  * there is a message up for each one down: 2 (n - 1) / (D - h) / f, and less only as far as a leaf sometimes has nothing to say.
  * The chapters of 3d and 3e have both numbers.
  *
+ * <p>The course sets no limit to the lag of a log. We ask for 300 ms, and with that for D the same holds of logs on several nodes
+ * whose polls are answered at once.
+ *
  * <p>Where no latency is limited the bound is 0: whatever has to cross may wait until it can cross in one message. Clients'
  * messages are no answer's to save: two an operation, and for logs those of the commits.
  */
 public final class Bound {
+    /** The worst lag that we allow a log, where messages take no time. */
+    private static final double LAG_MILLIS = 300;
+
     private Bound() {}
 
     /** Server messages an operation. */
     public static double serverMessagesPerOp(Options options, Limits limits) {
-        if (limits.maxMillis() == null) return 0;
-        return options.nodeCount() / (limits.maxMillis() / 1000) / options.rate();
+        boolean isSharedLog = options.workload().equals("kafka") && options.nodeCount() > 1;
+        if (limits.maxMillis() == null && !isSharedLog) return 0;
+        double maxMillis = isSharedLog ? LAG_MILLIS : limits.maxMillis();
+        return options.nodeCount() / (maxMillis / 1000) / options.rate();
     }
 }

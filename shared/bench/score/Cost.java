@@ -15,9 +15,15 @@ import java.util.function.ToLongFunction;
  * @param stableLatencyMs null where the workload has none
  * @param worstLagMs the longest that a message waited to be polled; null where the workload has no such thing
  * @param okOps operations answered with ok, mean over the seeds
+ * @param waitMs how long a client waits for such an answer, in the mean
  */
 public record Cost(
-        Spread serverMsgsPerOp, Spread allMsgsPerOp, Latency stableLatencyMs, Double worstLagMs, double okOps) {
+        Spread serverMsgsPerOp,
+        Spread allMsgsPerOp,
+        Latency stableLatencyMs,
+        Double worstLagMs,
+        double okOps,
+        double waitMs) {
     /**
      * How long until every read sees a value, in milliseconds.
      *
@@ -43,6 +49,11 @@ public record Cost(
                 lags.isEmpty() ? null : Spread.of(lags).max(),
                 outcomes.stream()
                         .mapToLong(outcome -> outcome.stats().oks())
+                        .average()
+                        .orElseThrow(),
+                outcomes.stream()
+                        .map(Outcome::stats)
+                        .mapToDouble(stats -> stats.waitedNanos() / 1e6 / Math.max(1, stats.oks()))
                         .average()
                         .orElseThrow());
     }

@@ -6,8 +6,8 @@ import java.util.stream.Stream;
 
 /**
  * The Pareto front: the right answers of which no other is at least as good in everything and better in something. What counts is
- * server messages, latencies or lag, and how many faults are not survived, to the digits that the table shows: a difference that
- * nobody sees makes no winner.
+ * server messages, latencies or lag, and the clients' wait, to the digits that the table shows, since a difference that nobody
+ * sees makes no winner; and which faults are survived, and which crashes a write outlives.
  */
 public final class Front {
     private Front() {}
@@ -21,6 +21,7 @@ public final class Front {
     }
 
     private static boolean beats(Row one, Row other) {
+        if (!other.failedUnder().containsAll(one.failedUnder())) return false;
         var a = costs(one);
         var b = costs(other);
         boolean isBetter = false;
@@ -38,6 +39,8 @@ public final class Front {
                         row.cost().medianMs(),
                         row.cost().maxMs(),
                         row.cost().worstLagMs(),
+                        row.cost().waitMs(),
+                        row.durability() == null ? 0d : -row.durability().ordinal(),
                         (double) row.failedUnder().size())
                 .mapToLong(cost -> cost == null ? 0 : Math.round(cost))
                 .toArray();

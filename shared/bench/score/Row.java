@@ -1,5 +1,6 @@
 package bench.score;
 
+import bench.run.Durability;
 import java.util.List;
 
 /**
@@ -9,9 +10,10 @@ import java.util.List;
  * @param problem the first that fails it, or what it is warned of, or what more seeds are known to show; empty where there is
  *     nothing
  * @param cost of the stage's first run
- * @param survived faults that, one at a time beside those of the stage's first run, leave it right
+ * @param survived faults that, one at a time beside those of the stage's last run, leave it right
  * @param failedUnder faults that do not
  * @param unseen faults under which no seed shows anything, most often since they find nothing to strike
+ * @param durability which crashes an acknowledged write outlives; null where clients write nothing
  * @param codeLines without imports, comments and blank lines
  * @param boundPerOp server messages an operation that no answer can do without; see {@link Bound}
  * @param isOnFront whether no other right answer is as good in everything and better in something; see {@link Front}
@@ -26,6 +28,7 @@ public record Row(
         List<String> survived,
         List<String> failedUnder,
         List<String> unseen,
+        Durability durability,
         long codeLines,
         double boundPerOp,
         boolean isOnFront) {
@@ -36,6 +39,18 @@ public record Row(
 
     Row onFront() {
         return new Row(
-                name, idea, source, verdict, problem, cost, survived, failedUnder, unseen, codeLines, boundPerOp, true);
+                name,
+                idea,
+                source,
+                verdict,
+                problem,
+                cost,
+                survived,
+                failedUnder,
+                unseen,
+                durability,
+                codeLines,
+                boundPerOp,
+                true);
     }
 }

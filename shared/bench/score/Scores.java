@@ -28,8 +28,10 @@ public record Scores(int seeds, int faultSeeds, List<OfStage> stages) implements
                 "Min-max",
                 "All/op",
                 "Latency or lag, ms",
+                "Wait, ms",
                 "Ops done",
                 "Survives",
+                "Durable",
                 "Lines",
                 "x bound",
                 "Front");
@@ -56,8 +58,10 @@ public record Scores(int seeds, int faultSeeds, List<OfStage> stages) implements
                     number("%.2f-%.2f", servers.min(), servers.max()),
                     number("%.2f", row.cost().allMsgsPerOp().mean()),
                     time(row.cost()),
+                    number("%.0f", row.cost().waitMs()),
                     number("%.0f", row.cost().okOps()),
                     survives(row),
+                    row.durability() == null ? "" : row.durability().words(),
                     String.valueOf(row.codeLines()),
                     overBound(servers, row.boundPerOp()),
                     row.isOnFront() ? "*" : "");
@@ -65,12 +69,15 @@ public record Scores(int seeds, int faultSeeds, List<OfStage> stages) implements
     }
 
     private static String survives(Row row) {
-        if (row.survived().isEmpty() && row.unseen().isEmpty()) return "none";
+        var harmless =
+                Stream.concat(row.survived().stream(), row.unseen().stream()).toList();
+        if (harmless.isEmpty()) return "none";
+        if (harmless.size() < row.failedUnder().size()) return "only " + String.join(", ", harmless);
         return row.failedUnder().isEmpty() ? "all" : "not " + String.join(", ", row.failedUnder());
     }
 
     static String overBound(Spread serverMsgsPerOp, double boundPerOp) {
-        return boundPerOp == 0 ? "" : number("%.1f x %.2f", serverMsgsPerOp.mean() / boundPerOp, boundPerOp);
+        return boundPerOp == 0 ? "" : number("%.1f x %.2g", serverMsgsPerOp.mean() / boundPerOp, boundPerOp);
     }
 
     static String time(Cost cost) {
@@ -91,14 +98,16 @@ public record Scores(int seeds, int faultSeeds, List<OfStage> stages) implements
     @Override
     public String legend() {
         return """
-            Seeds 1 to %d of each stage's runs; 1 to %d of the first one with one fault more, or a fifth as many where it
+            Seeds 1 to %d of each stage's runs; 1 to %d of the last one with one fault more, or a fifth as many where it
             has more than 10,000 operations.
             Servers/op, all/op: messages an operation in the stage's first run, the mean, and least and most over the seeds.
+            Wait: of a client for its answer, in the mean.
             Survives: the faults that leave it right, or find nothing of it to strike.
+            Durable: an acknowledged write outlives the crash of its node, also one that was cut off, or of all at once.
             Lines: of code, without imports and comments.
-            x bound: server messages, as a multiple of those that no answer can do without.
-            Front: it passes without a warning, and no other that does is at least as good in server messages, time and
-            faults, and better in one.\
+            x bound: server messages, as a multiple of those that no answer can do without; empty where that is none.
+            Front: it passes without a warning, and no other that does is at least as good in server messages, times,
+            faults and durability, and better in one.\
             """.formatted(seeds, faultSeeds);
     }
 

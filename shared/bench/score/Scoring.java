@@ -1,5 +1,6 @@
 package bench.score;
 
+import bench.run.Durability;
 import bench.run.Outcome;
 import bench.run.Stage;
 import bench.run.Trial;
@@ -67,17 +68,18 @@ public record Scoring(int seeds, int faultSeeds, Runnable whenOneIsDone) {
                 underFaults.get(Verdict.PASS),
                 underFaults.get(Verdict.FAIL),
                 underFaults.get(Verdict.VACUOUS),
+                Durability.of(nodes, first(stage).options()).orElse(null),
                 CodeLines.in(source),
                 Bound.serverMessagesPerOp(first(stage).options(), first(stage).limits()),
                 false);
     }
 
-    /** What an answer comes to under which faults, each beside those of the stage's first run. */
+    /** What an answer comes to under which faults, each beside those of the stage's last run, which has cuts if any has. */
     private Map<Verdict, List<String>> underFaults(Stage stage, Nodes nodes, Sampling sampling) {
         var faults = new EnumMap<Verdict, List<String>>(Verdict.class);
         for (var verdict : Verdict.values()) faults.put(verdict, new ArrayList<>());
         for (var fault : Fault.values()) {
-            var trial = stage.runs().getFirst().with(List.of("--faults", fault.word()));
+            var trial = stage.runs().getLast().with(List.of("--faults", fault.word()));
             faults.get(sampling.verdict(nodes, trial, faultSeeds(trial.options())))
                     .add(fault.word());
         }

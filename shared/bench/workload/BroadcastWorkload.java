@@ -7,6 +7,7 @@ import bench.edn.Notation;
 import bench.edn.SetNotation;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 import node.Request;
@@ -33,6 +34,14 @@ final class BroadcastWorkload implements Workload<SetAction> {
     @Override
     public Checker<SetAction> checker(Options options) {
         return new SetChecker();
+    }
+
+    @Override
+    public Optional<ReadBack<SetAction>> readBack() {
+        return Optional.of(new ReadBack<>(
+                SetAction.Broadcast::new,
+                List.of(new SetAction.Read(null)),
+                (read, number) -> read instanceof SetAction.Read(var values) && values.contains(number)));
     }
 
     @Override

@@ -5,6 +5,8 @@ import bench.checker.counter.CounterAction;
 import bench.checker.counter.CounterChecker;
 import bench.edn.CounterNotation;
 import bench.edn.Notation;
+import java.util.List;
+import java.util.Optional;
 import java.util.random.RandomGenerator;
 import node.Request;
 
@@ -49,6 +51,14 @@ final class CounterWorkload implements Workload<CounterAction> {
     @Override
     public Checker<CounterAction> checker(Options options) {
         return new CounterChecker();
+    }
+
+    @Override
+    public Optional<ReadBack<CounterAction>> readBack() {
+        return Optional.of(new ReadBack<>(
+                CounterAction.Add::new,
+                List.of(new CounterAction.Read(null)),
+                (read, number) -> read instanceof CounterAction.Read(var sum) && sum >= number));
     }
 
     @Override

@@ -5,6 +5,8 @@ import bench.checker.kafka.KafkaAction;
 import bench.checker.kafka.KafkaChecker;
 import bench.edn.LogNotation;
 import bench.edn.Notation;
+import java.util.List;
+import java.util.Optional;
 import java.util.random.RandomGenerator;
 
 /** Logs in the manner of Kafka: messages are sent to a key, get an offset, and are polled in that order. */
@@ -27,6 +29,16 @@ final class KafkaWorkload implements Workload<KafkaAction> {
     @Override
     public Checker<KafkaAction> checker(Options options) {
         return new KafkaChecker();
+    }
+
+    @Override
+    public Optional<ReadBack<KafkaAction>> readBack() {
+        return Optional.of(new ReadBack<>(
+                number -> new KafkaAction.Send(new KafkaAction.Sent("1", null, number)),
+                List.of(new KafkaAction.Assign(List.of("1"), false, null), new KafkaAction.Poll(null)),
+                (read, number) -> read instanceof KafkaAction.Poll(var polled)
+                        && polled.entries().getOrDefault("1", List.of()).stream()
+                                .anyMatch(entry -> number.equals(entry.message()))));
     }
 
     @Override

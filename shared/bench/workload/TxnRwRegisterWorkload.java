@@ -1,11 +1,14 @@
 package bench.workload;
 
 import bench.checker.Checker;
+import bench.checker.txn.MicroOp;
 import bench.checker.txn.MicroOp.Kind;
 import bench.checker.txn.RegisterChecker;
 import bench.checker.txn.Txn;
 import bench.edn.Notation;
 import bench.edn.TxnNotation;
+import java.util.List;
+import java.util.Optional;
 import java.util.random.RandomGenerator;
 
 /** Transactions that read and write registers; judged as Elle's {@code rw-register}. */
@@ -28,6 +31,14 @@ final class TxnRwRegisterWorkload implements Workload<Txn> {
     @Override
     public Checker<Txn> checker(Options options) {
         return new RegisterChecker(options.consistencyModels(), options.concurrency(), options.nodeCount());
+    }
+
+    @Override
+    public Optional<ReadBack<Txn>> readBack() {
+        return Optional.of(new ReadBack<>(
+                number -> new Txn(List.of(new MicroOp(MicroOp.Kind.WRITE, 1, number))),
+                List.of(new Txn(List.of(MicroOp.read(1)))),
+                (read, number) -> number.equals(read.txn().getFirst().value())));
     }
 
     @Override

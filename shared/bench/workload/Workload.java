@@ -2,6 +2,7 @@ package bench.workload;
 
 import bench.checker.Checker;
 import bench.edn.Notation;
+import java.util.Optional;
 import java.util.random.RandomGenerator;
 
 /**
@@ -21,4 +22,9 @@ public interface Workload<A> {
 
     /** How Jepsen writes its histories. */
     Notation<A> notation();
+
+    /** For trying what a crash loses; nothing where no stage asks that of this workload. */
+    default Optional<ReadBack<A>> readBack() {
+        return Optional.empty();
+    }
 }
