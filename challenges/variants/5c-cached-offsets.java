@@ -14,6 +14,9 @@
 // told: message \d+ of key \d+ was acknowledged to .* and never polled
 // warned of: committed-offset-backwards
 // seeds: 3
+// run: 5c --time-limit 5
+// warned of: diverged
+// seeds: 1
 // run: 5c --faults reordering
 // caught for: int-poll-skip
 // told: polled key \d+ and got \d+ right after \d+: one message is missing
@@ -26,8 +29,9 @@ import java.util.Map;
  * A node remembers each log's next offset. A send tries a compare-and-set from that without reading first, and a poll reads up to
  * it. That saves one read a send where nobody else sends to that log, and one a log and poll.
  *
- * <p>But a node that no longer sends to a log remembers its end for ever, so it shows nothing that others add. (The published one
- * reads in groups of five as well, which saves nothing: each message of a group is still a read of its own.)
+ * <p>But a node that no longer sends to a log remembers its end for ever, so it shows nothing that others add: nodes
+ * diverge. The official run it fails as the one without a cache does, by polls that take too long. (The published one reads in
+ * groups of five as well, which saves nothing: each message of a group is still a read of its own.)
  */
 final class LogNode extends CountedEntriesNode {
     private final Map<String, Long> nextOffsets = new HashMap<>();
