@@ -19,7 +19,7 @@ import tools.jackson.databind.JsonNode;
 
 /**
  * 3d: Broadcast with few messages. Each node tells a hub at once what its clients tell it, and the hub tells everybody, at most
- * once a period. Whom the hub does not answer in time makes the next node the hub, and all follow who hear of it.
+ * once a period. Where the hub does not answer two nodes in time, the second takes its place, and all follow who hear of it.
  *
  * <p>Each node logs what its clients tell it, so the lengths of all logs say what a node has (a version vector). Every message
  * carries them, and is an acknowledgement too. A node cares that its hub has all it has, and a hub that everybody has: who does
@@ -47,13 +47,13 @@ class BroadcastNode extends Node {
     /** How long the teller's logs are, and the ends that its hearer lacks. Told, or asked for: then the hearer answers alike. */
     record News(Map<String, Integer> lengths, Map<String, List<JsonNode>> ends) implements Notice, Request<News> {}
 
-    record AskFor(String peer) implements Notice {} // whom the hub cannot reach, another one may
+    record AskFor(String peer) implements Notice {} // whom one cannot reach, another may
 
     private final Set<JsonNode> seen = new LinkedHashSet<>();
     private final Map<String, List<JsonNode>> logs = new HashMap<>(); // by node and life
     private final Map<String, Map<String, Integer>> known = new HashMap<>(); // the lengths that each peer last told
     private final List<JsonNode> own = new ArrayList<>(); // this node's log in this life
-    private int view; // how many hubs have been given up
+    private int view; // says who the hub is; the greatest wins
     private boolean telling; // as the hub it has told all, and its next turn is to come
     // end::state[]
 
@@ -69,7 +69,7 @@ class BroadcastNode extends Node {
             learn(from, news);
             return newsFor(from);
         });
-        on(AskFor.class, m -> ask(m.peer()));
+        on(AskFor.class, (m, from) -> List.of(from, m.peer()).forEach(node -> ask(node, true)));
         every(Duration.ZERO, this::check); // one after the other: each takes its time
     }
 
@@ -103,14 +103,14 @@ class BroadcastNode extends Node {
             seen.addAll(end);
         });
         if (seen.size() > before && !from.equals(hub(view)) && !telling) go(this::spread);
-        if (isBehind(lengths(), news.lengths())) go(() -> ask(from)); // it left out what an earlier life had
+        if (isBehind(lengths(), news.lengths())) go(() -> ask(from, false)); // for what an earlier life had
     }
     // end::learn[]
 
     // tag::spread[]
     private void spread() {
         boolean isHub = hub(view).equals(id());
-        var next = hub(isHub ? view + 1 : view); // who hears at once: the hub, and from the hub the next in line
+        var next = hub(isHub ? view + 1 : view); // who hears at once: the hub, and from the hub the next node
         for (var peer : peers()) if (peer.equals(next) || isHub && !telling) send(peer, newsFor(peer));
         if (!isHub || telling) return;
         var told = lengths();
@@ -126,7 +126,7 @@ class BroadcastNode extends Node {
         sleep(hub(view).equals(id()) ? PATIENCE : timeout(hub(view), News.class));
         for (var peer : peers()) {
             boolean asks = peer.equals(hub(view)) || hub(view).equals(id());
-            if (asks && isBehind(known.getOrDefault(peer, Map.of()), now)) go(() -> ask(peer));
+            if (asks && isBehind(known.getOrDefault(peer, Map.of()), now)) go(() -> ask(peer, false));
         }
     }
 
@@ -134,12 +134,12 @@ class BroadcastNode extends Node {
         return other.keySet().stream().anyMatch(log -> one.getOrDefault(log, -1) < other.get(log));
     }
 
-    private void ask(String peer) {
+    private void ask(String peer, boolean isForAnother) {
         try { // measured by its own answers, a hub could get ever slower
             learn(peer, rpc(peer, newsFor(peer), timeoutOfOthers(hub(view), News.class)));
         } catch (RpcError e) {
-            if (hub(view).equals(id())) send(peers().get(random().nextInt(peers().size())), new AskFor(peer));
-            else if (hub(view).equals(peer)) view++;
+            if (!isForAnother) send(peers().get(random().nextInt(peers().size())), new AskFor(peer));
+            else if (hub(view).equals(peer)) while (!hub(view).equals(id())) view++; // two have asked in vain
         }
     }
     // end::spread[]

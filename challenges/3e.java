@@ -39,14 +39,14 @@ class BroadcastNode extends Node {
     record News(Map<String, Integer> lengths, Map<String, List<JsonNode>> ends, long waitedMillis, long clockMillis)
             implements Notice, Request<News> {}
 
-    record AskFor(String peer) implements Notice {} // whom the hub cannot reach, another one may
+    record AskFor(String peer) implements Notice {} // whom one cannot reach, another may
 
     private final Set<JsonNode> seen = new LinkedHashSet<>();
     private final Map<String, List<JsonNode>> logs = new HashMap<>(); // by node and life
     private final Map<String, Map<String, Integer>> known = new HashMap<>(); // the lengths that each peer last told
     private final Map<String, Long> aheadMillis = new HashMap<>(); // each peer's clock at its last word, less ours then
     private final List<JsonNode> own = new ArrayList<>(); // this node's log in this life
-    private int view; // how many hubs have been given up
+    private int view; // says who the hub is; the greatest wins
 
     BroadcastNode() {
         whenInitialised(() -> logs.put(id() + "-" + Integer.toHexString(random().nextInt()), own));
@@ -60,7 +60,7 @@ class BroadcastNode extends Node {
             learn(from, news);
             return newsFor(from);
         });
-        on(AskFor.class, m -> ask(m.peer()));
+        on(AskFor.class, (m, from) -> List.of(from, m.peer()).forEach(node -> ask(node, true)));
         every(Duration.ofMillis(periodMillis), () -> go(this::check)); // they overlap
     }
 
@@ -126,21 +126,21 @@ class BroadcastNode extends Node {
     // end::spread[]
 
     private void check() {
-        var now = lengths();
+        var had = lengths();
         sleep(timeout(hub(view), News.class).plusMillis(2 * periodMillis));
         for (var peer : peers()) {
             if (!hub(view).equals(peer) && !hub(view).equals(id())) continue;
             var has = known.getOrDefault(peer, Map.of());
-            if (now.keySet().stream().anyMatch(log -> has.getOrDefault(log, -1) < now.get(log))) go(() -> ask(peer));
+            if (had.keySet().stream().anyMatch(l -> has.getOrDefault(l, -1) < had.get(l))) go(() -> ask(peer, false));
         }
     }
 
-    private void ask(String peer) {
+    private void ask(String peer, boolean isForAnother) {
         try { // measured by its own answers, a hub could get ever slower
             learn(peer, rpc(peer, newsFor(peer), timeoutOfOthers(hub(view), News.class)));
         } catch (RpcError e) {
-            if (hub(view).equals(id())) send(peers().get(random().nextInt(peers().size())), new AskFor(peer));
-            else if (hub(view).equals(peer)) view++;
+            if (!isForAnother) send(peers().get(random().nextInt(peers().size())), new AskFor(peer));
+            else if (hub(view).equals(peer)) while (!hub(view).equals(id())) view++; // two have asked in vain
         }
     }
 

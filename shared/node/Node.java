@@ -174,7 +174,7 @@ public abstract class Node {
         return roundTrips.timeout(dest, request);
     }
 
-    /** The longest {@link #timeout} of all nodes but {@code dest}: it grows with a slow network, and not with a slow dest. */
+    /** The longest {@link #timeout} of all nodes but {@code dest}, two seconds at least: a slow dest does not stretch it. */
     public final Duration timeoutOfOthers(String dest, Class<?> request) {
         var others = nodes.stream().filter(node -> node.equals(id) || !node.equals(dest));
         return Collections.max(others.map(node -> timeout(node, request)).toList());

@@ -134,7 +134,43 @@ class RecoveryTest {
         });
     }
 
-    /** That node has nothing to tell, so it does not notice. */
+    /** All nodes are told values, ten a second; each that n20 is told must be at n21 in time. */
+    private static void staysInTime(Cluster cluster, int fromSeconds, int limitMillis) {
+        for (int i = 0; i < 600; i++) {
+            int value = i;
+            cluster.client.go(() -> cluster.tell("n" + value % 25, value));
+            int due = value - limitMillis / 100 - 1;
+            if (due >= 10 * fromSeconds && due % 25 == 20)
+                assertTrue(cluster.told("n21", due).contains(due), "value " + due + " is late");
+            cluster.client.sleep(Duration.ofMillis(100));
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3d, 600", "3e, 2000"})
+    void aLeafThatHearsNothingDeposesNoHub(String stage, int limitMillis) throws SourceProblem {
+        var cluster = new Cluster(stage, "--node-count 25 --latency 100", 1);
+        cluster.lab.run(() -> {
+            cluster.ids.forEach(cluster::begin);
+            cluster.lab.world.begin(new Act(Fault.ONE_WAY, 0, new Cut(Map.of("n3", Set.copyOf(cluster.ids)))));
+            staysInTime(cluster, 0, limitMillis);
+        });
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3d, 600", "3e, 2000"})
+    void theNextHubIsFoundWithoutTryingAllWhoAreAway(String stage, int limitMillis) throws SourceProblem {
+        var cluster = new Cluster(stage, "--node-count 25 --latency 100", 1);
+        cluster.lab.run(() -> {
+            cluster.ids.forEach(cluster::begin);
+            cluster.ids
+                    .subList(0, 12)
+                    .forEach(id -> cluster.lab.world.begin(new Act(Fault.PARTITION, 0, Cut.off(id, cluster.ids))));
+            staysInTime(cluster, 15, limitMillis);
+        });
+    }
+
+    /** To a leaf that has nothing to tell, and so does not notice; and from it. */
     @ParameterizedTest
     @ValueSource(strings = {"3d", "3e"})
     void newsGoesRoundACutLinkToTheHub(String stage) throws SourceProblem {
@@ -146,6 +182,9 @@ class RecoveryTest {
             cluster.tell("n1", 7);
             cluster.client.sleep(Duration.ofSeconds(15));
             everybodyHas(Set.of(7), cluster);
+            cluster.tell("n3", 8);
+            cluster.client.sleep(Duration.ofSeconds(15));
+            everybodyHas(Set.of(7, 8), cluster);
         });
     }
 
