@@ -92,12 +92,12 @@ final class MajorityNode extends LamportNode {
     @Override
     void take(Event event) {
         events.add(event);
-        apply(event);
+        if (!event.isCommit() || known.isEmpty()) apply(event); // polls stop before it
         known.values().forEach(peer -> peer.lacks.add(event));
         if (known.isEmpty()) return;
-        waiting.put(event, promise());
         after(Duration.ofMillis(event.isCommit() ? 10 : 1), this::tellAll); // for company; a commit waits for a send
-        waiting.get(event).get();
+        waiting.computeIfAbsent(event, e -> promise()).get();
+        apply(event); // a commit is shown only now
     }
 
     /** Up to where this node takes nothing any more, and a majority has what it took. */

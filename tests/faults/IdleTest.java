@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import bench.source.SourceProblem;
 import java.time.Duration;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -38,9 +37,10 @@ final class IdleTest {
     }
 
     /** As one does that polls an empty log, and commits how far it is. */
-    @Test
-    void whoCommitsTheSameOffsetAgainTellsNothingNew() throws SourceProblem {
-        var cluster = new Cluster("5c", OPTIONS, 1);
+    @ParameterizedTest
+    @ValueSource(strings = {"5c", "variants/5c-majority"})
+    void whoCommitsTheSameOffsetAgainTellsNothingNew(String answer) throws SourceProblem {
+        var cluster = new Cluster(answer, OPTIONS, 1);
         cluster.lab.run(() -> {
             begin(cluster);
             long before = serverMessages(cluster);

@@ -1,6 +1,7 @@
 package faults;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import bench.source.SourceProblem;
@@ -14,6 +15,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import kv.Kv;
+import node.RpcError;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -167,6 +169,20 @@ final class RestartTest {
             cluster.beginAnew("n0");
             cluster.client.sleep(SECOND);
             for (var id : cluster.ids) assertEquals(offset, cluster.committed(id), id);
+        });
+    }
+
+    @Test
+    void ofLogsHasShownNoCommitThatItAloneHad() throws SourceProblem {
+        var cluster = cluster(MAJORITY);
+        cluster.lab.run(() -> {
+            cluster.ids.forEach(cluster::begin);
+            long first = cluster.send("n1", 1);
+            long second = cluster.send("n1", 2);
+            cluster.commit("n1", first);
+            cluster.lab.world.begin(new Act(Fault.PARTITION, 0, Cut.off("n1", cluster.ids)));
+            assertThrows(RpcError.class, () -> cluster.commit("n1", second));
+            assertEquals(first, cluster.committed("n1"));
         });
     }
 

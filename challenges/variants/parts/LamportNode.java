@@ -1,3 +1,4 @@
+import java.util.HashMap;
 import java.util.Map;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.NullNode;
@@ -8,6 +9,7 @@ abstract class LamportNode extends KafkaNode {
     record Event(long time, boolean isCommit, Map<String, Long> offsets, JsonNode msg) {}
 
     long clock;
+    private final Map<String, Long> acknowledged = new HashMap<>(); // the commits that were taken here
 
     @Override
     long append(String key, JsonNode msg) {
@@ -19,7 +21,9 @@ abstract class LamportNode extends KafkaNode {
 
     @Override
     final void commitAll(Map<String, Long> offsets) {
+        if (offsets.keySet().stream().allMatch(key -> offsets.get(key) <= acknowledged.getOrDefault(key, -1L))) return;
         take(new Event(++clock, true, offsets, NullNode.instance));
+        offsets.forEach((key, offset) -> acknowledged.merge(key, offset, Math::max));
     }
 
     /** Applies what a client has brought, and sees to it that the others hear of it. */
