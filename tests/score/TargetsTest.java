@@ -79,6 +79,7 @@ final class TargetsTest {
         "5b, NONE",
         "5b-list-cas, ALL_CRASH",
         "5c, NONE",
+        "5c-owner-list, NONE",
         "5c-majority, ONE_CRASH",
         "6c, NONE",
         "6c-lin-kv-root, ALL_CRASH"

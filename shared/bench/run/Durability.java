@@ -53,7 +53,7 @@ public enum Durability {
         return Optional.of(!holds.test(ONE_CRASH) ? NONE : holds.test(ALL_CRASH) ? ALL_CRASH : ONE_CRASH);
     }
 
-    /** One world: a write, a crash in the moment of its acknowledgement, and reads when all has settled. */
+    /** One world: a write, a crash in the moment of its acknowledgement, more writes, and reads when all has settled. */
     private static final class Experiment<A> {
         private static final Duration QUIET = Duration.ofSeconds(10);
         private static final int READS_A_NODE = 20; // seq-kv may show an old state to the first ones
@@ -80,7 +80,7 @@ public enum Durability {
                 try {
                     isShown = isShownAfter(writer, crash == ONE_CRASH ? List.of(writer) : world.nodeIds());
                 } catch (RpcError e) {
-                    isShown = false; // it does not serve, though nothing is cut
+                    isShown = false; // it does not serve though nothing is cut: to a client that is a loss
                 }
             });
             return isShown;
@@ -90,13 +90,13 @@ public enum Durability {
             begin(world.nodeIds());
             var cut = new Act(Fault.PARTITION, 0, Cut.off(writer, world.nodeIds()));
             world.begin(cut);
-            long number = 1;
+            long number = 100_000; // which no sum reaches by the later writes
             try {
                 client.invoke(writer, readBack.write().apply(number));
             } catch (RpcError e) { // it acknowledges nothing alone
                 world.end(cut);
                 client.sleep(QUIET);
-                number = 100; // which no sum reaches by the first
+                number *= 10; // nor by the first, which may have been made
                 client.invoke(writer, readBack.write().apply(number));
                 world.begin(cut);
             }
@@ -104,6 +104,9 @@ public enum Durability {
             client.sleep(QUIET);
             world.end(cut);
             begin(victims);
+            long later = 0; // a new life may write over what it has not read
+            for (var id : world.nodeIds()) client.invoke(id, readBack.write().apply(++later));
+            client.sleep(QUIET);
             return somebodyShows(number);
         }
 
@@ -117,7 +120,7 @@ public enum Durability {
         private boolean somebodyShows(long number) {
             for (var id : world.nodeIds())
                 for (int i = 0; i < READS_A_NODE; i++)
-                    for (var read : readBack.reads())
+                    for (var read : readBack.reads().apply(number))
                         if (readBack.shows().test(client.invoke(id, read), number)) return true;
             return false;
         }

@@ -105,7 +105,8 @@ public record Scores(int seeds, int faultSeeds, List<OfStage> stages) implements
             Survives: the faults that leave it right, or find nothing of it to strike.
             Durable: an acknowledged write outlives the crash of its node, also one that was cut off, or of all at once.
             Lines: of code, without imports and comments.
-            x bound: server messages, as a multiple of those that no answer can do without; empty where that is none.
+            x bound: server messages, as a multiple of those that no answer can do without within the stage's limit on
+            latency, or for logs within a lag of 300 ms; empty where that is none.
             Front: it passes without a warning, and no other that does is at least as good in server messages, times,
             faults and durability, and better in one.\
             """.formatted(seeds, faultSeeds);

@@ -40,7 +40,7 @@ final class BroadcastWorkload implements Workload<SetAction> {
     public Optional<ReadBack<SetAction>> readBack() {
         return Optional.of(new ReadBack<>(
                 SetAction.Broadcast::new,
-                List.of(new SetAction.Read(null)),
+                number -> List.of(new SetAction.Read(null)),
                 (read, number) -> read instanceof SetAction.Read(var values) && values.contains(number)));
     }
 

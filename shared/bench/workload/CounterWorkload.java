@@ -57,7 +57,7 @@ final class CounterWorkload implements Workload<CounterAction> {
     public Optional<ReadBack<CounterAction>> readBack() {
         return Optional.of(new ReadBack<>(
                 CounterAction.Add::new,
-                List.of(new CounterAction.Read(null)),
+                number -> List.of(new CounterAction.Read(null)),
                 (read, number) -> read instanceof CounterAction.Read(var sum) && sum >= number));
     }
 

@@ -35,7 +35,7 @@ final class KafkaWorkload implements Workload<KafkaAction> {
     public Optional<ReadBack<KafkaAction>> readBack() {
         return Optional.of(new ReadBack<>(
                 number -> new KafkaAction.Send(new KafkaAction.Sent("1", null, number)),
-                List.of(new KafkaAction.Assign(List.of("1"), false, null), new KafkaAction.Poll(null)),
+                number -> List.of(new KafkaAction.Assign(List.of("1"), false, null), new KafkaAction.Poll(null)),
                 (read, number) -> read instanceof KafkaAction.Poll(var polled)
                         && polled.entries().getOrDefault("1", List.of()).stream()
                                 .anyMatch(entry -> number.equals(entry.message()))));

@@ -36,8 +36,8 @@ final class TxnRwRegisterWorkload implements Workload<Txn> {
     @Override
     public Optional<ReadBack<Txn>> readBack() {
         return Optional.of(new ReadBack<>(
-                number -> new Txn(List.of(new MicroOp(MicroOp.Kind.WRITE, 1, number))),
-                List.of(new Txn(List.of(MicroOp.read(1)))),
+                number -> new Txn(List.of(new MicroOp(MicroOp.Kind.WRITE, number, number))),
+                number -> List.of(new Txn(List.of(MicroOp.read(number)))),
                 (read, number) -> number.equals(read.txn().getFirst().value())));
     }
 
