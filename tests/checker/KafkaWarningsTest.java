@@ -45,6 +45,26 @@ final class KafkaWarningsTest extends KafkaHistory {
     }
 
     @Test
+    void warnsOfACommittedOffsetThatIsSentOnlyLater() {
+        sends(0, 1, 0);
+        listed(2, 1);
+        sends(0, 2, 1);
+        recorder.invoke(3, send(3)).info(3, send(3));
+        polls(1, 0, 1, 1, 2);
+        assertWarns("committed-offset-beyond-end");
+    }
+
+    @Test
+    void letsAnOffsetBeCommittedWhileItsSendIsUnderWay() {
+        sends(0, 1, 0);
+        recorder.invoke(0, send(2));
+        listed(2, 1);
+        recorder.ok(0, sent(2, 1));
+        polls(1, 0, 1, 1, 2);
+        assertClean();
+    }
+
+    @Test
     void doesNotKnowTheEndOfALogWithASendOfUnknownOutcome() {
         sends(0, 1, 0);
         recorder.invoke(3, send(2)).info(3, send(2));

@@ -10,20 +10,19 @@ import bench.history.History;
 import bench.history.Op;
 import bench.history.Operation;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 
 /**
  * Committed offsets that a client lists and that cannot be. Maelstrom does not look at them. A client's commits and what it was
- * told bind what it is told later: a committed offset only goes forward. And what was committed was polled, so it exists.
+ * told bind what it is told later: a committed offset only goes forward. And what was committed was polled, so it exists:
+ * its send had begun by then.
  */
 final class CommitErrors {
     final Tally backwards = Tally.warns("committed-offset-backwards");
     final Tally beyondEnd = Tally.warns("committed-offset-beyond-end");
     private final Map<String, Log> logs;
-    private final Set<String> keysOfUnknownEnd = new HashSet<>(); // a send of unknown outcome may have made them longer
+    private final Map<String, Long> ends = new HashMap<>(); // by key: the highest offset that there may be so far
     private final Map<Integer, Map<String, Known>> known = new HashMap<>(); // by process and key
 
     /** @param op what told the process that this offset, or a later one, is committed */
@@ -35,10 +34,29 @@ final class CommitErrors {
 
     CommitErrors(History<KafkaAction> history, List<Operation<KafkaAction>> operations, Map<String, Log> logs) {
         this.logs = logs;
-        for (var operation : operations)
-            if (operation.isIndefinite() && operation.action() instanceof Send(var sent))
-                keysOfUnknownEnd.add(sent.key());
-        for (var op : history.ops()) if (op.type() == Op.Type.OK) follow(op);
+        int begun = 0;
+        for (var op : history.ops()) {
+            while (begun < operations.size()
+                    && operations.get(begun).invocation().index() < op.index()) begin(operations.get(begun++));
+            if (op.type() == Op.Type.OK) follow(op);
+        }
+    }
+
+    /** From now on a message may be wherever it is ever seen, and one of unknown outcome anywhere. */
+    private void begin(Operation<KafkaAction> operation) {
+        if (operation.action() instanceof Send(var sent))
+            ends.merge(
+                    sent.key(),
+                    operation.isIndefinite() ? Long.MAX_VALUE : lastOffset(sent.key(), sent.message()),
+                    Math::max);
+        if (operation.isOk() && operation.action() instanceof Poll(var polled)) // that nobody sent it is told elsewhere
+        polled.entries()
+                    .forEach((key, entries) -> entries.forEach(entry -> ends.merge(key, entry.offset(), Math::max)));
+    }
+
+    private long lastOffset(String key, Object message) {
+        var log = logs.get(key);
+        return log == null || log.firstPlace(message) < 0 ? -1 : log.offset(log.lastPlace(message));
     }
 
     private void follow(Op<KafkaAction> op) {
@@ -61,8 +79,8 @@ final class CommitErrors {
                     Evidence.of(before.op, op).ofKey(key).ofValue(offset),
                     () -> Tally.at(op) + " was told that " + (offset < 0 ? "no offset" : "offset " + offset)
                             + " of key " + key + " is committed, after offset " + before.offset + " had been");
-        long end = logs.containsKey(key) ? logs.get(key).highestOffset() : -1;
-        if (offset > end && !keysOfUnknownEnd.contains(key))
+        long end = ends.getOrDefault(key, -1L);
+        if (offset > end)
             beyondEnd.add(
                     Evidence.of(op).ofKey(key).ofValue(offset),
                     () -> Tally.at(op) + " was told that offset " + offset + " of key " + key + " is committed, and "

@@ -83,10 +83,6 @@ final class Log {
         return offsets.get(place);
     }
 
-    long highestOffset() {
-        return messages.lastKey();
-    }
-
     /** The place of an offset that somebody saw. */
     int place(long offset) {
         return Collections.binarySearch(offsets, offset);
