@@ -195,6 +195,11 @@ class LintTest {
                 "static class Log { final List<String> all = new ArrayList<>(); } static final Log LOG = new Log();",
                 "static class Log { Log next; } static class Logs { Log log = new Log(); void f(Log l) { l.next = l; }"
                         + " } static final Logs LOGS = new Logs();",
+                "static final long[] NEXT = {0}; long next() { return NEXT[0]++; }",
+                "static final int[][] ALL = {{0}}; void f(long n) { var row = ALL[0]; row[0] = n > 1 ? 1 : 2; }",
+                "static final int[] ALL = {0}; void f(int n) { Arrays.fill(ALL, n); }",
+                "static final int[] ALL = {0}; void f(int[] own) { System.arraycopy(own, 0, ALL, 0, 1); }",
+                "record Box(List<String> all, long n) {} static final Box BOX = new Box(new ArrayList<>(), 1);",
                 "static int count; void more() { count++; }",
                 "static String last; void set() { last = id(); }"
             })
@@ -244,6 +249,10 @@ class LintTest {
                 "final Map<String, String> state = new HashMap<>(); int count; void more() { count++; }",
                 "static int twice(int n) { var list = new ArrayList<>(List.of(n)); return list.size() * n; }",
                 "int number(Colour c) { return switch (c) { case RED -> 1; case BLACK -> 2; }; }",
+                "static final long[] ALL = {2}; void f(long[] own) { own[ALL.length] += ALL[0] << 1; }",
+                "static final int[] ALL = {2}; void f() { var own = ALL.clone(); own[0] = 1; }",
+                "static final int[] ALL = {2}; Object f(int n) { return new int[][] {ALL, n > 0 ? ALL : null}; }",
+                "record B(List<?> l) { B { l = List.copyOf(l); } } static final B ONE = new B(new ArrayList<>());",
                 "void f() { assert seen.isEmpty(); }"
             })
     void whatOnlyLooksLikeStaticState(String members) throws Exception {

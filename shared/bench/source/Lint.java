@@ -1,5 +1,6 @@
 package bench.source;
 
+import bench.source.Operands.Origin;
 import java.lang.classfile.Attributes;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassModel;
@@ -7,6 +8,7 @@ import java.lang.classfile.CodeElement;
 import java.lang.classfile.MethodModel;
 import java.lang.classfile.PseudoInstruction;
 import java.lang.classfile.constantpool.ClassEntry;
+import java.lang.classfile.instruction.ArrayStoreInstruction;
 import java.lang.classfile.instruction.FieldInstruction;
 import java.lang.classfile.instruction.InvokeDynamicInstruction;
 import java.lang.classfile.instruction.InvokeInstruction;
@@ -58,6 +60,9 @@ final class Lint {
     /** Classes whose objects change, or have a part that may. */
     private final Set<String> mutable = new HashSet<>();
 
+    /** Classes whose objects keep what their constructor is given, and so change where that does. */
+    private final Set<String> wrappers = new HashSet<>();
+
     private Lint() {}
 
     /** @param classes class files by class name */
@@ -76,7 +81,7 @@ final class Lint {
     }
 
     private int learned() {
-        return enums.size() + plain.size() + mutable.size();
+        return enums.size() + plain.size() + mutable.size() + wrappers.size();
     }
 
     private void look(ClassModel type) {
@@ -101,6 +106,7 @@ final class Lint {
         private final boolean initialisesClass;
         private final String made; // the class of which it is a constructor; empty where it is none
         private final Map<Integer, String> variableTypes = new HashMap<>();
+        private final Operands operands = new Operands();
         private int line;
         private boolean leftMutable;
         private String leftType; // null where it is not known
@@ -113,6 +119,7 @@ final class Lint {
 
         void look(CodeElement element) {
             if (element instanceof LineNumber number) line = number.line();
+            var taken = operands.follow(element);
             if (element instanceof PseudoInstruction || element instanceof TypeCheckInstruction) return;
             var type = leftType;
             boolean isMutable = leftMutable;
@@ -120,11 +127,12 @@ final class Lint {
             leftMutable = false;
             switch (element) {
                 case InvokeInstruction call -> {
-                    call(call);
+                    call(call, taken);
                     if (isIdentityHash(call, type)) find(Hazard.IDENTITY);
                 }
                 case InvokeDynamicInstruction lambda -> lambda(lambda);
-                case FieldInstruction field -> field(field, isMutable);
+                case FieldInstruction field -> field(field, isMutable, taken);
+                case ArrayStoreInstruction store -> storeInto(taken.getFirst());
                 case StoreInstruction store -> variableTypes.put(store.slot(), type);
                 case LoadInstruction load -> {
                     leftType = variableTypes.get(load.slot());
@@ -137,14 +145,24 @@ final class Lint {
             }
         }
 
-        private void call(InvokeInstruction call) {
+        private void call(InvokeInstruction call, List<Origin> taken) {
             var owner = call.owner().asInternalName();
             var method = owner + "." + call.name().stringValue() + call.type().stringValue();
             Hazard.ofUsing(method).ifPresent(this::find);
             leftType = call.name().equalsString("<init>")
                     ? owner
                     : known(call.typeSymbol().returnType());
-            leftMutable = MUTABLE.matcher(method).matches() || mutable.contains(leftType);
+            boolean wraps =
+                    call.name().equalsString("<init>") && wrappers.contains(owner) && taken.contains(Origin.MUTABLE);
+            leftMutable = wraps || MUTABLE.matcher(method).matches() || mutable.contains(leftType);
+            if (leftMutable) operands.markMutable();
+            if (method.startsWith("java/util/Arrays.fill(")) storeInto(taken.getFirst());
+            if (method.startsWith("java/lang/System.arraycopy(")) storeInto(taken.get(2));
+        }
+
+        /** An array that is given its elements is a table only as long as nobody changes one. */
+        private void storeInto(Origin array) {
+            if (array == Origin.STATIC && !initialisesClass) find(Hazard.STATIC);
         }
 
         /** @param type of what is on the stack; what is declared as an object may be anything */
@@ -169,7 +187,7 @@ final class Lint {
             }
         }
 
-        private void field(FieldInstruction field, boolean isMutable) {
+        private void field(FieldInstruction field, boolean isMutable, List<Origin> taken) {
             var owner = field.owner().asInternalName();
             var name = owner + "." + field.name().stringValue();
             switch (field.opcode()) {
@@ -179,6 +197,7 @@ final class Lint {
                 }
                 case PUTFIELD -> {
                     if (isMutable || !made.equals(owner)) mutable.add(owner);
+                    if (taken.getLast() == Origin.PARAMETER) wrappers.add(owner);
                 }
                 case PUTSTATIC -> {
                     boolean isOfJavac = field.name().stringValue().startsWith("$SwitchMap$");
