@@ -40,4 +40,12 @@ final class ScheduleTest {
         var refusal = assertThrows(IllegalArgumentException.class, () -> Schedule.parse(name));
         assertTrue(refusal.getMessage().contains("like 2x3/"), refusal.getMessage());
     }
+
+    @ParameterizedTest
+    @ValueSource(longs = {-1, 3})
+    void takesNoOperationThatItHasNoPlaceFor(long place) {
+        var trial = new Trial(Arguments.parse("-w echo", List.of()), Limits.NONE).with(Schedule.parse("2x3/cut-n0"));
+        var script = new Script(List.of(new Script.Cue(place, 0, "anything")));
+        assertThrows(IllegalArgumentException.class, () -> trial.with(script));
+    }
 }

@@ -22,6 +22,14 @@ public record Trial(
         Set<Act> spared,
         boolean areStoresCurrent,
         boolean isStrict) {
+    /** @throws IllegalArgumentException where an operation of the script has no place in the schedule, and would never begin */
+    public Trial {
+        if (script.isPresent() && schedule.isPresent())
+            for (var cue : script.get().cues())
+                if (cue.timeNanos() < 0 || cue.timeNanos() >= schedule.get().operations())
+                    throw new IllegalArgumentException(cue + " has no place in " + schedule.get());
+    }
+
     /** One that is left to chance and judged as Maelstrom would. */
     public Trial(Options options, Limits limits) {
         this(options, limits, Optional.empty(), Optional.empty(), Set.of(), false, false);
