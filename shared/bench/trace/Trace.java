@@ -30,6 +30,7 @@ public final class Trace {
     private final Map<Thread, Task> running = new HashMap<>(); // a task stays on its thread while it awaits
     private final Map<String, State> states = new HashMap<>(); // of the nodes under test
     private final Map<Integer, Place> lastPlaces = new HashMap<>(); // by task
+    private final long mostLooked;
     private boolean looksIntoNodes;
     private long looked; // values in their states
     private final Map<Integer, Set<String>> fieldsSeen = new HashMap<>(); // by task
@@ -37,16 +38,18 @@ public final class Trace {
     private int tasks;
 
     public Trace() {
-        this(true);
+        this(MOST_LOOKED);
     }
 
-    private Trace(boolean looksIntoNodes) {
-        this.looksIntoNodes = looksIntoNodes;
+    /** @param mostLooked after so many values in nodes' states it notes no more changes */
+    public Trace(long mostLooked) {
+        this.mostLooked = mostLooked;
+        this.looksIntoNodes = mostLooked > 0;
     }
 
     /** One that notes no change of a node's state, and costs little. */
     public static Trace withoutStates() {
-        return new Trace(false);
+        return new Trace(0);
     }
 
     /** @param nanoTime the world's clock; to be told before anything happens */
@@ -153,7 +156,7 @@ public final class Trace {
             events.add(new Event.Changed(
                     clock.getAsLong(), task.number, task.node, change.field(), change.before(), change.after(), place));
         looked += state.looked() - before;
-        if (looked > MOST_LOOKED) lookNoMore();
+        if (looked > mostLooked) lookNoMore();
     }
 
     private void lookNoMore() {
