@@ -4,10 +4,14 @@ import static checker.TxnHistory.failures;
 import static checker.TxnHistory.text;
 import static checker.TxnHistory.warnings;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import bench.checker.Findings;
+import bench.checker.txn.ConsistencyModels;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -25,6 +29,9 @@ class TxnVisibilityTest {
     private static final String FRACTURED = "fractured-read";
     private static final String UNCAUSAL = "causality-violation";
     private static final String UNCAUSAL_IN_SESSION = "causality-violation-process";
+
+    /** So many that each cannot look at all before it. */
+    private static final int LONG = 10_500;
 
     private final TxnHistory history = new TxnHistory();
 
@@ -227,6 +234,60 @@ class TxnVisibilityTest {
         assertHolds(SESSION);
     }
 
+    /** It may take effect at any time, also after what its client did next. */
+    @Test
+    void aClientNeedNotSeeItsWriteOfUnknownOutcome() {
+        history.info(0, "[w 1 1]").ok(0, "[r 1 nil]").ok(1, "[r 1 1]");
+        assertHolds(SESSION, "strong-session-serializable");
+    }
+
+    @Test
+    void aSessionGoesOnPastATransactionOfUnknownOutcome() {
+        history.ok(0, "[w 1 1]").info(0, "[w 3 1]").ok(0, "[w 2 2]").ok(1, "[r 2 2] [r 1 nil]");
+        assertFails(SESSION, UNCAUSAL_IN_SESSION);
+    }
+
+    // ---- long histories ----
+
+    /** A chain of transactions, each of which misses one of so many early writes that none of them knows of. */
+    private void lagBehind(int writes) {
+        for (int key = 100; key < 100 + writes; key++) history.ok(1, "[w %d 1]".formatted(key));
+        history.ok(0, "[w 1 0]");
+        for (int i = 0; i < LONG; i++)
+            history.ok(0, "[r %d nil] [r 1 %d] [w 1 %d]".formatted(100 + i % writes, i, i + 1));
+    }
+
+    @Test
+    void aReplicaThatLagsForLongIsDecided() {
+        lagBehind(3);
+        var findings = history.registers(SESSION);
+        assertEquals(List.of(), findings.anomalies());
+        assertNull(findings.vacuous());
+        history.ok(0, "[r 102 1]").ok(0, "[r 100 nil]");
+        assertFails(SESSION, UNCAUSAL_IN_SESSION);
+    }
+
+    @Test
+    @Tag("long")
+    void whatTakesTooLongToTellIsNoPass() {
+        lagBehind(LONG);
+        var findings = history.registers(SESSION);
+        assertEquals(List.of(), findings.anomalies());
+        assertTrue(findings.vacuous().contains(UNCAUSAL), findings.vacuous());
+        var possible = ConsistencyModels.leftBy(findings.phenomena(), findings.undecided())
+                .possible();
+        assertTrue(possible.contains(RA), possible::toString); // as one of the strongest
+    }
+
+    @Test
+    @Tag("long")
+    void whatIsSeenAtFirstHandIsFoundEvenThen() {
+        lagBehind(LONG);
+        history.ok(2, "[w 5 1] [w 6 1]").ok(3, "[r 5 1] [r 6 nil]");
+        history.together("[w 7 1] [w 8 1]", "[w 7 2] [w 8 2]", "[r 7 1] [r 8 2]");
+        assertEquals(List.of(VANISHES, FRACTURED), failures(history.registers(RA)));
+    }
+
     // ---- lists ----
 
     @Test
@@ -270,7 +331,6 @@ class TxnVisibilityTest {
         assertEquals(List.of("G-single-item"), failures(findings));
         assertEquals(List.of(), warnings(findings));
         assertEquals(
-                List.of(MAV),
-                bench.checker.txn.ConsistencyModels.leftBy(findings.phenomena()).ruledOut());
+                List.of(MAV), ConsistencyModels.leftBy(findings.phenomena()).ruledOut());
     }
 }

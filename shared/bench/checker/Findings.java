@@ -12,15 +12,17 @@ import java.util.Set;
  * @param worstLagMillis the longest a message was known and not yet polled; null where the workload has no such thing
  * @param phenomena of transactions the types of all anomalies that the history shows, those too that nothing asked for forbids;
  *     null where the workload is another
+ * @param undecided of transactions the types of anomalies of which it took too long to tell whether the history shows them
  */
 public record Findings(
         List<Anomaly> anomalies,
         String vacuous,
         Quantiles stableLatencyMillis,
         Double worstLagMillis,
-        Set<String> phenomena) {
+        Set<String> phenomena,
+        Set<String> undecided) {
     public Findings(List<Anomaly> anomalies, String vacuous, Quantiles stableLatencyMillis, Double worstLagMillis) {
-        this(anomalies, vacuous, stableLatencyMillis, worstLagMillis, null);
+        this(anomalies, vacuous, stableLatencyMillis, worstLagMillis, null, Set.of());
     }
 
     public static Findings of(List<Anomaly> anomalies, String vacuous) {

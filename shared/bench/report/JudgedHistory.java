@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.toSet;
 import bench.checker.Anomaly;
 import bench.checker.Anomaly.Severity;
 import bench.checker.Evidence;
+import bench.checker.Findings;
 import bench.checker.Models;
 import bench.checker.Quantiles;
 import bench.checker.txn.ConsistencyModels;
@@ -16,7 +17,6 @@ import java.io.PrintWriter;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -78,7 +78,7 @@ public record JudgedHistory(
                         .sorted(Comparator.comparing(found -> !found.fails))
                         .toList(),
                 story(history, opinion.anomalies()),
-                consistency(opinion.findings().phenomena()),
+                consistency(opinion.findings()),
                 opinion.findings().vacuous(),
                 wallSeconds);
     }
@@ -98,8 +98,10 @@ public record JudgedHistory(
                 .toList();
     }
 
-    private static Models consistency(Set<String> phenomena) {
-        return phenomena == null ? null : ConsistencyModels.leftBy(phenomena);
+    private static Models consistency(Findings findings) {
+        return findings.phenomena() == null
+                ? null
+                : ConsistencyModels.leftBy(findings.phenomena(), findings.undecided());
     }
 
     private static long count(History<?> history, Op.Type type) {

@@ -175,7 +175,11 @@ public record StageResult(
     public Models consistency() {
         var phenomena = known(outcomes(), Findings::phenomena);
         if (phenomena.isEmpty()) return null;
-        return ConsistencyModels.leftBy(phenomena.stream().flatMap(Set::stream).collect(Collectors.toSet()));
+        return ConsistencyModels.leftBy(union(phenomena), union(known(outcomes(), Findings::undecided)));
+    }
+
+    private static Set<String> union(List<Set<String>> sets) {
+        return sets.stream().flatMap(Set::stream).collect(Collectors.toSet());
     }
 
     private static <T> List<T> known(Stream<Outcome> outcomes, Function<Findings, T> finding) {

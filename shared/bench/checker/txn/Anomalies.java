@@ -17,6 +17,8 @@ final class Anomalies {
     private final Set<String> forbidden;
     private final Set<String> unwanted;
     private final Set<String> phenomena = new LinkedHashSet<>();
+    private final Set<String> undecided = new LinkedHashSet<>();
+    private final Set<String> undecidedFailures = new LinkedHashSet<>(); // those of them that would fail the run
     private final Map<String, Tally> failures = new LinkedHashMap<>(); // by type, as first noted
     private final Map<String, Tally> warnings = new LinkedHashMap<>();
 
@@ -62,11 +64,34 @@ final class Anomalies {
         else noteBeyond(type, evidence, text);
     }
 
-    /** Notes that it takes too long to tell whether there are such, where those would fail the run or be worth a warning. */
-    void warnUndecided(Set<String> types) {
+    /** Notes that it takes too long to tell whether there are such, which would fail the run. */
+    void noteUndecided(Collection<String> types) {
+        undecided.addAll(types);
+        undecidedFailures.addAll(types);
+    }
+
+    /** The same of what Maelstrom does not see: where one would be worth no more than a warning, so is the doubt. */
+    void noteUndecidedBeyond(Set<String> types) {
+        undecided.addAll(types);
+        noteUndecided(types.stream().filter(this::failsByItsOwnName).toList());
         var open = types.stream().filter(this::matters).toList();
-        if (open.isEmpty()) return;
-        warn("cycle-search-timeout", () -> tooManyWays(open));
+        if (undecidedFailures.isEmpty() && !open.isEmpty()) warn("cycle-search-timeout", () -> tooManyWays(open));
+    }
+
+    /** See {@link #noteCaseOfSingle}. */
+    private boolean failsByItsOwnName(String type) {
+        var general = Visibility.general(type);
+        return general != null && forbidden.contains(type) && !forbidden.contains(general);
+    }
+
+    /** Why nobody knows whether there is something that fails the run; null where that is known. */
+    String whyUndecided() {
+        return undecidedFailures.isEmpty() ? null : tooManyWays(undecidedFailures);
+    }
+
+    /** The types of which nobody knows whether there are any, forbidden or not. */
+    Set<String> undecided() {
+        return Set.copyOf(undecided);
     }
 
     private void warn(String type, Supplier<String> text) {
@@ -77,7 +102,7 @@ final class Anomalies {
         return forbidden.contains(type) || forbidden.contains(Visibility.general(type));
     }
 
-    static String tooManyWays(Collection<String> types) {
+    private static String tooManyWays(Collection<String> types) {
         return "there are too many ways through the transactions to tell whether one is a "
                 + String.join(" or a ", types);
     }

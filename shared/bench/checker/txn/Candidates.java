@@ -57,11 +57,26 @@ final class Candidates {
     /** The place of the first write that {@code reader} may have missed, or {@link #NEVER}. */
     int firstMissed(int reader) {
         int missed = NEVER;
-        for (int step = txns.firstStep(reader); step < txns.endStep(reader); step++) {
-            int version = txns.version(step);
-            if (!txns.isRead(step) || !txns.isExternal(step) || version == Transactions.UNWRITTEN) continue;
-            missed = Math.min(missed, version == Transactions.NOTHING ? first[txns.key(step)] : next[version]);
-        }
+        for (int step = txns.firstStep(reader); step < txns.endStep(reader); step++)
+            missed = Math.min(missed, firstMissedBy(step));
         return missed <= order.place(reader) ? missed : NEVER;
+    }
+
+    private int firstMissedBy(int step) {
+        int version = txns.version(step);
+        if (!txns.isRead(step) || !txns.isExternal(step) || version == Transactions.UNWRITTEN) return NEVER;
+        return version == Transactions.NOTHING ? first[txns.key(step)] : next[version];
+    }
+
+    /** Whether {@code earlier} read the same wherever {@code reader} may have missed a write that {@code earlier} knew of. */
+    boolean readsAlike(int reader, int earlier) {
+        for (int step = txns.firstStep(reader); step < txns.endStep(reader); step++) {
+            if (firstMissedBy(step) > order.place(earlier)) continue;
+            int its = txns.externalRead(earlier, txns.key(step));
+            if (its < 0
+                    || txns.version(its) != txns.version(step)
+                    || !txns.step(its).equals(txns.step(step))) return false;
+        }
+        return true;
     }
 }

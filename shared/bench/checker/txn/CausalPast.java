@@ -5,12 +5,14 @@ import static bench.checker.txn.DependencyGraph.RW;
 import static bench.checker.txn.DependencyGraph.WR;
 
 import java.util.Arrays;
+import java.util.BitSet;
+import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 
 /**
  * Whom a transaction knows of: whose writes it read, whose writes those had read, and so on; the nearest first. All that it read
  * from are found, and all others that matter. In a history that is right those are few; where they are not, the search for them
- * is {@link #isCutOff cut off} some day.
+ * is {@link #isCutOff cut off} some day. Those that it read from are found even then.
  */
 final class CausalPast {
     static final int NONE = -1;
@@ -27,9 +29,10 @@ final class CausalPast {
     private int[] known = new int[64];
     private int count;
     private long found; // in all searches
+    private boolean isCutOff;
     private int search;
     private Components order;
-    private int from;
+    private int from; // the place in that order from which on anybody matters
 
     /** @param ofSessions whether a transaction knows of the earlier ones of its process, and what they knew */
     CausalPast(Transactions txns, Dependencies dependencies, boolean ofSessions) {
@@ -52,31 +55,52 @@ final class CausalPast {
         int before = NONE;
         for (int transaction : txns.sessions()) {
             if (before != NONE && txns.process(before) == txns.process(transaction)) previous[transaction] = before;
-            before = transaction;
+            if (txns.isOk(transaction)) before = transaction; // as in TimeOrder
         }
         return previous;
     }
 
     /**
-     * Turns to another transaction.
+     * Turns to each transaction that may have missed a write. Behind one that missed nothing there is nothing to find for who
+     * read the same: so a replica that lags for long does not cost a walk through all that time for each of its readers.
      *
-     * @param order that all who know of one another agree with
-     * @param from the place in it from which on anybody matters
+     * @param candidates by an order that all who know of one another agree with
+     * @param hasMissed whether the transaction, whose turn it is, missed a write of those it {@linkplain #known knows}
+     * @return whether any did
      */
-    void find(int reader, Components order, int from) {
-        this.order = order;
-        this.from = from;
+    boolean examineEach(Candidates candidates, IntPredicate hasMissed) {
+        order = candidates.order();
+        var cleared = new BitSet();
+        boolean hasAnyMissed = false;
+        for (int reader = 0; reader < txns.count(); reader++) {
+            from = txns.isOk(reader) ? candidates.firstMissed(reader) : Candidates.NEVER;
+            if (from == Candidates.NEVER) continue;
+            find(reader, candidates, cleared);
+            if (hasMissed.test(reader)) hasAnyMissed = true;
+            else cleared.set(reader);
+        }
+        return hasAnyMissed;
+    }
+
+    private void find(int reader, Candidates candidates, BitSet cleared) {
         count = 0;
         search++;
         add(reader, reader, NONE);
-        for (int i = 0; i < count && !isCutOff(); i++) {
-            int knowing = known[i];
-            for (int step = txns.firstStep(knowing); step < txns.endStep(knowing); step++)
-                if (isSight(txns, step)) add(txns.writer(txns.version(step)), knowing, step);
-            if (previous[knowing] != NONE) add(previous[knowing], knowing, NONE);
-            for (int step = txns.firstStep(knowing); step < txns.endStep(knowing); step++)
-                if (isSight(txns, step)) addContained(knowing, step);
+        addSources(reader);
+        for (int i = 1; i < count && !isCutOff; i++) {
+            if (cleared.get(known[i]) && candidates.readsAlike(reader, known[i])) continue;
+            if (found > MOST) isCutOff = true;
+            else addSources(known[i]);
         }
+    }
+
+    /** Those that it knows of at first hand. */
+    private void addSources(int knowing) {
+        for (int step = txns.firstStep(knowing); step < txns.endStep(knowing); step++)
+            if (isSight(txns, step)) add(txns.writer(txns.version(step)), knowing, step);
+        if (previous[knowing] != NONE) add(previous[knowing], knowing, NONE);
+        for (int step = txns.firstStep(knowing); step < txns.endStep(knowing); step++)
+            if (isSight(txns, step)) addContained(knowing, step);
     }
 
     /** Whether this is a read of what another transaction left, and that did not fail. */
@@ -94,7 +118,7 @@ final class CausalPast {
     /** Who reads a list sees the earlier elements too. */
     private void addContained(int knowing, int read) {
         int version = dependencies.contained(txns.version(read));
-        for (; version >= 0 && !isCutOff(); version = dependencies.contained(version))
+        for (; version >= 0; version = dependencies.contained(version))
             if (!txns.isFailed(txns.writer(version))) add(txns.writer(version), knowing, read);
     }
 
@@ -110,7 +134,7 @@ final class CausalPast {
 
     /** Whether so many were found that the search has ended: whom somebody knows of may be missing. */
     boolean isCutOff() {
-        return found > MOST;
+        return isCutOff;
     }
 
     /** Those it knows of. */

@@ -252,10 +252,17 @@ public final class ConsistencyModels {
 
     /** What a history with these anomalies says of the models that a history can say anything of. */
     public static Models leftBy(Collection<String> anomalies) {
+        return leftBy(anomalies, List.of());
+    }
+
+    /** The same where it may have the {@code undecided} ones too: a model that forbids those is neither out nor left. */
+    public static Models leftBy(Collection<String> anomalies, Collection<String> undecided) {
+        var inDoubt = ruledOutBy(undecided);
         var ruledOut = ruledOutBy(anomalies);
         var out = REPORTED.stream().filter(ruledOut::contains).toList();
-        var possible =
-                REPORTED.stream().filter(model -> !ruledOut.contains(model)).toList();
+        var possible = REPORTED.stream()
+                .filter(model -> !ruledOut.contains(model) && !inDoubt.contains(model))
+                .toList();
         return new Models(
                 out.stream()
                         .filter(model -> out.stream().noneMatch(other -> isStronger(model, other)))

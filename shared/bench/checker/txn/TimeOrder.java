@@ -14,7 +14,8 @@ final class TimeOrder {
     private TimeOrder() {}
 
     /**
-     * Each transaction leads to the next of its process.
+     * Each ok transaction leads to those of its process up to the next ok one. One of unknown outcome leads to none: it may
+     * take effect when its process has long gone on.
      *
      * @param byProcess those that count, as {@link Transactions#byProcess} or {@link Transactions#sessions} has them
      */
@@ -23,7 +24,7 @@ final class TimeOrder {
         for (int transaction : byProcess) {
             if (before >= 0 && txns.process(before) == txns.process(transaction))
                 graph.add(before, transaction, PROCESS);
-            before = transaction;
+            if (txns.isOk(transaction)) before = transaction;
         }
     }
 

@@ -181,7 +181,7 @@ final class Transactions {
         return byProcess;
     }
 
-    /** The same, and after them the one of unknown outcome that a process may have ended with. */
+    /** The same, and among them those of unknown outcome. */
     int[] sessions() {
         return sessions;
     }

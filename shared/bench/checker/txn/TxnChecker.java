@@ -85,12 +85,12 @@ abstract sealed class TxnChecker implements Checker<Txn> permits RegisterChecker
         var anomalies = new Anomalies(forbidden, unwanted);
         var dependencies = examine(txns, history.installations(), anomalies);
         noteLostUpdates(txns, anomalies);
-        var undecided = noteCycles(txns, dependencies, anomalies);
+        noteCycles(txns, dependencies, anomalies);
         Sessions.note(txns, dependencies, anomalies);
         Convergence.note(txns, history.finalPhase(), anomalies);
         sharing.note(txns, anomalies);
-        var vacuous = Optional.ofNullable(sharing.whyVacuous(txns)).orElse(undecided);
-        return new Findings(anomalies.list(), vacuous, null, null, anomalies.phenomena());
+        var vacuous = Optional.ofNullable(sharing.whyVacuous(txns)).orElse(anomalies.whyUndecided());
+        return new Findings(anomalies.list(), vacuous, null, null, anomalies.phenomena(), anomalies.undecided());
     }
 
     private record Read(int key, Object value) {}
@@ -132,11 +132,8 @@ abstract sealed class TxnChecker implements Checker<Txn> permits RegisterChecker
         return false;
     }
 
-    /**
-     * First the cycles that Maelstrom finds too; then, of every kind, those that are seen by all that is known. Returns why it is
-     * not known whether there are such that fail the run, or null.
-     */
-    private String noteCycles(Transactions txns, Dependencies dependencies, Anomalies anomalies) {
+    /** First the cycles that Maelstrom finds too; then, of every kind, those that are seen by all that is known. */
+    private void noteCycles(Transactions txns, Dependencies dependencies, Anomalies anomalies) {
         var all = graph(txns, edges -> {
             dependencies.addTo(edges);
             dependencies.addBeyondTo(edges);
@@ -144,13 +141,14 @@ abstract sealed class TxnChecker implements Checker<Txn> permits RegisterChecker
         });
         if (all.isAcyclic()) { // then what Maelstrom sees of it is, too
             Visibility.note(txns, dependencies, all, anomalies); // but readers may know more of the order of versions
-            return null;
+            return;
         }
         var seenByMaelstrom = graph(txns, edges -> {
             dependencies.addTo(edges);
             TimeOrder.addProcessOrder(txns, txns.byProcess(), edges);
         });
         var seen = new CycleSearch(seenByMaelstrom, txns.count(), forbidden).search();
+        anomalies.noteUndecided(seen.undecided());
         for (var cycle : seen.cycles())
             anomalies.note(
                     cycle.name(), txns.evidence(cycle.transactions()), () -> cycle.tell(txns, dependencies::because));
@@ -162,9 +160,7 @@ abstract sealed class TxnChecker implements Checker<Txn> permits RegisterChecker
                         cycle.name(),
                         txns.evidence(cycle.transactions()),
                         () -> cycle.tell(txns, dependencies::because));
-        if (!seen.undecided().isEmpty()) return Anomalies.tooManyWays(seen.undecided());
-        anomalies.warnUndecided(known.undecided());
-        return null;
+        anomalies.noteUndecidedBeyond(known.undecided());
     }
 
     /** These dependencies, and the order in real time. */

@@ -75,29 +75,21 @@ final class Visibility {
      */
     static void note(Transactions txns, Dependencies dependencies, DependencyGraph all, Anomalies anomalies) {
         var none = new Anomalies(Set.of(), Set.of());
-        if (!new Visibility(txns, dependencies, none, true).note(all)) return; // as usual; that has the other cases too
+        var widest = new Visibility(txns, dependencies, none, true); // it has the other cases too
+        if (!widest.note(all) && none.undecided().isEmpty()) return; // as usual
         if (!new Visibility(txns, dependencies, anomalies, false).note(all))
             new Visibility(txns, dependencies, anomalies, true).note(all);
     }
 
-    /** Returns whether there was anything to note, were it that it takes too long to tell. */
+    /** Returns whether a case was found. Where none was, and it takes too long to tell, notes that. */
     private boolean note(DependencyGraph all) {
-        boolean isNoted = false;
         var candidates = new Candidates(txns, new Components(all, types));
-        for (int reader = 0; reader < txns.count(); reader++)
-            if (findPast(reader, candidates)) isNoted |= noteGravest(reader);
+        boolean isNoted = past.examineEach(candidates, this::noteGravest);
         boolean isOrderKnown = dependencies instanceof ListDependencies;
         if (!isOrderKnown) isNoted |= noteCycles(all.only(types), candidates, isNoted);
-        if (isNoted || !isUndecided && !past.isCutOff()) return isNoted;
-        anomalies.warnUndecided(Set.of(ofSessions ? "causality-violation-process" : "causality-violation"));
-        return true;
-    }
-
-    /** Returns whether there is anybody whom this transaction knows of and may have missed a write of. */
-    private boolean findPast(int reader, Candidates candidates) {
-        int from = txns.isOk(reader) ? candidates.firstMissed(reader) : Candidates.NEVER;
-        if (from != Candidates.NEVER) past.find(reader, candidates.order(), from);
-        return from != Candidates.NEVER;
+        if (!isNoted && (isUndecided || past.isCutOff()))
+            anomalies.noteUndecidedBeyond(Set.of(ofSessions ? "causality-violation-process" : "causality-violation"));
+        return isNoted;
     }
 
     // ---- older versions ----
@@ -171,7 +163,7 @@ final class Visibility {
      */
     private boolean noteCycles(DependencyGraph.Builder edges, Candidates candidates, boolean isNoted) {
         var orders = new ArrayList<CausalOrder>();
-        for (long ordered = 0; ordered < MOST_ORDERED && !past.isCutOff(); ordered += txns.count()) {
+        for (long ordered = 0; ordered < MOST_ORDERED; ordered += txns.count()) {
             if (candidates.order().isCyclic()) {
                 var cycles = new CycleSearch(edges.build(txns.count()), txns.count(), NAMES).search();
                 for (var cycle : cycles.cycles()) note(cycle, orders);
@@ -179,7 +171,8 @@ final class Visibility {
                 if (!cycles.undecided().isEmpty()) break;
             }
             int known = orders.size();
-            if (!isNoted) addOrders(candidates, orders);
+            var soFar = candidates.order();
+            if (!isNoted && !past.isCutOff()) past.examineEach(candidates, reader -> addOrders(reader, soFar, orders));
             if (orders.size() == known) return false;
             for (var order : orders.subList(known, orders.size()))
                 edges.add(txns.writer(order.before), txns.writer(order.after), WW_CAUSAL);
@@ -189,19 +182,21 @@ final class Visibility {
         return false;
     }
 
-    /** Adds which versions must have been there before those that were read, where the order has it the other way round. */
-    private void addOrders(Candidates candidates, List<CausalOrder> orders) {
-        for (int reader = 0; reader < txns.count(); reader++) {
-            if (!findPast(reader, candidates)) continue;
-            for (int writer : past.known().toArray())
-                for (int write = txns.firstStep(writer); write < txns.endStep(writer); write++) {
-                    int read = readOf(reader, write);
-                    boolean isOfAnother =
-                            read != NONE && CausalPast.isSight(txns, read) && txns.version(read) != txns.version(write);
-                    if (isOfAnother && candidates.order().mayPrecede(txns.writer(txns.version(read)), writer))
-                        orders.add(new CausalOrder(txns.version(write), txns.version(read), reader));
-                }
-        }
+    /**
+     * Adds which versions must have been there before those that {@code reader} read, where the order has it the other way
+     * round. Returns whether there are any.
+     */
+    private boolean addOrders(int reader, Components order, List<CausalOrder> orders) {
+        int before = orders.size();
+        for (int writer : past.known().toArray())
+            for (int write = txns.firstStep(writer); write < txns.endStep(writer); write++) {
+                int read = readOf(reader, write);
+                boolean isOfAnother =
+                        read != NONE && CausalPast.isSight(txns, read) && txns.version(read) != txns.version(write);
+                if (isOfAnother && order.mayPrecede(txns.writer(txns.version(read)), writer))
+                    orders.add(new CausalOrder(txns.version(write), txns.version(read), reader));
+            }
+        return orders.size() > before;
     }
 
     private void note(Cycle cycle, List<CausalOrder> orders) {
