@@ -35,6 +35,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -63,6 +64,9 @@ import picocli.CommandLine.Spec;
 final class CheckCommand implements Callable<Integer> {
     private static final int DEFAULT_SEEDS = 20;
     private static final String INTERRUPTED = "Interrupted: this is what was seen by then.";
+    private static final String JBANG_FAILS = "jbang run fails";
+    private static final Set<String> OF_THE_SOURCE =
+            Set.of(Simulation.HAZARD, Simulation.NOT_DETERMINISTIC, JBANG_FAILS);
 
     @Spec
     private CommandSpec spec;
@@ -260,7 +264,7 @@ final class CheckCommand implements Callable<Integer> {
         var shared = Repository.root().resolve("shared");
         var refusals = NodeSource.read(job.target.file()).refusedByJBang(shared);
         if (refusals.isEmpty()) return job;
-        var warning = Anomaly.warns("jbang run fails", refusals.size(), String.join("\n        ", refusals));
+        var warning = Anomaly.warns(JBANG_FAILS, refusals.size(), String.join("\n        ", refusals));
         var anomaly = strict ? warning.strict() : warning;
         long first = seeds().getFirst();
         Runner runner = (workload, trial, seed) -> {
@@ -273,21 +277,28 @@ final class CheckCommand implements Callable<Integer> {
 
     private SearchResult search(Job job, Table table) throws SourceProblem {
         var made = job.simulated.orElseThrow();
+        var flaws = flawsOfTheSource(job);
         long beganNanos = System.nanoTime();
         var found = searching.search(job.target, job.trials, made.nodes, seed, table);
         double wallSeconds = (System.nanoTime() - beganNanos) / 1e9;
-        var result = SearchResult.of(job.target.name(), job.target.file().toString(), found, wallSeconds);
-        table.print(result, result.failed() ? replay(job.target, result) : "");
+        var result = SearchResult.of(job.target.name(), job.target.file().toString(), found, wallSeconds)
+                .with(flaws);
+        var failure = result.failure();
+        var replay = failure == null ? "" : replay(job.target, failure.schedule()) + failure.seed();
+        table.print(result, replay);
         if (interrupted) table.print(List.of(INTERRUPTED));
-        if (!result.failed() || interrupted || noStory) return result;
+        if (failure == null || interrupted || noStory) return result;
         return new Explainer(table, made.source, made.nodes, trace)
-                .explain(job.target.name(), List.of(found.failure().orElseThrow()), replay(job.target, result))
-                .map(result::with)
-                .orElse(result);
+                .explain(result, found.failure().orElseThrow(), replay);
     }
 
-    private String replay(Target target, SearchResult failed) {
-        return replay(target, failed.failure().schedule()) + failed.failure().seed();
+    /** What any check says of it with its first seed: two runs as small as a search's would often agree by luck. */
+    private List<Anomaly> flawsOfTheSource(Job job) {
+        var trial = job.trials.getFirst();
+        var outcome = job.runner.run(Workloads.named(trial.options().workload()), trial, seeds().getFirst());
+        return outcome.orElseThrow().anomalies().stream()
+                .filter(anomaly -> OF_THE_SOURCE.contains(anomaly.type()))
+                .toList();
     }
 
     /** Such runs take long, and no further one would change the verdict. */

@@ -1,5 +1,7 @@
 package bench;
 
+import bench.checker.Anomaly;
+import bench.report.SearchResult;
 import bench.report.StageResult;
 import bench.report.Table;
 import bench.run.Failure;
@@ -8,17 +10,17 @@ import bench.run.Simulation;
 import bench.run.Trial;
 import bench.run.Verdict;
 import bench.source.NodeSource;
+import bench.source.Nodes;
 import bench.source.SourceProblem;
 import bench.story.Investigation;
 import bench.story.Investigation.Found;
+import bench.story.Investigation.Unrepeatable;
 import bench.story.Story;
 import bench.story.Storyteller;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Supplier;
 import java.util.stream.IntStream;
-import node.Node;
 
 /** Tells the stories of failures, and shows on a terminal that it is at work. */
 final class Explainer {
@@ -30,7 +32,7 @@ final class Explainer {
 
     private final Table table;
     private final NodeSource source;
-    private final Supplier<Node> nodes;
+    private final Nodes nodes;
     private final boolean all;
 
     /**
@@ -38,7 +40,7 @@ final class Explainer {
      * @param nodes what it makes
      * @param all whether all that happened is told too
      */
-    Explainer(Table table, NodeSource source, Supplier<Node> nodes, boolean all) {
+    Explainer(Table table, NodeSource source, Nodes nodes, boolean all) {
         this.table = table;
         this.source = source;
         this.nodes = nodes;
@@ -60,9 +62,38 @@ final class Explainer {
                         .filter(outcome -> outcome.seed() == seed && outcome.verdict() == Verdict.FAIL)
                         .map(outcome -> new Failure(trials.get(i), outcome)))
                 .toList();
-        return explain(failed.stage(), failures, replay + seed)
-                .map(failed::with)
-                .orElse(failed);
+        try {
+            return explain(failed.stage(), failures, replay + seed)
+                    .map(failed::with)
+                    .orElse(failed);
+        } catch (Unrepeatable e) {
+            var outcome = failures.getFirst().outcome();
+            return failed.with(outcome, tellUnrepeatable(outcome));
+        }
+    }
+
+    /**
+     * Tells why the run failed that a search has found.
+     *
+     * @param replay the command that tells this again
+     */
+    SearchResult explain(SearchResult failed, Failure failure, String replay) throws SourceProblem {
+        try {
+            return explain(failed.stage(), List.of(failure), replay)
+                    .map(failed::with)
+                    .orElse(failed);
+        } catch (Unrepeatable e) {
+            return failed.with(List.of(tellUnrepeatable(failure.outcome())));
+        }
+    }
+
+    /** What was found stands, since it did happen. Returns what is known besides. */
+    private Anomaly tellUnrepeatable(Outcome outcome) {
+        var anomaly = Simulation.notDeterministic("outcomes", nodes);
+        table.print(List.of(
+                "    " + anomaly.type() + ": " + anomaly.text(),
+                NO_STORY + Storyteller.whyNone(outcome.with(anomaly)).orElseThrow()));
+        return anomaly;
     }
 
     /**
@@ -73,7 +104,7 @@ final class Explainer {
      * @param replay the command that tells this again
      * @return nothing where none has a story, or where it was interrupted too early
      */
-    Optional<Story> explain(String name, List<Failure> failures, String replay) throws SourceProblem {
+    private Optional<Story> explain(String name, List<Failure> failures, String replay) throws SourceProblem {
         var told = failures.stream()
                 .filter(failure -> Storyteller.whyNone(failure.outcome()).isEmpty())
                 .min(Comparator.comparing(failure -> Storyteller.isOfLimit(failure.outcome())));
@@ -89,8 +120,7 @@ final class Explainer {
 
     /** Where one is not, the node's other runs are not to be trusted either. */
     private static boolean isRepeatable(Failure failure) {
-        return failure.outcome().anomalies().stream()
-                .noneMatch(anomaly -> anomaly.type().equals(Simulation.NOT_DETERMINISTIC));
+        return !failure.outcome().failsFor(Simulation.NOT_DETERMINISTIC);
     }
 
     private Optional<Story> investigate(String name, Failure failure, String replay) throws SourceProblem {

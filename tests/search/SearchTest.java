@@ -74,8 +74,10 @@ final class SearchTest {
 
     @Test
     void losesAMessageWhereThatIsAsked() {
-        var toldOnce = "check " + NODES + "told-once.java -w broadcast --node-count 2 --search --faults loss";
-        Check.run(toldOnce.split(" ")).failsWith("    lost: ", "--schedule 2x2/lost-n", "lost on the way");
+        var toldOnce = "check " + NODES + "told-once.java -w broadcast --node-count 2 --search";
+        Check.run((toldOnce + " --time 4").split(" ")).passes();
+        Check.run((toldOnce + " --faults loss").split(" "))
+                .failsWith("    lost: ", "--schedule 2x2/lost-n", "lost on the way");
     }
 
     /** Echoes make no difference to each other, so there are few orders. */

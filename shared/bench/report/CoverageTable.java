@@ -1,6 +1,7 @@
 package bench.report;
 
 import bench.search.Coverage;
+import bench.world.Scheduler;
 import java.io.PrintWriter;
 import java.util.Locale;
 
@@ -19,8 +20,9 @@ final class CoverageTable {
         out.println(HEADER);
         for (var row : result.coverage()) out.println(line(row));
         long orders = result.coverage().stream().mapToLong(Coverage::orders).sum();
-        boolean isWhole = result.coverage().stream().allMatch(Coverage::isWhole);
+        boolean isWhole = result.coverage().stream().allMatch(Coverage::isWhole) && result.endlessRuns() == 0;
         out.printf(Locale.ROOT, isWhole ? "    all %,d orders%n" : "    %,d orders%n", orders);
+        printUnjudged(result);
         if (!result.failed()) out.print(Coverage.LIMITS.indent(4));
         if (isWhole) return;
         if (result.rowsNotBegun() > 0)
@@ -31,9 +33,20 @@ final class CoverageTable {
             out.println("    left out: orders of messages that timers sent, while no operation's were under way");
     }
 
+    private void printUnjudged(SearchResult result) {
+        if (result.vacuousRuns() > 0)
+            out.printf(Locale.ROOT, "    %,d of the runs show nothing%n", result.vacuousRuns());
+        if (result.endlessRuns() > 0)
+            out.printf(
+                    Locale.ROOT,
+                    "    %,d of the runs never went quiet: given up after %,d steps, and not judged%n",
+                    result.endlessRuns(),
+                    Scheduler.MOST_STEPS);
+    }
+
     private static String line(Coverage row) {
         var seen = row.isWhole() ? "all" : row.wholeCases() + " of " + row.cases();
-        if (row.begunCases() == 0) seen = "not begun";
+        if (row.begunCases() == 0) seen = row.isEndless() ? "never quiet" : "not begun";
         var bound = row.isWhole() || row.missed() == 1
                 ? ""
                 : String.format(Locale.ROOT, "%6.2f %%", 100 * (1 - row.missed()));

@@ -1,12 +1,13 @@
 package bench.report;
 
 import bench.checker.Anomaly;
-import bench.run.Verdict;
 import bench.search.Coverage;
 import bench.search.Search;
 import bench.story.Story;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import java.util.List;
-import java.util.Locale;
+import java.util.stream.Stream;
 
 /**
  * What a search has seen of one stage or file. This is what {@code --json} writes, names in snake case.
@@ -14,16 +15,24 @@ import java.util.Locale;
  * @param stage the stage's id, or the file's name where it is none
  * @param runs how many were made
  * @param oks operations answered with ok, over all runs
+ * @param vacuousRuns how many showed nothing
+ * @param endlessRuns how many were given up since they never went quiet
+ * @param vacuous why the search shows nothing; null where it shows something
+ * @param flaws what is wrong with the source, whatever happens in one run
  * @param failure null where none was found
  * @param story why it failed; null where it did not, or where there is no story to tell
  */
+@JsonPropertyOrder({"stage", "file", "verdict"}) // what is read first
 public record SearchResult(
         String stage,
         String file,
-        String verdict,
         long runs,
         long oks,
+        long vacuousRuns,
+        long endlessRuns,
+        String vacuous,
         List<Coverage> coverage,
+        List<Flaw> flaws,
         Failure failure,
         Story story,
         double wallS)
@@ -36,16 +45,21 @@ public record SearchResult(
      */
     public record Failure(long seed, String schedule, String type, String text) {}
 
+    /** @param fails false of a warning */
+    public record Flaw(String type, String text, boolean fails) {}
+
     /** @param found what the search came to */
     public static SearchResult of(String stage, String file, Search.Result found, double wallSeconds) {
-        var verdict = found.failure().isPresent() ? Verdict.FAIL : found.oks() == 0 ? Verdict.VACUOUS : Verdict.PASS;
         return new SearchResult(
                 stage,
                 file,
-                verdict.name().toLowerCase(Locale.ROOT),
                 found.runs(),
                 found.oks(),
+                found.vacuousRuns(),
+                found.endlessRuns(),
+                found.vacuous().orElse(null),
                 found.coverage(),
+                List.of(),
                 found.failure().map(SearchResult::failure).orElse(null),
                 null,
                 wallSeconds);
@@ -62,21 +76,46 @@ public record SearchResult(
 
     /** Of how many sizes and mishaps nothing is known, since the search was over. */
     long rowsNotBegun() {
-        return coverage.stream().filter(row -> row.begunCases() == 0).count();
+        return coverage.stream()
+                .filter(row -> row.begunCases() == 0 && !row.isEndless())
+                .count();
     }
 
     /** The same, with the reason why it failed. */
     public SearchResult with(Story story) {
-        return new SearchResult(stage, file, verdict, runs, oks, coverage, failure, story, wallS);
+        return with(flaws, story);
+    }
+
+    /** The same, with those of these flaws that it does not tell of yet. */
+    public SearchResult with(List<Anomaly> anomalies) {
+        var more = anomalies.stream()
+                .filter(anomaly -> !tellsOf(anomaly.type()))
+                .map(anomaly -> new Flaw(
+                        anomaly.type(), Excerpt.kept(anomaly.text()), anomaly.severity() == Anomaly.Severity.FAILS));
+        return with(Stream.concat(flaws.stream(), more).toList(), story);
+    }
+
+    private boolean tellsOf(String type) {
+        return failure != null && failure.type.equals(type) || flaws.stream().anyMatch(flaw -> flaw.type.equals(type));
+    }
+
+    private SearchResult with(List<Flaw> flaws, Story story) {
+        return new SearchResult(
+                stage, file, runs, oks, vacuousRuns, endlessRuns, vacuous, coverage, flaws, failure, story, wallS);
+    }
+
+    @JsonProperty
+    public String verdict() {
+        return failed() ? "fail" : showsNothing() ? "vacuous" : "pass";
     }
 
     @Override
     public boolean failed() {
-        return failure != null;
+        return failure != null || flaws.stream().anyMatch(Flaw::fails);
     }
 
     @Override
     public boolean showsNothing() {
-        return failure == null && oks == 0;
+        return !failed() && vacuous != null;
     }
 }

@@ -52,6 +52,16 @@ public record StageResult(
         return new StageResult(stage, file, runs, story, wallS);
     }
 
+    /** This result, in which {@code anomaly} is to be said as well of one of its outcomes. */
+    public StageResult with(Outcome outcome, Anomaly anomaly) {
+        var amended = runs.stream()
+                .map(run -> run.stream()
+                        .map(one -> one == outcome ? one.with(anomaly) : one)
+                        .toList())
+                .toList();
+        return new StageResult(stage, file, amended, story, wallS);
+    }
+
     private Stream<Outcome> outcomes() {
         return runs.stream().flatMap(List::stream);
     }

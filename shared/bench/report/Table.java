@@ -128,12 +128,14 @@ public final class Table {
                         ? ""
                         : "; " + notBegun + " of " + result.coverage().size() + " rows not begun");
         new CoverageTable(out).print(result);
+        for (var flaw : result.flaws())
+            out.printf("    %s%s: %s%n", flaw.fails() ? "" : "warning: ", flaw.type(), Excerpt.shown(flaw.text()));
         var failure = result.failure();
         if (failure != null) {
             out.printf("    %s: %s%n", failure.type(), Excerpt.shown(failure.text()));
             out.printf("        replay: %s%n", replay);
         }
-        if (result.showsNothing()) out.println("    nothing is shown: not one operation succeeded");
+        if (result.showsNothing()) out.println("    nothing is shown: " + Excerpt.shown(result.vacuous()));
         out.flush();
     }
 

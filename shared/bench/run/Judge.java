@@ -159,7 +159,7 @@ public final class Judge {
     }
 
     /** Kafka's clients crash on purpose: no node could answer that, though Maelstrom counts it as unanswered. */
-    private static boolean isCrash(Op<?> op) {
+    public static boolean isCrash(Op<?> op) {
         return op.f().equals("crash");
     }
 

@@ -43,6 +43,12 @@ public record Outcome(long seed, History<?> history, Judge.Opinion opinion, Stat
         return anomalies().stream().anyMatch(anomaly -> anomaly.type().equals(NODE_FAILURE));
     }
 
+    /** Whether an anomaly of this type fails it. */
+    public boolean failsFor(String type) {
+        return anomalies().stream()
+                .anyMatch(anomaly -> anomaly.type().equals(type) && anomaly.severity() == Anomaly.Severity.FAILS);
+    }
+
     /** This run without its history, for those who run thousands. */
     public Outcome withoutHistory() {
         return new Outcome(seed, new History<>(List.of()), opinion, stats, log);

@@ -22,7 +22,7 @@ import node.Node;
 /** Runs a trial in virtual time: the same nodes, options and seed give the same history, byte for byte, anywhere. */
 public final class Simulation {
     /** The type of a warning that no history shows: a node's source looks as if one seed could give many. */
-    private static final String HAZARD = "hazard";
+    public static final String HAZARD = "hazard";
 
     /** The type of an anomaly that no one history shows: another run of the same seed gave another. */
     public static final String NOT_DETERMINISTIC = "not deterministic";
@@ -124,11 +124,14 @@ public final class Simulation {
         var difference = once.hasNodeFailure()
                 ? Optional.<String>empty()
                 : difference(once, run(nodes.reloader().get(), workload, trial, seed));
-        var hazards = nodes.hazards();
-        once = withHazards(once, hazards, trial);
-        return difference.isPresent()
-                ? once.with(Anomaly.fails(NOT_DETERMINISTIC, 1, TWO + difference.get() + ": " + cause(hazards)))
-                : once;
+        once = withHazards(once, nodes.hazards(), trial);
+        return difference.isPresent() ? once.with(notDeterministic(difference.get(), nodes)) : once;
+    }
+
+    /** @param what of which one seed gave two, in the plural */
+    public static Anomaly notDeterministic(String what, Supplier<? extends Node> nodes) {
+        var hazards = nodes instanceof Nodes ofSource ? ofSource.hazards() : List.<String>of();
+        return Anomaly.fails(NOT_DETERMINISTIC, 1, TWO + what + ": " + cause(hazards));
     }
 
     /** What no two runs of a seed may differ in. Traffic is more than a history shows, and verdicts depend on it. */

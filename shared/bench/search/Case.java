@@ -1,6 +1,8 @@
 package bench.search;
 
 import bench.run.Failure;
+import bench.run.Judge.Opinion;
+import bench.run.Outcome;
 import bench.run.Schedule;
 import bench.run.Simulation;
 import bench.run.Trial;
@@ -37,9 +39,10 @@ final class Case {
      * @param gambles runs at random
      * @param missed the chance that a bug that needs {@link #DEPTH} steps in their order was not seen at random
      * @param runs how many there were
-     * @param oks how many operations succeeded in them
+     * @param endless how many of them were given up since they never went quiet
      */
-    record Seen(boolean isWhole, boolean isRestrained, long orders, long gambles, double missed, long runs, long oks) {}
+    record Seen(
+            boolean isWhole, boolean isRestrained, long orders, long gambles, double missed, long runs, long endless) {}
 
     private final Supplier<? extends Node> nodes;
     private final Trial trial;
@@ -57,7 +60,9 @@ final class Case {
     private long gambles;
     private long interruptions;
     private int longest; // of these runs, in choices
-    private long oks;
+    private long endless;
+    private final Yield told = new Yield();
+    private Yield untold = new Yield();
     private int mostChoices;
     private int mostSteps;
     private Seen seen;
@@ -86,6 +91,10 @@ final class Case {
         for (int i = 0; i < mostRuns && explorer.hasNext() && failure == null && !isOver.getAsBoolean(); i++) {
             var run = explorer.next();
             var scheduler = run(run);
+            if (run.hasDiverged()) {
+                if (failure == null) failure = divergence(scheduler);
+                return;
+            }
             explorer.learn(run, scheduler.happened());
             if (!scheduler.wasAbandoned()) seen++;
             isComplete &= !scheduler.wasTooLong();
@@ -94,6 +103,15 @@ final class Case {
         orders = Math.max(orders, seen);
         isExhausted = !explorer.hasNext();
         isWhole = isExhausted && isComplete && !isRestrained; // of the orders left out some may matter
+    }
+
+    /** It takes two runs to show, so whatever else one more run of these choices shows is beside the point. */
+    private Failure divergence(Scheduler scheduler) {
+        var diverged = trial.with(schedule.with(scheduler.choices()));
+        var run = Simulation.run(nodes, workload, diverged, seed);
+        var anomaly = Simulation.notDeterministic("courses after the same steps", nodes);
+        var opinion = new Opinion(run.opinion().findings(), List.of(anomaly), null);
+        return new Failure(diverged, new Outcome(seed, run.history(), opinion, run.stats(), run.log()));
     }
 
     /** Whether to go through the orders once more would show the same again. */
@@ -129,7 +147,8 @@ final class Case {
         var scheduler = new Scheduler(chooser, schedule.mishap(), null);
         var outcome = Simulation.explore(nodes, workload, trial, seed, scheduler);
         runs++;
-        outcome.ifPresent(judged -> oks += judged.stats().oks());
+        if (scheduler.wasAbandoned() && scheduler.wasTooLong()) endless++;
+        outcome.ifPresent(untold::add);
         outcome.filter(judged -> judged.verdict() == Verdict.FAIL)
                 .ifPresent(judged -> failure = new Failure(trial.with(schedule.with(scheduler.choices())), judged));
         for (var happened : scheduler.happened())
@@ -173,7 +192,9 @@ final class Case {
     /** Lets {@link #seen} tell of the runs since this was called last, too. */
     void tell() {
         double missed = Pct.missed(DEPTH, mostSteps, mostChoices, gambles);
-        seen = new Seen(isWhole, isRestrained, orders, gambles + interruptions, missed, runs, oks);
+        seen = new Seen(isWhole, isRestrained, orders, gambles + interruptions, missed, runs, endless);
+        told.add(untold);
+        untold = new Yield();
     }
 
     /** How many runs there were since {@link #tell} was called last. */
@@ -183,5 +204,10 @@ final class Case {
 
     Seen seen() {
         return seen;
+    }
+
+    /** Of the runs that {@link #seen} tells of. */
+    Yield shown() {
+        return told;
     }
 }

@@ -16,6 +16,7 @@ import java.util.Locale;
  * @param wholeCases of how many every order was seen that makes a difference, within the limits that a {@link Scheduler} and a
  *     {@link Schedule} set: messages are quicker than timers, and a mishap begins soon
  * @param isRestrained whether of orders in which only timers have part one was enough
+ * @param isEndless whether there are no cases since no run of this size went quiet
  * @param orders how many different ones were seen
  * @param gambles runs made at random
  * @param missed for the case of which least is known the chance that a bug which needs two steps in their order was not seen at
@@ -29,6 +30,7 @@ public record Coverage(
         int begunCases,
         int wholeCases,
         boolean isRestrained,
+        boolean isEndless,
         long orders,
         long gambles,
         double missed) {
@@ -65,6 +67,7 @@ public record Coverage(
                 (int) seen.stream().filter(some -> some.runs() > 0).count(),
                 (int) seen.stream().filter(Case.Seen::isWhole).count(),
                 seen.stream().anyMatch(Case.Seen::isRestrained),
+                false,
                 seen.stream().mapToLong(Case.Seen::orders).sum(),
                 seen.stream().mapToLong(Case.Seen::gambles).sum(),
                 seen.stream()
@@ -74,9 +77,9 @@ public record Coverage(
                         .orElse(0));
     }
 
-    /** Where the search was over before anybody knew which cases there are. */
-    static Coverage ofNothing(int nodes, int operations) {
-        return new Coverage(nodes, operations, "anything", 0, 0, 0, false, 0, 0, 1);
+    /** Where the search was over before anybody knew which cases there are, or no run came to its end. */
+    static Coverage ofNothing(int nodes, int operations, boolean isEndless) {
+        return new Coverage(nodes, operations, "anything", 0, 0, 0, false, isEndless, 0, 0, 1);
     }
 
     static String word(Mishap mishap) {

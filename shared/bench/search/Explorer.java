@@ -90,6 +90,7 @@ final class Explorer {
         }
 
         private int steps;
+        private boolean isAstray;
 
         @Override
         public int choose(List<Step> possible) {
@@ -97,12 +98,13 @@ final class Explorer {
         }
 
         private int follow(List<Step> possible) {
-            var step = path.get(++steps).taken;
-            int choice = possible.indexOf(step);
-            if (choice < 0)
-                throw new IllegalStateException(
-                        step + " should be possible after the same steps as before: " + possible);
-            return choice;
+            isAstray |= !possible.equals(path.get(steps).possible);
+            return isAstray ? 0 : possible.indexOf(path.get(++steps).taken);
+        }
+
+        /** Whether the same steps as in an earlier run led elsewhere, or to an end: then nothing can be learnt of it. */
+        boolean hasDiverged() {
+            return steps < planned;
         }
 
         private int goOn(List<Step> possible) {

@@ -16,6 +16,7 @@ import bench.world.Scheduler;
 import bench.world.Step.Begin;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -55,6 +56,8 @@ final class Scripts {
 
     private final Search.Subject subject;
     private final BooleanSupplier isOver;
+    private final Yield shown = new Yield();
+    private final Map<Trial, Long> endless = new HashMap<>();
     private Failure failure;
     private int runs;
 
@@ -71,6 +74,16 @@ final class Scripts {
     /** How many were made to try scripts. */
     int runs() {
         return runs;
+    }
+
+    /** Of those runs. A kind of operation that never succeeds may be in no others, since scripts are chosen by success. */
+    Yield shown() {
+        return shown;
+    }
+
+    /** How many scripts could not be {@linkplain #choose chosen} since their runs never went quiet. */
+    long endless(Trial trial) {
+        return endless.getOrDefault(trial, 0L);
     }
 
     /** How many are chosen at most. */
@@ -165,6 +178,7 @@ final class Scripts {
         var workload = Workloads.named(trial.options().workload());
         var outcome = Simulation.explore(subject.nodes(), workload, trial, seed, scheduler);
         runs++;
+        outcome.ifPresentOrElse(shown::add, () -> endless.merge(trial, 1L, Long::sum));
         outcome.filter(one -> one.verdict() == Verdict.FAIL).ifPresent(failed -> {
             var schedule = trial.schedule().orElseThrow().with(scheduler.choices());
             failure = new Failure(trial.with(schedule), failed);

@@ -52,8 +52,18 @@ public final class Search {
      * @param failure of the first case that has one, with no choice in it that could be left out
      * @param runs how many were made; those of later cases that went on meanwhile are not told of, nor what they showed
      * @param oks how many operations succeeded, over all runs
+     * @param vacuousRuns how many showed nothing
+     * @param endlessRuns how many were given up since they never went quiet
+     * @param vacuous why it is no pass that nothing was found
      */
-    public record Result(List<Coverage> coverage, Optional<Failure> failure, long runs, long oks) {}
+    public record Result(
+            List<Coverage> coverage,
+            Optional<Failure> failure,
+            long runs,
+            long oks,
+            long vacuousRuns,
+            long endlessRuns,
+            Optional<String> vacuous) {}
 
     /** A size, and all cases of it. */
     private record Level(int nodes, int operations, List<Case> cases) {}
@@ -259,26 +269,39 @@ public final class Search {
     }
 
     private Result result() {
+        var coverage = levels.stream()
+                .flatMap(this::coverage)
+                .filter(row -> failure == null || row.begunCases() > 0)
+                .toList();
+        var shown = new Yield();
+        shown.addKinds(scripts.shown());
+        for (var level : levels) level.cases.forEach(one -> shown.add(one.shown()));
         return new Result(
-                levels.stream()
-                        .flatMap(Search::coverage)
-                        .filter(row -> failure == null || row.begunCases() > 0)
-                        .toList(),
+                coverage,
                 Optional.ofNullable(failure).map(this::shrunk),
                 budget.runs(),
-                sum(Case.Seen::oks));
+                shown.oks(),
+                shown.vacuousRuns(),
+                levels.stream().mapToLong(this::endless).sum(),
+                failure != null ? Optional.empty() : neverQuiet(coverage).or(shown::whyVacuous));
     }
 
-    private long sum(ToLongFunction<Case.Seen> number) {
-        return levels.stream()
-                .flatMap(level -> level.cases.stream())
-                .map(Case::seen)
-                .mapToLong(number)
-                .sum();
+    private long endless(Level level) {
+        return scripts.endless(usual(level))
+                + level.cases.stream().mapToLong(one -> one.seen().endless()).sum();
     }
 
-    private static Stream<Coverage> coverage(Level level) {
-        if (level.cases.isEmpty()) return Stream.of(Coverage.ofNothing(level.nodes, level.operations));
+    private static Optional<String> neverQuiet(List<Coverage> coverage) {
+        return coverage.stream()
+                .filter(Coverage::isEndless)
+                .findFirst()
+                .map(row -> "no run of " + row.nodes() + " nodes and " + row.operations()
+                        + " operations went quiet: do the nodes pass messages on for ever?");
+    }
+
+    private Stream<Coverage> coverage(Level level) {
+        if (level.cases.isEmpty())
+            return Stream.of(Coverage.ofNothing(level.nodes, level.operations, endless(level) > 0));
         return level.cases.stream()
                 .collect(Collectors.groupingBy(
                         one -> Coverage.word(one.schedule().mishap()), LinkedHashMap::new, Collectors.toList()))
@@ -291,7 +314,7 @@ public final class Search {
     private Failure shrunk(Failure failure) {
         var schedule = failure.trial().schedule().orElseThrow();
         var unusual = schedule.unusual();
-        if (unusual.isEmpty()) return failure;
+        if (unusual.isEmpty() || failure.outcome().failsFor(Simulation.NOT_DETERMINISTIC)) return failure;
         var needed = DeltaDebugging.minimize(
                 unusual, some -> again(failure, schedule.usualBut(some)).isPresent());
         return again(failure, schedule.usualBut(needed)).orElse(failure);

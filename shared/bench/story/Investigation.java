@@ -41,6 +41,11 @@ public final class Investigation {
         if (shrinker != null) shrinker.stop();
     }
 
+    /** A run that failed went otherwise when it was made again, so there is none to tell of. */
+    public static final class Unrepeatable extends RuntimeException {
+        private static final long serialVersionUID = 1;
+    }
+
     /** What was found: a story, and the run that it tells of. */
     public record Found(Story story, History<?> history, Trace trace) {
         /** All that happened in that run. */
@@ -57,13 +62,15 @@ public final class Investigation {
      * @param replay the command that does all of this again
      * @param whenOneIsDone called after each run that it takes
      * @return nothing where it was stopped before it had a smaller run: to tell of one as large takes too long
+     * @throws Unrepeatable where more than the seed decides what the nodes do
      */
     public Optional<Found> investigate(String subject, Failure failure, String replay, Runnable whenOneIsDone)
             throws SourceProblem {
         var original = failure.outcome().history().ops().isEmpty()
                 ? new Failure(failure.trial(), run(failure.trial(), failure.seed(), null))
                 : failure;
-        var type = Storyteller.gravest(original.outcome()).type();
+        var type = Storyteller.gravest(failure.outcome()).type();
+        requireAlike(failure.outcome(), original.outcome(), type);
         if (LimitStory.isOf(type)) return Optional.of(ofLimit(subject, original, replay, whenOneIsDone));
         shrinker = new Shrinker(
                 (smaller, itsSeed, trace) -> {
@@ -76,10 +83,17 @@ public final class Investigation {
         var shrunk = shrinker.shrink();
         if (stopped && shrunk == original) return Optional.empty();
         var trace = new Trace();
-        runProbed(shrunk.trial(), shrunk.seed(), trace);
+        requireAlike(shrunk.outcome(), runProbed(shrunk.trial(), shrunk.seed(), trace), type);
         var idle = trace.looksIntoNodes() ? idle(shrunk) : Optional.<Account>empty();
         var story = Storyteller.tell(subject, type, failure.seed(), shrunk, trace, idle, shrinker, replay);
         return Optional.of(new Found(story, shrunk.outcome().history(), trace));
+    }
+
+    /** How far a node gets that does what none may do can be up to the machine. */
+    private static void requireAlike(Outcome once, Outcome again, String type) {
+        boolean isAlike =
+                again.failsFor(type) && (once.hasNodeFailure() || once.stats().equals(again.stats()));
+        if (!isAlike) throw new Unrepeatable();
     }
 
     /** The same run without what clients did; nothing where a schedule says what happens when. */

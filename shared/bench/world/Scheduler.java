@@ -50,8 +50,10 @@ public final class Scheduler extends Loop {
     /** What may come when nobody awaits anything but the end of the mishap. */
     public static final List<Step> END_OR_GO_ON = List.of(new Relent(), new Passing());
 
+    /** After so many a run that has not gone quiet is given up. */
+    public static final int MOST_STEPS = 3_000;
+
     private static final int MOST_TASKS_OF_A_STEP = 100_000;
-    private static final int MOST_STEPS = 3_000;
 
     private static final Strike STRIKE = new Strike();
 

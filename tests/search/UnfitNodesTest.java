@@ -1,0 +1,115 @@
+package bench;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import node.Json;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Nodes whose runs prove nothing: they refuse, never go quiet, or do not do the same twice. */
+final class UnfitNodesTest {
+    private static final String NODE = """
+        import java.util.*;
+        import node.*;
+        final class A extends Node {
+            record Topology() implements Request<TopologyOk> {}
+            record TopologyOk() {}
+            record Broadcast(int message) implements Request<BroadcastOk> {}
+            record BroadcastOk() {}
+            record Read() implements Request<ReadOk> {}
+            record ReadOk(Set<Integer> messages) {}
+            record Tell(int message) implements Notice {}
+            final Set<Integer> seen = new TreeSet<>();
+            A() {
+                on(Topology.class, m -> new TopologyOk());
+                on(Read.class, m -> { /*read*/ return new ReadOk(seen); });
+                on(Broadcast.class, m -> { /*broadcast*/ tell(m.message()); return new BroadcastOk(); });
+                on(Tell.class, m -> { seen.add(m.message()); /*tell*/ });
+            }
+            void tell(int value) { seen.add(value); for (var peer : peers()) send(peer, new Tell(value)); }
+            void main() { serve(); }
+        }
+        """;
+
+    @TempDir
+    private Path folder;
+
+    /** Of a right node, one of whose handlers has a statement more. */
+    private Check check(String handler, String statement, String options) throws IOException {
+        var file = Check.source(folder, "unfit.java", NODE.replace("/*" + handler + "*/", statement));
+        var words = new ArrayList<>(List.of("check", file.toString(), "--json", json().toString()));
+        words.addAll(List.of(("-w broadcast --node-count 2 --time-limit 2 " + options).split(" ")));
+        return Check.run(words.toArray(String[]::new));
+    }
+
+    private Path json() {
+        return folder.resolve("out.json");
+    }
+
+    private static void assertVacuous(Check check, String part) {
+        assertEquals(Bench.VACUOUS, check.exit(), check::toString);
+        assertTrue(check.out().contains(part), check::toString);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"read", "broadcast"})
+    void aKindOfOperationThatNeverSucceedsIsNoPass(String kind) throws IOException {
+        var check = check(kind, "if (true) throw new RpcError(11, id());", "--search --time 4");
+        assertVacuous(check, "never ok: not one " + kind + " succeeded; the first error: error 11");
+        assertVacuous(check, "of the runs show nothing");
+    }
+
+    @Test
+    @Tag("long")
+    void runsThatNeverGoQuietAreNoMatterOfTime() throws IOException {
+        var check = check("tell", "tell(m.message());", "--search --rate 0");
+        assertVacuous(check, "of the runs never went quiet");
+        assertFalse(check.out().contains("not begun"), check::toString);
+    }
+
+    @Test
+    void aSearchLooksAtTheSourceToo() throws IOException {
+        check("read", "System.nanoTime();", "--search --time 0.1 --strict")
+                .failsWith("    hazard: ", "unfit.java:14 reads the machine's clock");
+    }
+
+    /** At this rate only the search itself has operations. */
+    @Test
+    void theSameStepsMustLeadToTheSame() throws IOException {
+        check("broadcast", "if (Math.random() < 0.5) tell(m.message());", "--search --rate 0")
+                .failsWith("not deterministic: the same seed gave two courses", "the likely cause is unfit.java:15");
+    }
+
+    /** A file remembers that the node has failed. At rate 0 a search is the first to ask for a broadcast. */
+    @Test
+    void whatASearchFindsOnlyOnceIsKept() throws IOException {
+        assertKept(check("broadcast", losesOnce("true"), "--search --rate 0"));
+    }
+
+    /** Only the first seed is run twice, and under that one the node draws another number. */
+    @Test
+    void whatASeedShowsOnlyOnceIsKept() throws IOException {
+        assertKept(check("broadcast", losesOnce("m.message() == 0 && random().nextInt(8) == 0"), "--seeds 30"));
+    }
+
+    private String losesOnce(String condition) {
+        var mark = Json.MAPPER.writeValueAsString(folder.resolve("failed").toString());
+        return "if (" + condition + " && new java.io.File(" + mark + ").mkdir()) return new BroadcastOk();";
+    }
+
+    private void assertKept(Check check) throws IOException {
+        check.failsWith("    lost", "not deterministic: the same seed gave two outcomes", "no story: ");
+        var written = Files.readString(json());
+        assertTrue(written.contains("\"lost\"") && written.contains("\"not deterministic\""), written);
+    }
+}
