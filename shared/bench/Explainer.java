@@ -20,6 +20,10 @@ import bench.story.Storyteller;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
 /** Tells the stories of failures, and shows on a terminal that it is at work. */
@@ -28,7 +32,10 @@ final class Explainer {
     static final String NO_STORY = "    no story: ";
 
     private static final String INTERRUPTED =
-            "Interrupted before a smaller run was found that fails too. To look for it again: ";
+            "Interrupted before a failing run was found that is small enough to tell of. To look again: ";
+
+    /** For a story, after an interruption. The rest of the time is for the results, which must not be lost over it. */
+    private static final long LAST_SECONDS = LastWords.LONGEST_SECONDS - 3;
 
     private final Table table;
     private final NodeSource source;
@@ -125,14 +132,40 @@ final class Explainer {
 
     private Optional<Story> investigate(String name, Failure failure, String replay) throws SourceProblem {
         var investigation = new Investigation(source, nodes);
-        try (var lastWords = new LastWords(investigation::stop);
+        var result = new CompletableFuture<Optional<Found>>();
+        Runnable stop = () -> {
+            investigation.stop();
+            result.completeOnTimeout(Optional.empty(), LAST_SECONDS, TimeUnit.SECONDS);
+        };
+        try (var lastWords = new LastWords(stop);
                 var progress = table.progress(name + ", explaining", Table.UNKNOWN)) {
-            var found = investigation.investigate(name, failure, replay, progress::step);
+            var found = await(result, () -> investigation.investigate(name, failure, replay, progress::step));
             progress.close();
             if (found.isEmpty()) table.print(List.of("", INTERRUPTED + replay, ""));
             found.map(Found::story).ifPresent(table::print);
             if (all) found.map(Found::transcript).ifPresent(table::print);
             return found.map(Found::story);
+        }
+    }
+
+    /** What {@code work} gives or throws, unless somebody completes {@code result} before: then it is left to itself. */
+    private static <T> T await(CompletableFuture<T> result, Callable<T> work) throws SourceProblem {
+        Thread.ofPlatform().daemon().name("investigation").start(() -> {
+            try {
+                result.complete(work.call());
+            } catch (Throwable e) {
+                result.completeExceptionally(e);
+            }
+        });
+        try {
+            return result.join();
+        } catch (CompletionException e) {
+            switch (e.getCause()) {
+                case SourceProblem problem -> throw problem;
+                case RuntimeException problem -> throw problem;
+                case Error problem -> throw problem;
+                default -> throw e;
+            }
         }
     }
 

@@ -6,7 +6,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 
 /** Lets work that is interrupted, by Ctrl-C for example, end soon and tell what it has: until then the JVM does not end. */
 final class LastWords implements AutoCloseable {
-    private static final long LONGEST_SECONDS = 10;
+    static final long LONGEST_SECONDS = 10;
 
     /** One says it for all: work that is under way may be part of other work. */
     private static final AtomicBoolean HAS_GIVEN_UP = new AtomicBoolean();

@@ -12,12 +12,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import node.Json;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import process.Script;
 
 final class InterruptionTest {
     private static final int TERMINATED = 128 + 15;
+    private static final String MANY_SEEDS = "--seeds=1000000";
 
     @TempDir
     private Path folder;
@@ -28,7 +30,7 @@ final class InterruptionTest {
             new java.io.File("%s/it").mkdir();
             return new EchoOk("wrong");
             """.formatted(begun()));
-        var told = endCheck(node.toString());
+        var told = endCheck(node.toString(), MANY_SEEDS);
         assertTrue(told.matches("(?s).*1-test\\.java +fail +[1-9].* replay: .*Interrupted: .*"), told);
     }
 
@@ -41,16 +43,40 @@ final class InterruptionTest {
                 "[ $first ] || { mkdir '%s/it'; exec sleep 1000; }; reply echo_ok ',\"echo\":\"wrong\"'"
                         .formatted(begun()));
         var program = Script.executable(folder.resolve("node"), "#!/bin/sh\nexec " + String.join(" ", node));
-        var told =
-                endCheck("1", "--processes", "--bin", program.toString(), "--node-count", "1", "--time-limit", "0.1");
+        var told = endCheck(
+                "1",
+                MANY_SEEDS,
+                "--processes",
+                "--bin",
+                program.toString(),
+                "--node-count",
+                "1",
+                "--time-limit",
+                "0.1");
         assertTrue(told.matches("(?s).*1 +fail +1 .* replay: .*Interrupted: .*"), told);
+    }
+
+    /** Once the verdict is printed, a run of this node takes minutes. */
+    @Test
+    @Tag("long")
+    void aStoryThatTakesTooLongDoesNotCostTheResults() throws IOException, InterruptedException {
+        var node = Check.echoNode(folder, """
+            if (new java.io.File("%s").length() > 0) {
+                new java.io.File("%s/it").mkdir();
+                for (long end = System.nanoTime() + 500_000_000; System.nanoTime() < end; )
+                    java.math.BigInteger.TEN.pow(100_000);
+            }
+            return new EchoOk("wrong");
+            """.formatted(folder.resolve("out"), begun()));
+        var told = endCheck(node.toString(), "--seeds=1", "--rate=50");
+        assertTrue(told.matches("(?s).* fail .*Interrupted before .* --seed 1.*"), told);
     }
 
     private Path begun() {
         return folder.resolve("begun");
     }
 
-    /** Terminates a check of many seeds as soon as a node has made a folder in {@link #begun}; gives what it told. */
+    /** Terminates a check as soon as a node has made a folder in {@link #begun}; gives what it told. */
     private String endCheck(String... what) throws IOException, InterruptedException {
         var begun = Files.createDirectory(begun());
         var json = folder.resolve("json");
@@ -63,8 +89,6 @@ final class InterruptionTest {
                     System.getProperty("java.class.path"),
                     Bench.class.getName(),
                     "check",
-                    "--seeds",
-                    "1000000",
                     "--json",
                     json.toString()));
             command.addAll(List.of(what));

@@ -17,6 +17,7 @@ import bench.workload.Workloads;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import node.Node;
 import org.junit.jupiter.api.Test;
 
 /** An investigation that is stopped tells of the smallest run that it has found by then. */
@@ -70,6 +71,30 @@ class InvestigationTest {
         assertEquals(REPLAY, story.replay());
         int enough = story.shrunk().runs();
         assertTrue(enough < whole.story().shrunk().runs(), enough + " runs");
+    }
+
+    @Test
+    void stoppedInTheMiddleOfARunItAbandonsThat() throws SourceProblem {
+        var whole =
+                investigation().investigate("3c", failure(), REPLAY, () -> {}).orElseThrow();
+        int late = whole.story().shrunk().runs() - 5;
+        var source = NodeSource.read(Path.of(NODE));
+        var nodes = source.load();
+        var runs = new int[1];
+        var asked = new int[1];
+        var investigation = new Investigation[1];
+        investigation[0] = new Investigation(source, () -> {
+            if (runs[0] < late) return nodes.get();
+            investigation[0].stop();
+            return new Node() {
+                {
+                    whenInitialised(() -> asked[0]++);
+                }
+            };
+        });
+        var found = investigation[0].investigate("3c", failure(), REPLAY, () -> runs[0]++);
+        assertEquals(0, asked[0], "the run went on");
+        assertTrue(found.orElseThrow().story().shrunk().inPart());
     }
 
     /** Clocks jump, and the node fails without that too; but nobody has tried. */

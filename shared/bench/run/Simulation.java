@@ -15,6 +15,7 @@ import bench.world.World;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import node.Loop;
 import node.Node;
@@ -47,10 +48,22 @@ public final class Simulation {
      */
     public static <A> Outcome run(
             Supplier<? extends Node> nodes, Workload<A> workload, Trial trial, long seed, Trace trace) {
+        return run(nodes, workload, trial, seed, trace, loop -> {});
+    }
+
+    /** @param beforeItBegins is given the run's loop, by which another thread can {@linkplain Loop#cancel cancel} it */
+    public static <A> Outcome run(
+            Supplier<? extends Node> nodes,
+            Workload<A> workload,
+            Trial trial,
+            long seed,
+            Trace trace,
+            Consumer<Loop> beforeItBegins) {
         var randomness = new Randomness(seed);
         var loop = trial.schedule().isEmpty()
                 ? new VirtualTime(randomness.stream("ties"), trace)
                 : trial.schedule().get().scheduler(trace);
+        beforeItBegins.accept(loop);
         return Judge.withinMemory(
                         seed, workload, trial, () -> Optional.of(run(nodes, workload, trial, randomness, loop, trace)))
                 .orElseThrow();

@@ -42,6 +42,11 @@ public final class Shrinker {
         Outcome run(Trial trial, long seed, Trace trace);
     }
 
+    /** What a runner throws where it gives up a run: none is tried after that. An error, since it ends a loop. */
+    public static final class Abandoned extends Error {
+        private static final long serialVersionUID = 1;
+    }
+
     private static final long MOST_MESSAGES = 1_000_000; // over all runs: what they cost, whatever the machine
     private static final long MESSAGES_WORTH_OF_A_RUN = 50;
     private static final int FEWEST_OPERATIONS = 4;
@@ -116,7 +121,15 @@ public final class Shrinker {
 
     /** The smallest failure that is found. */
     public Failure shrink() {
-        if (best.trial().schedule().isPresent()) return shrinkScheduled();
+        try {
+            return best.trial().schedule().isPresent() ? shrinkScheduled() : shrinkSeeded();
+        } catch (Abandoned e) {
+            isCutShort = true;
+            return best;
+        }
+    }
+
+    private Failure shrinkSeeded() {
         if (mayLoseSome()) {
             var trace = Trace.withoutStates();
             needsUndisturbed = failsUndisturbed(runner.run(best.trial(), best.seed(), trace), trace);

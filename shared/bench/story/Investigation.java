@@ -16,6 +16,7 @@ import bench.workload.Workloads;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import node.Loop;
 import node.Node;
 
 /** From a run that failed to its story. */
@@ -25,6 +26,7 @@ public final class Investigation {
     private Supplier<? extends Node> probed; // the same, which tell of their steps; made when they are needed
     private volatile boolean stopped;
     private volatile Shrinker shrinker;
+    private volatile Loop attempt; // of the smaller run that is being tried
 
     /**
      * @param source the nodes' file
@@ -39,6 +41,8 @@ public final class Investigation {
     public void stop() {
         stopped = true;
         if (shrinker != null) shrinker.stop();
+        var underWay = attempt;
+        if (underWay != null) underWay.cancel(new Shrinker.Abandoned());
     }
 
     /** A run that failed went otherwise when it was made again, so there is none to tell of. */
@@ -75,7 +79,7 @@ public final class Investigation {
         shrinker = new Shrinker(
                 (smaller, itsSeed, trace) -> {
                     whenOneIsDone.run();
-                    return run(smaller, itsSeed, trace);
+                    return runUnlessStopped(smaller, itsSeed, trace);
                 },
                 type,
                 original);
@@ -122,6 +126,17 @@ public final class Investigation {
     private Outcome runProbed(Trial trial, long seed, Trace trace) throws SourceProblem {
         if (probed == null) probed = source.loadProbed();
         return Simulation.run(probed, Workloads.named(trial.options().workload()), trial, seed, trace);
+    }
+
+    private Outcome runUnlessStopped(Trial trial, long seed, Trace trace) {
+        try {
+            return Simulation.run(nodes, Workloads.named(trial.options().workload()), trial, seed, trace, loop -> {
+                attempt = loop;
+                if (stopped) throw new Shrinker.Abandoned();
+            });
+        } finally {
+            attempt = null;
+        }
     }
 
     private Outcome run(Trial trial, long seed, Trace trace) {
