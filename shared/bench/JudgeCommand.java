@@ -102,6 +102,9 @@ final class JudgeCommand implements Callable<Integer> {
         var recorded = read(workload);
         try {
             var opinion = Judge.judge(recorded.history(), workload, trial);
+            boolean isOfTransactions = opinion.findings().phenomena() != null;
+            if (isOfTransactions && !spec.commandLine().getParseResult().hasMatchedOption("--node-count"))
+                opinion = opinion.remarking("not checked without --node-count: whether nodes see each other's writes");
             double wallSeconds = (System.nanoTime() - beganNanos) / 1e9;
             return JudgedHistory.of(workload.name(), file.toString(), recorded.history(), opinion, wallSeconds);
         } catch (BadHistory e) {

@@ -30,6 +30,27 @@ final class JudgeTest {
         return Check.run(words.toArray(String[]::new));
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "rw-good-ser, txn-rw-register, '', true",
+        "rw-good-ser, txn-rw-register, --node-count 2, false",
+        "echo-good, echo, '', false"
+    })
+    void saysWhereSharingIsNotChecked(String run, String workload, String options, boolean isSaid) {
+        var told = judge(workload, Recorded.path(run), options).out();
+        assertEquals(isSaid, told.contains("not checked without --node-count"), told);
+    }
+
+    @Test
+    void oneOperationIsNoPlural() throws IOException {
+        var file = Files.writeString(folder.resolve("one.edn"), """
+            {:type :invoke, :f :generate, :value nil, :time 1, :process 0, :index 0}
+            {:type :ok, :f :generate, :value 7, :time 2, :process 0, :index 1}
+            """);
+        var judged = judge("unique-ids", file, "");
+        assertTrue(judged.out().contains(", 1 operation ("), judged::toString);
+    }
+
     /** By Maelstrom valid; where it does not look, a warning says what is wrong all the same. */
     @ParameterizedTest
     @CsvSource({

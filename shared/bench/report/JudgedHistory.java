@@ -32,6 +32,7 @@ import java.util.stream.Stream;
  * @param story the operations that the first anomaly rests on, in order: what passed between nodes no history tells
  * @param consistency what the history says of consistency models; null where it is not of transactions
  * @param vacuous why the history shows nothing; null where it shows something
+ * @param remarks what is worth knowing, and does nothing to the verdict
  */
 public record JudgedHistory(
         String workload,
@@ -47,6 +48,7 @@ public record JudgedHistory(
         List<Story.Line> story,
         Models consistency,
         String vacuous,
+        List<String> remarks,
         double wallS) {
     public record Found(String type, long count, String text, boolean fails) {
         private static Found of(Anomaly anomaly) {
@@ -80,6 +82,7 @@ public record JudgedHistory(
                 story(history, opinion.anomalies()),
                 consistency(opinion.findings()),
                 opinion.findings().vacuous(),
+                opinion.remarks(),
                 wallSeconds);
     }
 
@@ -111,10 +114,11 @@ public record JudgedHistory(
     public void print(PrintWriter out) {
         out.printf(
                 Locale.ROOT,
-                "%s: %s, %d operations (%d ok, %d failed, %d unknown) judged in %.1f s%n",
+                "%s: %s, %d %s (%d ok, %d failed, %d unknown) judged in %.1f s%n",
                 workload,
                 verdict,
                 ops,
+                ops == 1 ? "operation" : "operations",
                 ok,
                 failed,
                 indefinite,
@@ -129,6 +133,7 @@ public record JudgedHistory(
                     stableLatencyMs.max());
         if (worstLagMs != null) out.printf(Locale.ROOT, "    worst lag, ms: %.0f%n", worstLagMs);
         if (vacuous != null && !verdict.equals("fail")) out.println("    this shows nothing: " + vacuous);
+        for (var remark : remarks) out.println("    " + remark);
         if (consistency != null) out.println("    consistency: " + consistency.inWords());
         for (var anomaly : anomalies)
             out.printf(

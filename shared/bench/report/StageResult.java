@@ -114,6 +114,18 @@ public record StageResult(
                 .orElse(null);
     }
 
+    /** Those of the first run that has any and did not fail: of one that did, there is more to say. */
+    @JsonProperty
+    public List<String> remarks() {
+        return outcomes()
+                .filter(outcome -> outcome.verdict() != Verdict.FAIL
+                        && !outcome.opinion().remarks().isEmpty())
+                .limit(1)
+                .flatMap(outcome ->
+                        outcome.opinion().remarks().stream().map(remark -> "in seed " + outcome.seed() + ", " + remark))
+                .toList();
+    }
+
     /** The least seed that failed. */
     @JsonProperty
     public Long firstFailingSeed() {

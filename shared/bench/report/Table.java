@@ -87,6 +87,7 @@ public final class Table {
                     result.vacuousSeeds(),
                     result.seeds(),
                     result.vacuous());
+        for (var remark : result.remarks()) out.println("    " + remark);
         if (result.consistency() != null)
             out.println("    consistency: " + result.consistency().inWords());
         for (int i = 0; i < result.anomalies().size(); i++) {

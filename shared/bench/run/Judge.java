@@ -1,6 +1,7 @@
 package bench.run;
 
 import bench.checker.Anomaly;
+import bench.checker.Evidence;
 import bench.checker.Findings;
 import bench.history.History;
 import bench.history.Op;
@@ -30,8 +31,22 @@ public final class Judge {
      * @param findings what the workload's checker says
      * @param anomalies everything that is wrong, the checker's findings among them
      * @param vacuous why the run shows nothing; null where it shows something
+     * @param remarks what is worth knowing, and need not be the nodes' fault
      */
-    public record Opinion(Findings findings, List<Anomaly> anomalies, String vacuous) {
+    public record Opinion(Findings findings, List<Anomaly> anomalies, String vacuous, List<String> remarks) {
+        public Opinion(Findings findings, List<Anomaly> anomalies, String vacuous) {
+            this(findings, anomalies, vacuous, List.of());
+        }
+
+        /** This opinion, with one more remark. */
+        public Opinion remarking(String remark) {
+            return new Opinion(
+                    findings,
+                    anomalies,
+                    vacuous,
+                    Stream.concat(remarks.stream(), Stream.of(remark)).toList());
+        }
+
         public Verdict verdict() {
             boolean failed = anomalies.stream().anyMatch(anomaly -> anomaly.severity() == Anomaly.Severity.FAILS);
             return failed ? Verdict.FAIL : vacuous != null ? Verdict.VACUOUS : Verdict.PASS;
@@ -40,7 +55,7 @@ public final class Judge {
         Opinion with(Anomaly anomaly) {
             var more = new ArrayList<>(anomalies);
             more.add(anomaly);
-            return new Opinion(findings, List.copyOf(more), vacuous);
+            return new Opinion(findings, List.copyOf(more), vacuous, remarks);
         }
     }
 
@@ -55,7 +70,7 @@ public final class Judge {
         var anomalies = new ArrayList<>(findings.anomalies());
         anomalies.addAll(beyondTheChecker(history, trial.options(), Map.of()));
         if (trial.isStrict()) anomalies.replaceAll(Anomaly::strict);
-        return new Opinion(findings, List.copyOf(anomalies), findings.vacuous());
+        return new Opinion(findings, List.copyOf(anomalies), findings.vacuous(), asRemarks(mostlyUnanswered(history)));
     }
 
     static <A> Outcome judge(long seed, World world, Workload<A> workload, Trial trial, Play<A> play) {
@@ -72,10 +87,15 @@ public final class Judge {
         anomalies.addAll(findings.anomalies());
         world.warnings()
                 .forEach((warning, count) -> anomalies.add(Anomaly.warns(warning.type(), count, warning.text())));
+        var remarks = List.<String>of();
         if (isSound && trial.schedule().isEmpty()) { // a few operations may well all fail
             anomalies.addAll(beyondTheChecker(history, trial.options(), play.excused()));
             anomalies.addAll(trial.limits()
                     .check((double) traffic.servers() / Math.max(1, invocations), findings.stableLatencyMillis()));
+            boolean mayBeHeldUp =
+                    world.network().damage().isDone() || trial.options().latencyMillis() > 0;
+            if (mayBeHeldUp) remarks = asRemarks(mostlyUnanswered(history));
+            else anomalies.addAll(mostlyUnanswered(history));
         }
         var spared = play.spared();
         var vacuous = spared != null
@@ -87,7 +107,7 @@ public final class Judge {
         return new Outcome(
                 seed,
                 history,
-                new Opinion(findings, List.copyOf(anomalies), vacuous),
+                new Opinion(findings, List.copyOf(anomalies), vacuous, remarks),
                 new Outcome.Stats(
                         invocations,
                         oks,
@@ -189,6 +209,32 @@ public final class Judge {
     private static int tellsLittle(Op<?> op) {
         boolean isOfTheValue = op.isError(RpcError.KEY_DOES_NOT_EXIST) || op.isError(RpcError.PRECONDITION_FAILED);
         return isOfTheValue ? 2 : op.isError(RpcError.TIMEOUT) ? 1 : 0;
+    }
+
+    /** One success of each kind is enough for Jepsen, however many time out. Where there is not one, that is said already. */
+    private static List<Anomaly> mostlyUnanswered(History<?> history) {
+        var timeouts = new TreeMap<String, List<Op<?>>>(); // by kind
+        for (var op : history.ops())
+            if (op.isError(RpcError.TIMEOUT))
+                timeouts.computeIfAbsent(op.f(), f -> new ArrayList<>()).add(op);
+        var anomalies = new ArrayList<Anomaly>();
+        timeouts.forEach((f, silent) -> {
+            var ended = history.ops().stream()
+                    .filter(op -> op.type() != Op.Type.INVOKE && op.f().equals(f))
+                    .toList();
+            if (2 * silent.size() <= ended.size() || ended.stream().noneMatch(op -> op.type() == Op.Type.OK)) return;
+            var text = silent.size() + " of " + ended.size() + " " + f + " operations got no answer in time";
+            anomalies.add(new Anomaly(
+                    "mostly unanswered", silent.size(), text, Anomaly.Severity.WARNS, Evidence.of(silent.getFirst())));
+        });
+        return anomalies;
+    }
+
+    /** A right node too may have to wait. */
+    private static List<String> asRemarks(List<Anomaly> unanswered) {
+        return unanswered.stream()
+                .map(anomaly -> anomaly.text() + "; faults or latency may be why")
+                .toList();
     }
 
     /** @param owed how many operations somebody was there to answer */

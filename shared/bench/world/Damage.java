@@ -30,6 +30,11 @@ public final class Damage {
         return acts;
     }
 
+    /** Whether any act has struck a message or a node. */
+    public boolean isDone() {
+        return !effective.isEmpty();
+    }
+
     /** Whether this very act has struck a message or a node. */
     public boolean hasBeenDoneBy(Act act) {
         return effective.contains(act);

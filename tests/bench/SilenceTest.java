@@ -1,0 +1,31 @@
+package bench;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A node that answers its first add and no other has all sums right. */
+final class SilenceTest {
+    private static final String CHECK =
+            "check tests/story/nodes/counter-expects-zero.java -w g-counter --node-count 3 --time-limit 20 --seed 1 ";
+
+    private static void passesWith(String options, String words) {
+        var check = Check.run((CHECK + options).split(" "));
+        check.passes();
+        assertTrue(check.out().contains(words), check.out());
+    }
+
+    /** No partition cuts a store off. */
+    @Test
+    void isWarnedOfWhereNothingWasInTheWay() {
+        passesWith("--nemesis partition", "warning: mostly unanswered");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"--faults pause", "--latency 100"})
+    void isOnlyRemarkedWhereSomethingWas(String options) {
+        passesWith("--strict " + options, "add operations got no answer in time; faults or latency may be why");
+    }
+}
