@@ -33,7 +33,7 @@ class DiagnosesTest {
         broadcast-asks-by-name  | broadcast --node-count 3 --rate 5 --faults one-way        | asked in vain
         broadcast-asks-how-busy | broadcast --node-count 2 --rate 5                          | never sent
         broadcast-asks-nobody   | broadcast --node-count 3 --rate 20 --faults crash          | asked nobody after a crash
-        broadcast-backs-off     | broadcast --node-count 2 --rate 5 --faults partition       | lost, never sent again
+        broadcast-backs-off     | broadcast --node-count 2 --rate 5 --faults partition       | backs off too long
         broadcast-buffer-if     | broadcast --node-count 2 --rate 5 --nemesis partition      | put aside
         broadcast-counts-doubled | broadcast --node-count 2 --rate 5 --faults duplication     | counted when it came twice
         broadcast-crossed-ack   | broadcast --node-count 2 --rate 20 --faults loss           | taken for delivered
@@ -93,7 +93,7 @@ class DiagnosesTest {
         log-as-text             | kafka --node-count 1 --concurrency 2n --rate 50            | acknowledged what was refused
         log-copies-as-they-come | kafka --node-count 2 --concurrency 2n --rate 50 --faults reordering | numbered as they come
         log-copies-once         | kafka --node-count 2 --concurrency 2n --rate 50 --nemesis partition | error not caught
-        log-empties-outbox      | kafka --node-count 2 --concurrency 4n --rate 500           | skipped while waiting
+        log-empties-outbox      | kafka --node-count 2 --concurrency 4n --rate 500           | cleared after an await
         log-last-number         | kafka --node-count 2 --concurrency 4n --rate 500           | not kept
         log-lock-is-the-nodes   | kafka --node-count 1 --concurrency 4n --rate 300           | lost update in a store
         log-next-place          | kafka --node-count 2 --concurrency 2n --rate 50 --faults service-timeout | done again in a store

@@ -266,7 +266,7 @@ final class Narrator {
             return;
         }
         var request = requests.getFirst();
-        var what = Words.content(clues.about(request));
+        var what = Words.content(clues.excerpt(request));
         var notes = new ArrayList<String>();
         for (var arrival : account.arrivalsOf(request)) notes.addAll(effects(arrival.task()));
         requests.stream().skip(1).forEach(this::laterRequest);
@@ -282,13 +282,13 @@ final class Narrator {
                     || Words.isError(answer.get().body()))
                 notes.add(
                         Clues.writes(deed) ? notes.size() : 0,
-                        deed.server() + " answers " + Words.answer(clues.about(answer.get())) + remark(deed));
+                        deed.server() + " answers " + Words.answer(clues.excerpt(answer.get())) + remark(deed));
         } else {
             put(
                     answer.get().position(),
                     answer.get().nanos(),
                     deed.server() + " -> " + deed.client(),
-                    Words.content(clues.about(answer.get())) + remark(deed),
+                    Words.content(clues.excerpt(answer.get())) + remark(deed),
                     "");
         }
         put(deed.position(), deed.nanos(), link, what, String.join("; ", notes));
@@ -310,7 +310,7 @@ final class Narrator {
                     request.position(),
                     request.nanos(),
                     request.src() + " -> " + request.dest(),
-                    Words.content(clues.about(request)),
+                    Words.content(clues.excerpt(request)),
                     String.join("; ", effects));
     }
 

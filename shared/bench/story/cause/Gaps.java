@@ -163,7 +163,7 @@ final class Gaps {
                 .map(letter -> new Diagnosis(
                                 "left out",
                                 handler.node() + " asked " + kept.node() + " for \""
-                                        + Words.content(new Clues(account).about(letter))
+                                        + Words.content(new Clues(account).excerpt(letter))
                                         + "\""
                                         + Words.at(letter.place()) + ", and the answer was without " + word + ", which "
                                         + kept.node() + " had in " + kept.field() + Words.at(kept.place()) + ".",

@@ -143,7 +143,7 @@ final class Logs {
                                                 "left out",
                                                 change.node() + " had " + word + " in " + change.field()
                                                         + Words.at(change.place()) + ", and its answer to \""
-                                                        + Words.content(new Clues(account).about(from.cause()))
+                                                        + Words.content(new Clues(account).excerpt(from.cause()))
                                                         + "\" left it out"
                                                         + account.at(from) + ".",
                                                 "Compare, for this request, what the answer should be made of with"

@@ -9,10 +9,11 @@ import bench.story.facts.Facts.Task;
 import bench.story.facts.Steps;
 import bench.story.facts.Steps.Step;
 import bench.story.facts.Words;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Did a commit of a lower offset take the place of a higher one? */
+/** Did a commit of a lower offset take the place of a higher one, or was that taken out? */
 final class SetBack {
     private static final String CAUSE = "committed offset set back";
     private static final String KEEP_GREATEST = "Commits may come in any order: keep the greatest offset of each key.";
@@ -32,7 +33,35 @@ final class SetBack {
                         && clues.isKept(change, told, reader.position()))
                 .flatMap(change -> broughtBy(change.task(), told).map(letter -> tell(account, reader, change, letter)))
                 .reduce((earlier, later) -> later)
-                .or(() -> inStore(account, reader, told));
+                .or(() -> inStore(account, reader, told))
+                .or(() -> takenOut(account, reader));
+    }
+
+    /** The last that happened to the key's offset, where the reader asked, is that it went. */
+    private static Optional<Diagnosis> takenOut(Account account, Deed reader) {
+        var clues = new Clues(account);
+        return account.changes().stream()
+                .filter(change -> change.position() < account.answeredAt(reader)
+                        && change.node().equals(reader.server())
+                        && clues.isOfKey(change)
+                        && account.handlers(reader).stream().anyMatch(task -> account.looksAt(task, change)))
+                .reduce((earlier, later) -> later)
+                .filter(change -> change.after() == null && Words.number(change.before()) != null)
+                .map(change -> new Diagnosis(
+                                "committed offset forgotten",
+                                change.node() + " had offset " + change.before() + " in " + change.field()
+                                        + ", and lost it" + Words.at(change.place())
+                                        + (change.task().cause() == null
+                                                ? ""
+                                                : " when it handled "
+                                                        + told(
+                                                                account,
+                                                                change.task().cause()))
+                                        + ".",
+                                "A request is about the keys that it names: keep the offsets of all others.")
+                        .citing(reader)
+                        .citing(change)
+                        .citing(before(account, change)));
     }
 
     /** What the reader was shown of a store is what was written there last, over a higher offset. */
@@ -75,7 +104,7 @@ final class SetBack {
     }
 
     private static String told(Account account, Letter letter) {
-        return letter.src() + "'s \"" + Words.content(new Clues(account).about(letter)) + "\"";
+        return letter.src() + "'s \"" + Words.content(new Clues(account).excerpt(letter)) + "\"";
     }
 
     /** The message that had the lower offset. */
@@ -92,13 +121,18 @@ final class SetBack {
                         KEEP_GREATEST)
                 .citing(reader)
                 .citing(change)
-                .citing(account.changes().stream()
-                        .filter(newer -> newer.position() < change.position()
-                                && newer.node().equals(change.node())
-                                && newer.field().equals(change.field()))
-                        .map(Change::position)
-                        .reduce((earlier, later) -> later)
-                        .stream()
-                        .toList());
+                .citing(before(account, change));
+    }
+
+    /** Where the field got what it had until {@code change}. */
+    private static List<Integer> before(Account account, Change change) {
+        return account.changes().stream()
+                .filter(newer -> newer.position() < change.position()
+                        && newer.node().equals(change.node())
+                        && newer.field().equals(change.field()))
+                .map(Change::position)
+                .reduce((earlier, later) -> later)
+                .stream()
+                .toList();
     }
 }

@@ -57,13 +57,14 @@ final class Skipped {
                 .anyMatch(letter -> Words.mentions(letter.body(), word) || clues.mayEncode(letter, word));
         if (mayBeSent || told.server().equals(reader)) return Optional.empty();
         return setAside(account, told, reader)
-                .map(change -> tell(account, told, word, reader, change))
+                .map(change -> givenUp(account, told, word, reader, change)
+                        .orElseGet(() -> tell(account, told, word, reader, change)))
                 .or(() -> account.awaits().stream()
                         .filter(await ->
                                 await.task().node().equals(told.server()) && await.contains(heardAt(account, told)))
                         .flatMap(await -> asked(account, await, reader, told).stream())
                         .findFirst()
-                        .map(letter -> tell(told, word, letter)));
+                        .map(letter -> cleared(account, told, word, letter).orElseGet(() -> tell(told, word, letter))));
     }
 
     /**
@@ -73,9 +74,10 @@ final class Skipped {
     private static Optional<Change> setAside(Account account, Deed told, String reader) {
         return account.changes().stream()
                 .filter(change -> change.node().equals(told.server()) && change.position() < told.position())
-                .filter(change -> (change.task().isOfTime() || isForSilence(account, change, told, reader))
-                                && Words.gained(change).contains(reader)
-                                && isAfterSilence(account, change, reader)
+                .filter(change -> Words.gained(change).contains(reader)
+                                && (change.task().isOfTime() && isAfterSilence(account, change, reader)
+                                        || unanswered(account, change, reader).isPresent()
+                                                && isHeeded(account, change, told))
                         || isTakenOut(account, change, reader))
                 .filter(change -> account.changes().stream()
                         .noneMatch(later -> later.position() > change.position()
@@ -86,15 +88,25 @@ final class Skipped {
                 .findFirst();
     }
 
-    /** Whether {@code reader} had just left the task without an answer, and who was told something later looked at the field. */
-    private static boolean isForSilence(Account account, Change change, Deed told, String reader) {
+    /** What {@code reader} had just left without an answer when the task made this change. */
+    private static Optional<Letter> unanswered(Account account, Change change, String reader) {
         return account.lettersBy(change.task()).stream()
-                        .filter(letter -> letter.dest().equals(reader) && letter.position() < change.position())
-                        .reduce((earlier, later) -> later)
-                        .flatMap(account::gaveUp)
+                .filter(letter -> letter.dest().equals(reader) && letter.position() < change.position())
+                .reduce((earlier, later) -> later)
+                .filter(letter -> account.gaveUp(letter)
                         .filter(await -> await.endPosition() < change.position())
-                        .isPresent()
-                && account.handlers(told).stream().anyMatch(task -> account.looksAt(task, change));
+                        .isPresent());
+    }
+
+    /** Whether somebody looked at the field who could have passed {@code told} on: its handler, or a timer after it. */
+    private static boolean isHeeded(Account account, Change change, Deed told) {
+        var later = Stream.concat(
+                account.tasks().stream().filter(task -> task.position() > told.position()),
+                account.awaits().stream()
+                        .filter(await -> await.position() > told.position())
+                        .map(Await::task));
+        var timers = later.filter(task -> task.cause() == null && task.node().equals(told.server()));
+        return Stream.concat(account.handlers(told).stream(), timers).anyMatch(task -> account.looksAt(task, change));
     }
 
     /** Whether it had been there from the beginning, in a list of who is told: what comes and goes in a list may be work. */
@@ -138,6 +150,25 @@ final class Skipped {
                         || lost.src().equals(change.node()) && lost.dest().equals(reader));
     }
 
+    /** It was put among others for an answer that did not come, and stayed there. */
+    private static Optional<Diagnosis> givenUp(Account account, Deed told, String word, String reader, Change change) {
+        boolean isForEver =
+                Words.holds(change.after(), reader) && new Clues(account).isKept(change, reader, Integer.MAX_VALUE);
+        return unanswered(account, change, reader)
+                .filter(letter -> isForEver)
+                .map(letter -> new Diagnosis(
+                                "taken for dead",
+                                told.server() + " did not send " + word + " to " + reader
+                                        + ": when an answer did not come in time it had put " + reader + " in "
+                                        + change.field() + Words.at(change.place())
+                                        + ", and it never took it out again.",
+                                "Who does not answer may only be slow or cut off: go on trying, and tell it what it"
+                                        + " has missed.")
+                        .citing(told)
+                        .citing(letter)
+                        .citing(change));
+    }
+
     private static Diagnosis tell(Account account, Deed told, String word, String reader, Change change) {
         boolean isTakenOut = !Words.holds(change.after(), reader);
         return new Diagnosis(
@@ -179,14 +210,32 @@ final class Skipped {
                 .anyMatch(answer -> Words.bringsThings(answer.body()));
     }
 
+    /** The task that had waited went on to take it out, along with what it had sent. */
+    private static Optional<Diagnosis> cleared(Account account, Deed told, String word, Letter letter) {
+        return account.changesBy(letter.task()).stream()
+                .filter(change -> change.position() > heardAt(account, told)
+                        && Words.carries(change.before(), word)
+                        && !Words.carries(change.after(), word))
+                .findFirst()
+                .map(change -> new Diagnosis(
+                                "cleared after an await",
+                                meanwhile(told, word, letter) + "; then it took " + word + " out of " + change.field()
+                                        + Words.at(change.place()) + ", though it had not sent it there.",
+                                "More may come during an await: afterwards take out only what was sent.")
+                        .citing(told)
+                        .citing(letter)
+                        .citing(change));
+    }
+
     private static Diagnosis tell(Deed told, String word, Letter letter) {
         return new Diagnosis(
-                        "skipped while waiting",
-                        told.server() + " was told " + word + " while it waited for " + letter.dest()
-                                + "'s answer to \"" + Words.content(letter.body()) + "\"" + Words.at(letter.place())
-                                + ", and never sent it there.",
-                        KEEP)
+                        "skipped while waiting", meanwhile(told, word, letter) + ", and never sent it there.", KEEP)
                 .citing(told)
                 .citing(letter);
+    }
+
+    private static String meanwhile(Deed told, String word, Letter letter) {
+        return told.server() + " was told " + word + " while it waited for " + letter.dest() + "'s answer to \""
+                + Words.content(letter.body()) + "\"" + Words.at(letter.place());
     }
 }

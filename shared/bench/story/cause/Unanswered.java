@@ -15,7 +15,7 @@ import node.RpcError;
 
 /** Why was an operation refused, or not answered at all? */
 final class Unanswered {
-    private static final List<String> TYPES = List.of("unavailable", "never ok", "unanswered");
+    private static final List<String> TYPES = List.of("unavailable", "never ok", "unanswered", "mostly unanswered");
     private static final String DO_NOT_WAIT =
             "Who must always answer cannot wait for others: answer from what is there, and tell the others afterwards.";
 
@@ -236,11 +236,23 @@ final class Unanswered {
                         && !other.equals(deed)
                         && isWaiting(deed)
                         && isWaiting(other)
+                        && mayHaveTaken(other)
                         && other.position() < deed.endPosition()
                         && !account.requests(other).isEmpty()
                         && account.requests(other).stream()
                                 .allMatch(request -> account.answerTo(request).isEmpty()))
                 .findFirst();
+    }
+
+    /** Who has only asked stores, and changed nothing there or at home, has nothing that another could wait for. */
+    private boolean mayHaveTaken(Deed open) {
+        var questions = account.questions(open);
+        return questions.isEmpty()
+                || account.handlers(open).stream()
+                        .anyMatch(task -> !account.changesBy(task).isEmpty())
+                || questions.stream()
+                        .anyMatch(letter ->
+                                letter.isBetweenNodes() || !letter.type().equals("read") && !isRefused(letter));
     }
 
     private boolean isWaiting(Deed open) {
@@ -290,13 +302,39 @@ final class Unanswered {
                 DO_NOT_WAIT);
     }
 
+    /**
+     * What keeps a loop going that asked {@code last} last. A read only prepares the next attempt: where a change was refused in
+     * the same round, it is that.
+     */
+    private Letter obstacle(Letter last) {
+        if (!last.type().equals("read")
+                || account.answerTo(last).filter(account::arrived).isEmpty()) return last;
+        var earlier = account.lettersBy(last.task()).reversed().stream()
+                .filter(letter -> letter.position() < last.position())
+                .toList();
+        var round = earlier.stream()
+                .takeWhile(letter -> !Words.content(letter.body()).equals(Words.content(last.body())))
+                .toList();
+        return round.stream()
+                .filter(letter ->
+                        round.size() < earlier.size() && !letter.type().equals("read") && isRefused(letter))
+                .findFirst()
+                .orElse(last);
+    }
+
+    private boolean isRefused(Letter letter) {
+        return account.answerTo(letter)
+                .filter(answer -> Words.isError(answer.body()))
+                .isPresent();
+    }
+
     private Diagnosis waiting(Await await, String end) {
         var asked = account.lettersBy(await.task()).stream()
                 .filter(letter -> letter.isBetweenServers() && letter.position() < await.position())
                 .filter(letter -> letter.body().has("msg_id")) // it wants an answer
                 .reduce((earlier, later) -> later);
         if (asked.isEmpty()) return waitingForNobody(await, end);
-        var letter = asked.get();
+        var letter = obstacle(asked.get());
         var answers = account.repetitions(letter).stream()
                 .flatMap(same -> account.answerTo(same).stream())
                 .filter(account::arrived)

@@ -11,6 +11,7 @@ import bench.story.facts.Words;
 import bench.trace.Event;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** How it came that nothing of what was sent to a node arrived there. */
 final class Undelivered {
@@ -86,7 +87,40 @@ final class Undelivered {
         return last.src() + " sent " + word + " to " + last.dest() + " ";
     }
 
+    /** The pause after the last attempt, if it lasted to the end, and one at the same line had led to that attempt. */
+    private Optional<Await> backOff() {
+        if (attempts.size() < 2) return Optional.empty();
+        return awaitsAfter(attempts.get(attempts.size() - 2))
+                .filter(await -> await.endPosition() < last.position()
+                        && await.endNanos() == last.nanos()
+                        && await.place() != null)
+                .findFirst()
+                .flatMap(before -> awaitsAfter(last)
+                        .filter(await -> before.place().equals(await.place()))
+                        .findFirst())
+                .filter(await -> await.contains(account.evidence().getLast().endPosition()));
+    }
+
+    private Stream<Await> awaitsAfter(Letter attempt) {
+        return account.awaits().stream()
+                .filter(await -> await.position() > attempt.position()
+                        && account.causes(await.task()).anyMatch(task -> task.equals(attempt.task())));
+    }
+
+    private Diagnosis backingOff(Await pause) {
+        long endNanos =
+                account.events().get(account.evidence().getLast().endPosition()).timeNanos();
+        return new Diagnosis(
+                "backs off too long",
+                sent() + ". Then it waited to try again" + Words.at(pause.place())
+                        + ", and was waiting still when the last read came, " + Words.time(endNanos - pause.nanos())
+                        + " later.",
+                "A pause that grows with each attempt outlasts the fault: give it a limit, of a second or so.");
+    }
+
     private Diagnosis plainly() {
+        var pause = backOff();
+        if (pause.isPresent()) return backingOff(pause.get());
         if (attempts.size() == 1 || mayTryAgain)
             return new Diagnosis(
                     "lost, never sent again",

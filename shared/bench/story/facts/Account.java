@@ -287,7 +287,7 @@ public final class Account {
     }
 
     /** All that were begun. */
-    Collection<Task> tasks() {
+    public Collection<Task> tasks() {
         return read.tasks.values();
     }
 

@@ -37,9 +37,11 @@ final class Background {
         fieldsThatMatter().forEach(field -> fields.replace(field, false));
     }
 
-    /** Those that were looked at for a client, or to change one that was. */
+    /** Those that were looked at for a client, to tell others what clients have changed, or to change one that was. */
     private Set<String> fieldsThatMatter() {
-        var tasks = account.tasks().stream().collect(Collectors.partitioningBy(this::isForClients));
+        var telling = telling();
+        var tasks = account.tasks().stream()
+                .collect(Collectors.partitioningBy(task -> isForClients(task) || telling.contains(task)));
         var matter = new HashSet<String>();
         for (var more = tasks.get(true); !more.isEmpty(); ) {
             more.forEach(task -> matter.addAll(account.fieldsSeen(task)));
@@ -49,6 +51,28 @@ final class Background {
             tasks.get(false).removeAll(more);
         }
         return matter;
+    }
+
+    /**
+     * Tasks that sent something after a look at where clients' writes are kept, and those that they are a part of. There may have
+     * been nothing there yet: what ends them before there is, ends them without clients too.
+     */
+    private Set<Task> telling() {
+        var written = account.changes().stream()
+                .filter(change ->
+                        account.deedOf(change.task()).filter(Clues::writes).isPresent())
+                .map(Background::field)
+                .collect(Collectors.toSet());
+        return account.letters().stream()
+                .filter(letter -> letter.isBetweenNodes() && letter.task() != null)
+                .map(Letter::task)
+                .distinct()
+                .map(task -> task.isOfTime() || task.setBy() == null ? List.of(task) : List.of(task, task.setBy()))
+                .filter(parts -> parts.stream()
+                        .flatMap(task -> account.fieldsSeen(task).stream())
+                        .anyMatch(written::contains))
+                .flatMap(List::stream)
+                .collect(Collectors.toSet());
     }
 
     private boolean isForClients(Task task) {

@@ -62,6 +62,17 @@ public final class Clues {
         return body;
     }
 
+    /** The same for a person, with a mark wherever something is left out. */
+    public ObjectNode excerpt(Letter letter) {
+        var body = about(letter);
+        for (var field : body.properties()) {
+            if (field.getValue().size() == letter.body().get(field.getKey()).size()) continue;
+            if (field.getValue() instanceof ObjectNode byKey) byKey.putNull(Words.MORE);
+            else if (field.getValue() instanceof ArrayNode keys) keys.add(Words.MORE);
+        }
+        return body;
+    }
+
     /** Keys are names where what clients write is numbers. */
     private static boolean isOfNames(ArrayNode list) {
         return list.valueStream().allMatch(JsonNode::isString);

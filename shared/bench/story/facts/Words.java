@@ -23,6 +23,7 @@ import tools.jackson.databind.node.ObjectNode;
 /** How a story says things. */
 public final class Words {
     public static final List<String> PROTOCOL = List.of("type", "msg_id", "in_reply_to");
+    static final String MORE = "…"; // in a list or a map, for what is left out
     private static final List<String> OF_KEYS = List.of("key", "value", "from", "to", "create_if_not_exists");
     private static final double NANOS_PER_MILLI = 1e6;
 
@@ -105,7 +106,7 @@ public final class Words {
         if (value.isObject()) {
             var entries = new ArrayList<String>();
             for (Map.Entry<String, JsonNode> entry : value.properties())
-                entries.add(entry.getKey() + ": " + value(entry.getValue()));
+                entries.add(entry.getKey().equals(MORE) ? MORE : entry.getKey() + ": " + value(entry.getValue()));
             return "{" + String.join(", ", entries) + "}";
         }
         return value.toString();
