@@ -180,7 +180,7 @@ final class KafkaCheckerTest extends KafkaHistory {
         polls(1, 0, 1, 1, 2);
         polls(1, 1, 2);
         assertFails("nonmonotonic-poll");
-        assertTrue(check().anomalies().getFirst().text().endsWith("from 2 on: that is the same one"));
+        assertTrue(check().anomalies().getFirst().text().endsWith("from 2 on: the same offset comes twice"));
     }
 
     @Test

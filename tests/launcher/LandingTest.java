@@ -32,7 +32,7 @@ class LandingTest {
         #!/bin/sh
         [ "$1" != test-book ] || { command -v chromium >/dev/null || exit 69; echo '5 passed, 0 failed'; exit; }
         [ "$1" != test-long ] || { echo '1 passed, 0 failed'; exit; }
-        [ "$1" != gallery ] || { echo '1 wrong nodes, 1 anomalies, 1 of 1 caught; 1 of 1 look-alikes clean'; exit; }
+        [ "$1" != gallery ] || { echo '1 wrong node, 1 anomaly, 1 of 1 caught; 1 of 1 look-alikes clean'; exit; }
         [ "$1" = check ] || { echo '%s'; exit %d; }
         for verdict in %s; do printf '{"verdict": "%%s"}' "$verdict"; done >"$5"
         exit %d

@@ -52,6 +52,13 @@ final class SearchTest {
                 .failsWith("    inconsistent-offsets: ", "--schedule 2x2/none");
     }
 
+    @Test
+    void hasNoTableWhereTheSmallestSizeFails() {
+        var found = Check.run("check", "tests/gallery/nodes/5b-two-owners.java", "--search", "--no-story");
+        found.failsWith("replay: ");
+        assertTrue(!found.out().contains(" orders"), found.out());
+    }
+
     /** Who changes nothing may be shown for ever what was there before another one's add. */
     @Test
     void findsWhatAnOldStateOfAStoreHides() {

@@ -104,7 +104,8 @@ public record Report(List<Caught> caught, List<Cleared> cleared) {
                 .map(each -> each.checker + each.anomaly)
                 .distinct()
                 .count();
-        return nodes + " wrong nodes, " + anomalies + " anomalies, " + (caught.size() - missed) + " of " + caught.size()
+        return nodes + (nodes == 1 ? " wrong node, " : " wrong nodes, ") + anomalies
+                + (anomalies == 1 ? " anomaly, " : " anomalies, ") + (caught.size() - missed) + " of " + caught.size()
                 + " caught; " + (cleared.size() - accused) + " of " + cleared.size() + " look-alikes clean";
     }
 }

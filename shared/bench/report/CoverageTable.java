@@ -17,6 +17,7 @@ final class CoverageTable {
     }
 
     void print(SearchResult result) {
+        if (result.failed() && result.coverage().isEmpty()) return; // the smallest size failed
         out.println(HEADER);
         for (var row : result.coverage()) out.println(line(row));
         long orders = result.coverage().stream().mapToLong(Coverage::orders).sum();

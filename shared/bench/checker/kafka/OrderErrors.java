@@ -129,6 +129,6 @@ final class OrderErrors {
 
     private static String because(int step) {
         if (step > 1) return step == 2 ? "one message is missing" : step - 1 + " messages are missing";
-        return step == 0 ? "that is the same one" : "that one comes before it in the log";
+        return step == 0 ? "the same offset comes twice" : "that one comes before it in the log";
     }
 }
