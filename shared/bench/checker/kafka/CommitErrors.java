@@ -49,9 +49,10 @@ final class CommitErrors {
                     sent.key(),
                     operation.isIndefinite() ? Long.MAX_VALUE : lastOffset(sent.key(), sent.message()),
                     Math::max);
-        if (operation.isOk() && operation.action() instanceof Poll(var polled)) // that nobody sent it is told elsewhere
-        polled.entries()
-                    .forEach((key, entries) -> entries.forEach(entry -> ends.merge(key, entry.offset(), Math::max)));
+        if (!operation.isOk() || !(operation.action() instanceof Poll(var polled))) return;
+        polled.entries().forEach((key, entries) -> { // where nobody sent them, that is told elsewhere
+            for (var entry : entries) ends.merge(key, entry.offset(), Math::max);
+        });
     }
 
     private long lastOffset(String key, Object message) {
