@@ -200,6 +200,10 @@ class LintTest {
                 "static final int[] ALL = {0}; void f(int n) { Arrays.fill(ALL, n); }",
                 "static final int[] ALL = {0}; void f(int[] own) { System.arraycopy(own, 0, ALL, 0, 1); }",
                 "record Box(List<String> all, long n) {} static final Box BOX = new Box(new ArrayList<>(), 1);",
+                "static final Set<Long> ALL = HashSet.newHashSet(64);",
+                "static final Stack<Long> ALL = new Stack<>();",
+                "static final Map<Long, List<Long>> ALL = Map.of(1L, new ArrayList<>());",
+                "static final Object[] ALL = {new StringBuilder(), null};",
                 "static int count; void more() { count++; }",
                 "static String last; void set() { last = id(); }"
             })
@@ -253,6 +257,8 @@ class LintTest {
                 "static final int[] ALL = {2}; void f() { var own = ALL.clone(); own[0] = 1; }",
                 "static final int[] ALL = {2}; Object f(int n) { return new int[][] {ALL, n > 0 ? ALL : null}; }",
                 "record B(List<?> l) { B { l = List.copyOf(l); } } static final B ONE = new B(new ArrayList<>());",
+                "record B(String s, List<?> l) { B { l = List.copyOf(l); } }"
+                        + " static final B ONE = new B(null, new ArrayList<>());",
                 "void f() { assert seen.isEmpty(); }"
             })
     void whatOnlyLooksLikeStaticState(String members) throws Exception {

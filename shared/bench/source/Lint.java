@@ -38,9 +38,16 @@ import java.util.regex.Pattern;
  */
 final class Lint {
     private static final Pattern MUTABLE = Pattern.compile(
-            "java/util/(concurrent/)?(atomic/)?\\w*(Map|Set|List|Deque|Queue|Atomic\\w*|Adder|Random)\\.<init>\\(.*"
-                + "|java/lang/String(Builder|Buffer)\\.<init>\\(.*"
+            "java/util/(concurrent/)?(atomic/)?\\w*(Map|Set|List|Deque|Queue|Stack|Vector|table|Atomic\\w*|Adder|Random)\\.<init>\\(.*"
+                + "|java/lang/String(Builder|Buffer)\\.<init>\\(.*|java/util/\\w*Hash(Map|Set)\\.new\\w*\\(.*"
                 + "|java/util/(Collections|concurrent/ConcurrentHashMap)\\.(synchronized|newSet|newKeySet)\\w*\\(.*");
+
+    /** What holds its arguments, and so changes where one of them does. */
+    private static final Pattern HOLDER = Pattern.compile("java/util/(List|Set|Map|Optional)\\.(of|entry)\\(.*");
+
+    /** Types of fields that cannot hold anything that changes. */
+    private static final Pattern VALUE =
+            Pattern.compile("Ljava/(time/\\w+|lang/(String|Integer|Long|Double|Boolean));");
 
     /** A line that does something hazardous. */
     record Finding(String file, int line, Hazard hazard) {
@@ -132,7 +139,10 @@ final class Lint {
                 }
                 case InvokeDynamicInstruction lambda -> lambda(lambda);
                 case FieldInstruction field -> field(field, isMutable, taken);
-                case ArrayStoreInstruction store -> storeInto(taken.getFirst());
+                case ArrayStoreInstruction store -> {
+                    storeInto(taken.getFirst());
+                    if (taken.getLast() == Origin.MUTABLE && initialisesClass) find(Hazard.STATIC);
+                }
                 case StoreInstruction store -> variableTypes.put(store.slot(), type);
                 case LoadInstruction load -> {
                     leftType = variableTypes.get(load.slot());
@@ -152,8 +162,10 @@ final class Lint {
             leftType = call.name().equalsString("<init>")
                     ? owner
                     : known(call.typeSymbol().returnType());
-            boolean wraps =
-                    call.name().equalsString("<init>") && wrappers.contains(owner) && taken.contains(Origin.MUTABLE);
+            boolean holds = call.name().equalsString("<init>")
+                    ? wrappers.contains(owner)
+                    : HOLDER.matcher(method).matches();
+            boolean wraps = holds && taken.contains(Origin.MUTABLE);
             leftMutable = wraps || MUTABLE.matcher(method).matches() || mutable.contains(leftType);
             if (leftMutable) operands.markMutable();
             if (method.startsWith("java/util/Arrays.fill(")) storeInto(taken.getFirst());
@@ -197,7 +209,8 @@ final class Lint {
                 }
                 case PUTFIELD -> {
                     if (isMutable || !made.equals(owner)) mutable.add(owner);
-                    if (taken.getLast() == Origin.PARAMETER) wrappers.add(owner);
+                    if (taken.getLast() == Origin.PARAMETER
+                            && !VALUE.matcher(field.type()).matches()) wrappers.add(owner);
                 }
                 case PUTSTATIC -> {
                     boolean isOfJavac = field.name().stringValue().startsWith("$SwitchMap$");
