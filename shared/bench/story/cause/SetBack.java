@@ -58,7 +58,9 @@ final class SetBack {
                                                                 account,
                                                                 change.task().cause()))
                                         + ".",
-                                "A request is about the keys that it names: keep the offsets of all others.")
+                                change.task().cause() == null
+                                        ? "A committed offset holds until a higher one comes: keep it."
+                                        : "A request is about the keys that it names: keep the offsets of all others.")
                         .citing(reader)
                         .citing(change)
                         .citing(before(account, change)));
