@@ -32,10 +32,10 @@ import java.io.StringWriter;
 import java.io.Writer;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -64,9 +64,6 @@ import picocli.CommandLine.Spec;
 final class CheckCommand implements Callable<Integer> {
     private static final int DEFAULT_SEEDS = 20;
     private static final String INTERRUPTED = "Interrupted: this is what was seen by then.";
-    private static final String JBANG_FAILS = "jbang run fails";
-    private static final Set<String> OF_THE_SOURCE =
-            Set.of(Simulation.HAZARD, Simulation.NOT_DETERMINISTIC, JBANG_FAILS);
 
     @Spec
     private CommandSpec spec;
@@ -160,7 +157,7 @@ final class CheckCommand implements Callable<Integer> {
         try (var lastWords = new LastWords(this::interrupt)) {
             for (var job : jobs) {
                 if (interrupted) break;
-                runs.add(searching.isAsked() ? search(job, table) : judge(job, seeds, table, operations));
+                runs.add(searching.isAsked() ? search(job, table, operations) : judge(job, seeds, table, operations));
                 if (runs.size() < jobs.size()) results.writeSoFar(Output.json(Map.of("runs", runs)));
             }
             results.write(Output.json(Map.of("runs", runs)));
@@ -264,7 +261,7 @@ final class CheckCommand implements Callable<Integer> {
         var shared = Repository.root().resolve("shared");
         var refusals = NodeSource.read(job.target.file()).refusedByJBang(shared);
         if (refusals.isEmpty()) return job;
-        var warning = Anomaly.warns(JBANG_FAILS, refusals.size(), String.join("\n        ", refusals));
+        var warning = Anomaly.warns(Simulation.JBANG_FAILS, refusals.size(), String.join("\n        ", refusals));
         var anomaly = strict ? warning.strict() : warning;
         long first = seeds().getFirst();
         Runner runner = (workload, trial, seed) -> {
@@ -275,14 +272,22 @@ final class CheckCommand implements Callable<Integer> {
         return new Job(job.target, job.trials, runner, job.simulated);
     }
 
-    private SearchResult search(Job job, Table table) throws SourceProblem {
+    /** The first seed is run as in any check, since two runs as small as a search's would often agree by luck. */
+    private Result search(Job job, Table table, Output operations) throws SourceProblem {
         var made = job.simulated.orElseThrow();
-        var flaws = flawsOfTheSource(job);
+        var trial = job.trials.getFirst();
+        var workload = Workloads.named(trial.options().workload());
+        var first = job.runner.run(workload, trial, seeds().getFirst()).orElseThrow();
+        var flaws = first.anomalies().stream().filter(Simulation::isOfTheSource).toList();
         long beganNanos = System.nanoTime();
         var found = searching.search(job.target, job.trials, made.nodes, seed, table);
         double wallSeconds = (System.nanoTime() - beganNanos) / 1e9;
         var result = SearchResult.of(job.target.name(), job.target.file().toString(), found, wallSeconds)
                 .with(flaws);
+        if (!result.failed() && !result.showsNothing() && first.verdict() == Verdict.FAIL) {
+            table.print(List.of("The search found nothing in " + found.runs() + " small runs, but a whole run fails."));
+            return judge(job, List.of(first.seed()), table, operations);
+        }
         var failure = result.failure();
         var replay = failure == null ? "" : replay(job.target, failure.schedule()) + failure.seed();
         table.print(result, replay);
@@ -290,15 +295,6 @@ final class CheckCommand implements Callable<Integer> {
         if (failure == null || interrupted || noStory) return result;
         return new Explainer(table, made.source, made.nodes, trace)
                 .explain(result, found.failure().orElseThrow(), replay);
-    }
-
-    /** What any check says of it with its first seed: two runs as small as a search's would often agree by luck. */
-    private List<Anomaly> flawsOfTheSource(Job job) {
-        var trial = job.trials.getFirst();
-        var outcome = job.runner.run(Workloads.named(trial.options().workload()), trial, seeds().getFirst());
-        return outcome.orElseThrow().anomalies().stream()
-                .filter(anomaly -> OF_THE_SOURCE.contains(anomaly.type()))
-                .toList();
     }
 
     /** Such runs take long, and no further one would change the verdict. */
@@ -317,17 +313,19 @@ final class CheckCommand implements Callable<Integer> {
         double wallSeconds = (System.nanoTime() - beganNanos) / 1e9;
         var result = new StageResult(job.target.name(), job.target.file().toString(), runs, wallSeconds);
         table.print(result, replay(job.target, searching.schedule()));
+        var notation =
+                Workloads.named(job.trials.getFirst().options().workload()).notation();
+        runs.stream()
+                .flatMap(List::stream)
+                .max(Comparator.comparing(Outcome::verdict))
+                .map(Outcome::history)
+                .ifPresent(
+                        worst -> operations.write(out -> write(worst, notation, new OutputStreamWriter(out, UTF_8))));
         if (interrupted) {
             table.print(List.of(INTERRUPTED));
             return result;
         }
         if (processes && result.failed()) table.print(List.of(noStory(job.target)));
-        var worst = runs.stream()
-                .flatMap(List::stream)
-                .reduce((a, b) -> b.verdict().compareTo(a.verdict()) > 0 ? b : a)
-                .orElseThrow();
-        var workload = Workloads.named(job.trials.getFirst().options().workload());
-        operations.write(out -> write(worst.history(), workload.notation(), new OutputStreamWriter(out, UTF_8)));
         return job.simulated.isPresent() ? explain(job, job.simulated.get(), result, table) : result;
     }
 

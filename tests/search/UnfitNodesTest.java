@@ -61,6 +61,12 @@ final class UnfitNodesTest {
         assertTrue(check.out().contains(part), check::toString);
     }
 
+    @Test
+    void aSearchPassesNoNodeThatItHasSeenFail() throws IOException {
+        check("read", "if (seen.size() > 9) seen.clear();", "--rate 100 --search --time 4 --no-story")
+                .failsWith("small runs, but a whole run fails", "lost", "--seed 1");
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"read", "broadcast"})
     void aKindOfOperationThatNeverSucceedsIsNoPass(String kind) throws IOException {

@@ -22,6 +22,7 @@ import node.RpcError;
 /** Makes a verdict of all that is known of a run. */
 public final class Judge {
     private static final String MEMORY_IS_FULL = "the memory is full";
+    private static final double SHORT_HOP_MILLIS = 5; // a thousand of them fit into the time that a client waits
 
     private Judge() {}
 
@@ -93,7 +94,7 @@ public final class Judge {
             anomalies.addAll(trial.limits()
                     .check((double) traffic.servers() / Math.max(1, invocations), findings.stableLatencyMillis()));
             boolean mayBeHeldUp =
-                    world.network().damage().isDone() || trial.options().latencyMillis() > 0;
+                    world.network().damage().isDone() || trial.options().latencyMillis() > SHORT_HOP_MILLIS;
             if (mayBeHeldUp) remarks = asRemarks(mostlyUnanswered(history));
             else anomalies.addAll(mostlyUnanswered(history));
         }

@@ -28,10 +28,18 @@ public final class Simulation {
     /** The type of an anomaly that no one history shows: another run of the same seed gave another. */
     public static final String NOT_DETERMINISTIC = "not deterministic";
 
+    /** The type of a warning that a stock JBang would refuse the source. */
+    public static final String JBANG_FAILS = "jbang run fails";
+
     private static final int HAZARDS_SHOWN = 5;
     private static final String TWO = "the same seed gave two ";
 
     private Simulation() {}
+
+    /** Whether this is a flaw of the source, whatever happens in one run. */
+    public static boolean isOfTheSource(Anomaly anomaly) {
+        return List.of(HAZARD, NOT_DETERMINISTIC, JBANG_FAILS).contains(anomaly.type());
+    }
 
     /**
      * @param nodes makes a node under test, once for each

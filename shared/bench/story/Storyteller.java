@@ -46,9 +46,9 @@ public final class Storyteller {
     private static final Map<String, String> UNTOLD = Map.of(
             Simulation.NOT_DETERMINISTIC,
             "what is run again to be told of is another run",
-            "hazard",
+            Simulation.HAZARD,
             OF_THE_SOURCE,
-            "jbang run fails",
+            Simulation.JBANG_FAILS,
             OF_THE_SOURCE);
 
     /** What nodes do that takes until somebody ends it, and that much again in each smaller run. */
