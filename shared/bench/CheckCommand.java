@@ -284,9 +284,9 @@ final class CheckCommand implements Callable<Integer> {
         double wallSeconds = (System.nanoTime() - beganNanos) / 1e9;
         var result = SearchResult.of(job.target.name(), job.target.file().toString(), found, wallSeconds)
                 .with(flaws);
-        if (!result.failed() && !result.showsNothing() && first.verdict() == Verdict.FAIL) {
+        if (!result.failed() && first.verdict() == Verdict.FAIL) {
             table.print(List.of("The search found nothing in " + found.runs() + " small runs, but a whole run fails."));
-            return judge(job, List.of(first.seed()), table, operations);
+            return report(job, List.of(List.of(first)), wallSeconds, table, operations);
         }
         var failure = result.failure();
         var replay = failure == null ? "" : replay(job.target, failure.schedule()) + failure.seed();
@@ -310,7 +310,11 @@ final class CheckCommand implements Callable<Integer> {
                 if (runs.isEmpty() || !interrupted && !isTooDear(job, runs))
                     runs.add(run(job.runner, trial, seeds, progress::step));
         }
-        double wallSeconds = (System.nanoTime() - beganNanos) / 1e9;
+        return report(job, runs, (System.nanoTime() - beganNanos) / 1e9, table, operations);
+    }
+
+    private StageResult report(Job job, List<List<Outcome>> runs, double wallSeconds, Table table, Output operations)
+            throws SourceProblem {
         var result = new StageResult(job.target.name(), job.target.file().toString(), runs, wallSeconds);
         table.print(result, replay(job.target, searching.schedule()));
         var notation =

@@ -68,7 +68,9 @@ final class InterruptionTest {
             }
             return new EchoOk("wrong");
             """.formatted(folder.resolve("out"), begun()));
-        var told = endCheck(node.toString(), "--seeds=1", "--rate=50");
+        var history = folder.resolve("history.edn");
+        var told = endCheck(node.toString(), "--seeds=1", "--rate=50", "--history=" + history);
+        assertTrue(Files.readString(history).contains("wrong"));
         assertTrue(told.matches("(?s).* fail .*Interrupted before .* --seed 1.*"), told);
     }
 

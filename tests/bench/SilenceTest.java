@@ -2,7 +2,6 @@ package bench;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -18,9 +17,10 @@ final class SilenceTest {
     }
 
     /** No partition cuts a store off. */
-    @Test
-    void isWarnedOfWhereNothingWasInTheWay() {
-        passesWith("--nemesis partition", "warning: mostly unanswered");
+    @ParameterizedTest
+    @ValueSource(strings = {"--nemesis partition", "--latency 5", "--faults clock"})
+    void isWarnedOfWhereNothingWasInTheWay(String options) {
+        passesWith(options, "warning: mostly unanswered");
     }
 
     @ParameterizedTest

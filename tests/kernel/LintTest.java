@@ -201,6 +201,7 @@ class LintTest {
                 "static final int[] ALL = {0}; void f(int[] own) { System.arraycopy(own, 0, ALL, 0, 1); }",
                 "record Box(List<String> all, long n) {} static final Box BOX = new Box(new ArrayList<>(), 1);",
                 "static final Set<Long> ALL = HashSet.newHashSet(64);",
+                "static final int[] ALL = {2, 1}; void f() { Arrays.sort(ALL); }",
                 "static final Stack<Long> ALL = new Stack<>();",
                 "static final Map<Long, List<Long>> ALL = Map.of(1L, new ArrayList<>());",
                 "static final Object[] ALL = {new StringBuilder(), null};",

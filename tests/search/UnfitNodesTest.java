@@ -13,8 +13,6 @@ import node.Json;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Nodes whose runs prove nothing: they refuse, never go quiet, or do not do the same twice. */
 final class UnfitNodesTest {
@@ -67,11 +65,35 @@ final class UnfitNodesTest {
                 .failsWith("small runs, but a whole run fails", "lost", "--seed 1");
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"read", "broadcast"})
-    void aKindOfOperationThatNeverSucceedsIsNoPass(String kind) throws IOException {
-        var check = check(kind, "if (true) throw new RpcError(11, id());", "--search --time 4");
-        assertVacuous(check, "never ok: not one " + kind + " succeeded; the first error: error 11");
+    @Test
+    void norWhereItsOwnRunsShowNothing() throws IOException {
+        var refusesAtFirst = "if (seen.size() < 5) throw new RpcError(11, id()); if (seen.size() > 9) seen.clear();";
+        check("read", refusesAtFirst, "--rate 100 --search --time 0.5 --no-story")
+                .failsWith("small runs, but a whole run fails", "lost");
+    }
+
+    @Test
+    void norWhereItWouldNotFailAgain() throws IOException {
+        var endsOnce = "if (seen.size() > 9 && " + isFirstTime() + ") System.exit(1);";
+        check("read", endsOnce, "--rate 100 --search --time 0.5")
+                .failsWith("small runs, but a whole run fails", "node failure");
+    }
+
+    /** With a probe at each of its steps this handler is taken for endless. */
+    @Test
+    @Tag("long")
+    void aBusyHandlerIsNotTakenForChance() throws IOException {
+        var busy = "var sum = new Object() { long it; }; for (int i = 0; i < 20_000_000; i++) sum.it += i;";
+        var check = check("broadcast", busy + " if (true) return new BroadcastOk();", "--rate 5 --seed 1");
+        check.failsWith("✗ lost", "we did not look into the nodes");
+        assertFalse(check.out().contains("not deterministic"), check::toString);
+    }
+
+    /** At this rate the whole run has no broadcast, and so does not fail. */
+    @Test
+    void aKindOfOperationThatNeverSucceedsIsNoPass() throws IOException {
+        var check = check("broadcast", "if (true) throw new RpcError(11, id());", "--search --time 4 --rate 0");
+        assertVacuous(check, "never ok: not one broadcast succeeded; the first error: error 11");
         assertVacuous(check, "of the runs show nothing");
     }
 
@@ -109,8 +131,12 @@ final class UnfitNodesTest {
     }
 
     private String losesOnce(String condition) {
+        return "if (" + condition + " && " + isFirstTime() + ") return new BroadcastOk();";
+    }
+
+    private String isFirstTime() {
         var mark = Json.MAPPER.writeValueAsString(folder.resolve("failed").toString());
-        return "if (" + condition + " && new java.io.File(" + mark + ").mkdir()) return new BroadcastOk();";
+        return "new java.io.File(" + mark + ").mkdir()";
     }
 
     private void assertKept(Check check) throws IOException {

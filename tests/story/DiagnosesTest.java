@@ -47,7 +47,8 @@ class DiagnosesTest {
         broadcast-one-is-enough | broadcast --node-count 3 --rate 5                          | forgotten too early
         broadcast-one-list      | broadcast --node-count 3 --rate 50                         | lost update in a store
         broadcast-one-peer      | broadcast --node-count 3 --rate 5                          | never sent
-        broadcast-pauses-long   | broadcast --node-count 2 --rate 5 --faults partition       | backs off too long
+        broadcast-pauses-long   | broadcast --node-count 2 --rate 5 --faults partition       | lost, never sent again
+        broadcast-waits-for-work | broadcast --node-count 2 --rate 5 --faults partition      | lost, never sent again
         broadcast-quorum-is-enough | broadcast --node-count 3 --rate 5 --nemesis partition      | taken for enough
         broadcast-recent-only   | broadcast --node-count 2 --rate 20 --nemesis partition     | made room
         broadcast-says-version  | broadcast --node-count 3 --rate 20 --nemesis partition     | lost, never sent again

@@ -57,7 +57,7 @@ class LargeRunsTest {
         var outcome = Simulation.run(nodes, workload, trial, 1, trace);
         assertEquals(Verdict.FAIL, outcome.verdict());
         var failure = new Failure(trial, outcome);
-        var type = Storyteller.gravest(outcome).type();
+        var type = outcome.gravest().type();
         var shrinker = new Shrinker((smaller, seed, its) -> outcome, type, failure);
         var story = Storyteller.tell(node, type, 1, failure, trace, Optional.empty(), shrinker, "");
         assertNull(story.cause(), () -> String.join("\n", story.words()));

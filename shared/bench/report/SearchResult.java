@@ -66,10 +66,7 @@ public record SearchResult(
     }
 
     private static Failure failure(bench.run.Failure found) {
-        var gravest = found.outcome().anomalies().stream()
-                .filter(anomaly -> anomaly.severity() == Anomaly.Severity.FAILS)
-                .findFirst()
-                .orElseThrow();
+        var gravest = found.outcome().gravest();
         var schedule = found.trial().schedule().orElseThrow().toString();
         return new Failure(found.seed(), schedule, gravest.type(), Excerpt.kept(gravest.text()));
     }

@@ -94,7 +94,7 @@ public final class Judge {
             anomalies.addAll(trial.limits()
                     .check((double) traffic.servers() / Math.max(1, invocations), findings.stableLatencyMillis()));
             boolean mayBeHeldUp =
-                    world.network().damage().isDone() || trial.options().latencyMillis() > SHORT_HOP_MILLIS;
+                    world.network().damage().hasHeldUp() || trial.options().latencyMillis() > SHORT_HOP_MILLIS;
             if (mayBeHeldUp) remarks = asRemarks(mostlyUnanswered(history));
             else anomalies.addAll(mostlyUnanswered(history));
         }
@@ -104,7 +104,8 @@ public final class Judge {
                 : traffic.neverArrived() ? "no message between nodes arrived" : findings.vacuous();
         if (vacuous != null && trial.options().rate() == 0) vacuous += ", since --rate 0 asks for nothing";
         if (trial.isStrict()) anomalies.replaceAll(Anomaly::strict);
-        if (vacuous != null && isSound) anomalies.removeIf(anomaly -> anomaly.severity() == Anomaly.Severity.WARNS);
+        boolean showsNothing = vacuous != null && findings.undecided().isEmpty(); // else it shows too much
+        if (showsNothing && isSound) anomalies.removeIf(anomaly -> anomaly.severity() == Anomaly.Severity.WARNS);
         return new Outcome(
                 seed,
                 history,

@@ -43,6 +43,18 @@ public record Outcome(long seed, History<?> history, Judge.Opinion opinion, Stat
         return anomalies().stream().anyMatch(anomaly -> anomaly.type().equals(NODE_FAILURE));
     }
 
+    /**
+     * The first anomaly that fails it.
+     *
+     * @throws java.util.NoSuchElementException where it has not failed
+     */
+    public Anomaly gravest() {
+        return anomalies().stream()
+                .filter(anomaly -> anomaly.severity() == Anomaly.Severity.FAILS)
+                .findFirst()
+                .orElseThrow();
+    }
+
     /** Whether an anomaly of this type fails it. */
     public boolean failsFor(String type) {
         return anomalies().stream()

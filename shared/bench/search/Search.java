@@ -6,7 +6,6 @@ import bench.run.Schedule;
 import bench.run.Seeds;
 import bench.run.Simulation;
 import bench.run.Trial;
-import bench.run.Verdict;
 import bench.shrink.DeltaDebugging;
 import bench.workload.Workload;
 import bench.workload.Workloads;
@@ -323,12 +322,8 @@ public final class Search {
     private Optional<Failure> again(Failure failure, Schedule schedule) {
         var trial = failure.trial().with(schedule);
         var outcome = outcome(trial, failure.seed());
-        boolean isTheSame = outcome.verdict() == Verdict.FAIL && type(outcome).equals(type(failure.outcome()));
+        boolean isTheSame = outcome.failsFor(failure.outcome().gravest().type());
         return isTheSame ? Optional.of(new Failure(trial, outcome)) : Optional.empty();
-    }
-
-    private static String type(Outcome outcome) {
-        return outcome.anomalies().getFirst().type();
     }
 
     private Outcome outcome(Trial trial, long seed) {

@@ -34,7 +34,8 @@ import java.util.regex.Pattern;
 
 /**
  * Looks through a node's classes for what would make the same seed give another run, or take its messages away. It sees what
- * the code calls by name; a hash table with keys that hash by identity it does not see.
+ * the code calls by name. It does not see a hash table with keys that hash by identity, nor static state that a method of the
+ * node's made, or that only such a method changes, to which it is handed.
  */
 final class Lint {
     private static final Pattern MUTABLE = Pattern.compile(
@@ -44,6 +45,9 @@ final class Lint {
 
     /** What holds its arguments, and so changes where one of them does. */
     private static final Pattern HOLDER = Pattern.compile("java/util/(List|Set|Map|Optional)\\.(of|entry)\\(.*");
+
+    /** What changes the array that it is given first. */
+    private static final Pattern IN_PLACE = Pattern.compile("java/util/Arrays\\.(fill|sort|setAll)\\(.*");
 
     /** Types of fields that cannot hold anything that changes. */
     private static final Pattern VALUE =
@@ -168,7 +172,7 @@ final class Lint {
             boolean wraps = holds && taken.contains(Origin.MUTABLE);
             leftMutable = wraps || MUTABLE.matcher(method).matches() || mutable.contains(leftType);
             if (leftMutable) operands.markMutable();
-            if (method.startsWith("java/util/Arrays.fill(")) storeInto(taken.getFirst());
+            if (IN_PLACE.matcher(method).matches()) storeInto(taken.getFirst());
             if (method.startsWith("java/lang/System.arraycopy(")) storeInto(taken.get(2));
         }
 

@@ -73,8 +73,8 @@ public final class Investigation {
         var original = failure.outcome().history().ops().isEmpty()
                 ? new Failure(failure.trial(), run(failure.trial(), failure.seed(), null))
                 : failure;
-        var type = Storyteller.gravest(failure.outcome()).type();
-        requireAlike(failure.outcome(), original.outcome(), type);
+        var type = failure.outcome().gravest().type();
+        if (!isAlike(failure.outcome(), original.outcome(), type)) throw new Unrepeatable();
         if (LimitStory.isOf(type)) return Optional.of(ofLimit(subject, original, replay, whenOneIsDone));
         shrinker = new Shrinker(
                 (smaller, itsSeed, trace) -> {
@@ -86,18 +86,24 @@ public final class Investigation {
         if (stopped) shrinker.stop();
         var shrunk = shrinker.shrink();
         if (stopped && shrunk == original) return Optional.empty();
-        var trace = new Trace();
-        requireAlike(shrunk.outcome(), runProbed(shrunk.trial(), shrunk.seed(), trace), type);
+        var trace = traceOf(shrunk, type);
         var idle = trace.looksIntoNodes() ? idle(shrunk) : Optional.<Account>empty();
         var story = Storyteller.tell(subject, type, failure.seed(), shrunk, trace, idle, shrinker, replay);
         return Optional.of(new Found(story, shrunk.outcome().history(), trace));
     }
 
+    /** A probe at every line can make a busy handler so slow that it is taken for endless. That is not the node's fault. */
+    private Trace traceOf(Failure failure, String type) throws SourceProblem {
+        var full = new Trace();
+        if (isAlike(failure.outcome(), runProbed(failure.trial(), failure.seed(), full), type)) return full;
+        var plain = Trace.withoutStates();
+        if (isAlike(failure.outcome(), run(failure.trial(), failure.seed(), plain), type)) return plain;
+        throw new Unrepeatable();
+    }
+
     /** How far a node gets that does what none may do can be up to the machine. */
-    private static void requireAlike(Outcome once, Outcome again, String type) {
-        boolean isAlike =
-                again.failsFor(type) && (once.hasNodeFailure() || once.stats().equals(again.stats()));
-        if (!isAlike) throw new Unrepeatable();
+    private static boolean isAlike(Outcome once, Outcome again, String type) {
+        return again.failsFor(type) && (once.hasNodeFailure() || once.stats().equals(again.stats()));
     }
 
     /** The same run without what clients did; nothing where a schedule says what happens when. */

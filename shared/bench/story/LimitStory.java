@@ -60,7 +60,7 @@ final class LimitStory {
     private LimitStory(String subject, Failure failure, History<?> history, Trace trace, String replay) {
         this.subject = subject;
         this.failure = failure;
-        this.anomaly = Storyteller.gravest(failure.outcome());
+        this.anomaly = failure.outcome().gravest();
         this.history = history;
         this.account = new Account(anomaly, history, trace);
         this.spread = new Spread(account);

@@ -59,22 +59,14 @@ public final class Storyteller {
 
     private Storyteller() {}
 
-    /** What fails the run: the gravest of it. */
-    public static Anomaly gravest(Outcome outcome) {
-        return outcome.anomalies().stream()
-                .filter(anomaly -> anomaly.severity() == Severity.FAILS)
-                .findFirst()
-                .orElseThrow();
-    }
-
     /** Whether a run that failed is right, and only costs too much. */
     public static boolean isOfLimit(Outcome outcome) {
-        return LimitStory.isOf(gravest(outcome).type());
+        return LimitStory.isOf(outcome.gravest().type());
     }
 
     /** Why there is no story to tell of a run that failed; empty where there is one. */
     public static Optional<String> whyNone(Outcome outcome) {
-        var gravest = gravest(outcome);
+        var gravest = outcome.gravest();
         if (gravest.type().equals(Outcome.NODE_FAILURE)) {
             if (outcome.stats().invocations() == 0)
                 return Optional.of("the line above says all, and no client had asked for anything yet");

@@ -118,8 +118,10 @@ final class CausalPast {
     /** Who reads a list sees the earlier elements too. */
     private void addContained(int knowing, int read) {
         int version = dependencies.contained(txns.version(read));
-        for (; version >= 0; version = dependencies.contained(version))
+        for (; version >= 0; version = dependencies.contained(version)) {
+            if (knowing != known[0]) found++; // a long list costs also where all its writers are known
             if (!txns.isFailed(txns.writer(version))) add(txns.writer(version), knowing, read);
+        }
     }
 
     private void add(int transaction, int knowing, int step) {

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -51,7 +52,7 @@ final class Visibility {
     private final boolean ofSessions;
     private final int types; // of the edges that hold whatever the order of versions
     private final CausalPast past;
-    private boolean isUndecided; // whether there is an order of versions
+    private final Set<String> undecided = new TreeSet<>(); // of the names
 
     private Visibility(Transactions txns, Dependencies dependencies, Anomalies anomalies, boolean ofSessions) {
         this.txns = txns;
@@ -87,9 +88,13 @@ final class Visibility {
         boolean isNoted = past.examineEach(candidates, this::noteGravest);
         boolean isOrderKnown = dependencies instanceof ListDependencies;
         if (!isOrderKnown) isNoted |= noteCycles(all.only(types), candidates, isNoted);
-        if (!isNoted && (isUndecided || past.isCutOff()))
-            anomalies.noteUndecidedBeyond(Set.of(ofSessions ? "causality-violation-process" : "causality-violation"));
+        if (past.isCutOff()) undecided.add(causalityViolation());
+        if (!isNoted) anomalies.noteUndecidedBeyond(undecided);
         return isNoted;
+    }
+
+    private String causalityViolation() {
+        return ofSessions ? "causality-violation-process" : "causality-violation";
     }
 
     // ---- older versions ----
@@ -126,11 +131,7 @@ final class Visibility {
                     hasVanished ? "observed-transaction-vanishes" : "fractured-read",
                     evidence,
                     () -> tell(cycle, missed, hasVanished ? "then read" : "read"));
-        else
-            anomalies.noteCaseOfSingle(
-                    ofSessions ? "causality-violation-process" : "causality-violation",
-                    evidence,
-                    () -> tell(cycle, missed, "read"));
+        else anomalies.noteCaseOfSingle(causalityViolation(), evidence, () -> tell(cycle, missed, "read"));
     }
 
     private String tell(Cycle cycle, int missed, String read) {
@@ -168,6 +169,7 @@ final class Visibility {
                 var cycles = new CycleSearch(edges.build(txns.count()), txns.count(), NAMES).search();
                 for (var cycle : cycles.cycles()) note(cycle, orders);
                 if (!cycles.cycles().isEmpty()) return true;
+                if (!ofSessions) undecided.addAll(cycles.undecided());
                 if (!cycles.undecided().isEmpty()) break;
             }
             int known = orders.size();
@@ -178,7 +180,7 @@ final class Visibility {
                 edges.add(txns.writer(order.before), txns.writer(order.after), WW_CAUSAL);
             candidates = new Candidates(txns, new Components(edges.build(txns.count()), types));
         }
-        isUndecided = true;
+        undecided.add(causalityViolation());
         return false;
     }
 

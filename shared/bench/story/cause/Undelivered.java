@@ -89,7 +89,7 @@ final class Undelivered {
 
     /** The pause after the last attempt, if it lasted to the end, and one at the same line had led to that attempt. */
     private Optional<Await> backOff() {
-        if (attempts.size() < 2) return pauseAfterTimeout();
+        if (attempts.size() < 2) return Optional.empty(); // whether it would try again nobody knows
         return awaitsAfter(attempts.get(attempts.size() - 2))
                 .filter(await -> await.endPosition() < last.position()
                         && await.endNanos() == last.nanos()
@@ -98,19 +98,7 @@ final class Undelivered {
                 .flatMap(before -> awaitsAfter(last)
                         .filter(await -> before.place().equals(await.place()))
                         .findFirst())
-                .filter(this::lastsToTheEnd);
-    }
-
-    /** What the sender of the only attempt waited for next when no answer came, if that lasted to the end. */
-    private Optional<Await> pauseAfterTimeout() {
-        var awaits = awaitsAfter(last).limit(2).toList();
-        if (awaits.size() < 2
-                || awaits.getFirst().endNanos() != awaits.getLast().nanos()) return Optional.empty();
-        return Optional.of(awaits.getLast()).filter(this::lastsToTheEnd);
-    }
-
-    private boolean lastsToTheEnd(Await await) {
-        return await.contains(account.evidence().getLast().endPosition());
+                .filter(await -> await.contains(account.evidence().getLast().endPosition()));
     }
 
     private Stream<Await> awaitsAfter(Letter attempt) {
@@ -124,7 +112,7 @@ final class Undelivered {
                 account.events().get(account.evidence().getLast().endPosition()).timeNanos();
         return new Diagnosis(
                 "backs off too long",
-                sent() + ". Then it waited" + Words.at(pause.place())
+                sent() + ". Then it waited to try again" + Words.at(pause.place())
                         + ", and was waiting still when the last read came, " + Words.time(endNanos - pause.nanos())
                         + " later.",
                 "A long pause between attempts outlasts the fault: give it a limit, of a second or so.");
