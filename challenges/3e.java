@@ -5,16 +5,8 @@
 //MAIN BroadcastNode
 
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.LinkedHashSet;
-import java.util.List;
-import java.util.Map;
-import java.util.Set;
-import node.Node;
-import node.Notice;
-import node.Request;
-import node.RpcError;
+import java.util.*;
+import node.*;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -62,6 +54,7 @@ class BroadcastNode extends Node {
         });
         on(AskFor.class, (m, from) -> List.of(from, m.peer()).forEach(node -> ask(node, true)));
         every(Duration.ofMillis(periodMillis), () -> go(this::check)); // they overlap
+        every(Duration.ZERO, this::doubtSilence);
     }
 
     private String hub(int view) {
@@ -133,6 +126,13 @@ class BroadcastNode extends Node {
             var has = known.getOrDefault(peer, Map.of());
             if (had.keySet().stream().anyMatch(l -> has.getOrDefault(l, -1) < had.get(l))) go(() -> ask(peer, false));
         }
+    }
+
+    private void doubtSilence() { // a hub that has died between telling one and telling all is silent too
+        var had = lengths();
+        sleep(Duration.ofSeconds(10));
+        var next = hub(nodes().indexOf(id()) + (hub(view - 1).equals(id()) ? 2 : 1)); // in the ring of the leaves
+        if (had.equals(lengths()) && !next.equals(id()) && !had.equals(known.get(next))) ask(next, false);
     }
 
     private void ask(String peer, boolean isForAnother) {

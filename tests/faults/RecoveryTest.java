@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -109,6 +110,28 @@ class RecoveryTest {
                 client.sleep(Duration.ofSeconds(2));
                 for (var other : others) assertTrue(cluster.told(other, VALUES).contains(value), other + ": " + value);
             }
+        });
+    }
+
+    /** It has told one leaf, and no client asks for anything any more. */
+    @ParameterizedTest
+    @CsvSource({"3d, n1", "3d, n4", "3e, n1", "3e, n3"})
+    void whatADeadHubHasToldSomeComesToAll(String stage, String told) throws SourceProblem {
+        var cluster = new Cluster(stage, "--node-count 5 --latency 100", 1);
+        var leaves = cluster.ids.subList(1, 5);
+        var unheard =
+                leaves.stream().filter(id -> !id.equals(told)).collect(Collectors.toMap(id -> id, id -> Set.of("n0")));
+        cluster.lab.run(() -> {
+            cluster.ids.forEach(cluster::begin);
+            cluster.client.sleep(Duration.ofMinutes(1));
+            cluster.lab.world.begin(new Act(Fault.ONE_WAY, 0, new Cut(unheard)));
+            cluster.tell("n0", 7);
+            cluster.client.sleep(Duration.ofMillis(300));
+            cluster.lab.world.remove("n0");
+            for (var id : leaves)
+                assertEquals(id.equals(told), cluster.told(id, VALUES).contains(7), id);
+            cluster.client.sleep(Duration.ofMinutes(1));
+            for (var id : leaves) assertEquals(Set.of(7), cluster.told(id, VALUES), id);
         });
     }
 
