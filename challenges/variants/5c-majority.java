@@ -3,6 +3,7 @@
 //DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../shared/node/*.java
 //SOURCES ../../shared/kv/*.java
+//SOURCES parts/Peer.java
 //SOURCES parts/LamportNode.java
 //SOURCES parts/KafkaNode.java
 //MAIN MajorityNode
@@ -13,11 +14,7 @@
 // survives: partition, one-way, link, loss, duplication, reordering, spike, slow, pause, crash, clock
 
 import java.time.Duration;
-import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
-import java.util.List;
-import java.util.Map;
-import java.util.Set;
+import java.util.*;
 import kv.Tso;
 import node.Loop;
 import node.Request;
@@ -26,23 +23,20 @@ import node.RpcError;
 /**
  * As 5c.java, but a message or a commit goes to the others in a moment, with all that has come meanwhile, and clients hear
  * when a majority has it: so it outlives its node. It costs two messages a send and peer, fewer at a high load, and a round trip.
- * Sends stand still where no majority can be reached, and polls while one node cannot be.
+ * Sends stand still where no majority can be reached, and polls and a node's first start while one node cannot be.
  *
  * <p>With each life an epoch begins, and all clocks jump to it. What was sent in an earlier one does not count: its sender may
  * have ended. A new life asks all others for all they have, until all have answered in one epoch: then nothing was anywhere else.
  * It serves nobody before a majority has all that. So only what all that have it forget before another has heard it is lost.
  */
 final class MajorityNode extends LamportNode {
-    /** With that the other has all up to {@code promise}, as has a majority; no life adds to it. -1 asks for all there is. */
-    record News(List<Event> events, long promise, long clock) implements Request<News> {}
+    /**
+     * With that the other has all up to {@code promise}, as has a majority; no life adds to it. A new life asks for a page of all
+     * that the other has, from its event number {@code recallFrom} on.
+     */
+    record News(List<Event> events, long promise, long clock, Optional<Integer> recallFrom) implements Request<News> {}
 
-    private static final class Peer {
-        private final Set<Event> lacks = new LinkedHashSet<>();
-        private long heard = -1; // the last epoch in which it has told this life all it had
-        private long promise;
-        private boolean isTold; // just now
-    }
-
+    private static final int PAGE = 10_000; // events in a message at most
     private static final Duration PERIOD = Duration.ofMillis(100); // of tries, where a peer does not answer
     private static final long EPOCH = 1_000_000_000_000L; // of the clock; none has as many events
     private final Set<Event> events = new LinkedHashSet<>();
@@ -55,12 +49,12 @@ final class MajorityNode extends LamportNode {
         whenInitialised(() -> go(this::recover));
         on(News.class, (news, from) -> {
             while (clock < 0) sleep(PERIOD);
-            if (news.clock() / EPOCH < clock / EPOCH) return new News(List.of(), 0, clock);
+            if (news.clock() / EPOCH < clock / EPOCH) return new News(List.of(), 0, clock, Optional.empty());
             var peer = known.get(from);
-            var told = news.promise() < 0 ? List.copyOf(events) : List.<Event>of();
-            peer.lacks.addAll(told); // until it says that it has them
+            var told = news.recallFrom().map(first -> page(events, first)).orElse(List.of());
+            if (news.recallFrom().equals(Optional.of(0))) peer.lacks.addAll(events); // until it says that it has them
             learn(peer, news);
-            return new News(told, told.size() == peer.lacks.size() ? safe() : 0, clock);
+            return new News(told, peer.lacks.isEmpty() ? safe() : 0, clock, Optional.empty());
         });
     }
 
@@ -74,8 +68,12 @@ final class MajorityNode extends LamportNode {
         isRecovered = true;
     }
 
+    private static List<Event> page(Set<Event> events, int from) {
+        return events.stream().skip(from).limit(PAGE).toList();
+    }
+
     private boolean asks(Peer peer) {
-        return !isRecovered && peer.heard < clock / EPOCH;
+        return !isRecovered && !peer.hasToldAllIn(clock / EPOCH);
     }
 
     @Override
@@ -121,11 +119,13 @@ final class MajorityNode extends LamportNode {
         try {
             do {
                 long epoch = clock / EPOCH;
-                var told = List.copyOf(peer.lacks);
-                var answer = rpc(name, new News(told, asks(peer) ? -1 : safe(), clock));
+                var told = page(peer.lacks, 0);
+                long promise = told.size() == peer.lacks.size() ? safe() : 0;
+                var recallFrom = Optional.of(peer.recalledIn(epoch)).filter(first -> asks(peer));
+                var answer = rpc(name, new News(told, promise, clock, recallFrom));
                 clock = Math.max(clock, answer.clock());
                 if (clock / EPOCH > epoch) continue;
-                peer.heard = epoch;
+                if (recallFrom.isPresent()) peer.recall(epoch, answer.events().size(), PAGE);
                 told.forEach(peer.lacks::remove);
                 learn(peer, answer);
                 for (var event : List.copyOf(waiting.keySet()))

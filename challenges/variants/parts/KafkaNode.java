@@ -79,7 +79,8 @@ abstract class KafkaNode extends Node {
 
     final List<Entry> entries(String key, long offset, long end) {
         var log = logs.getOrDefault(key, new TreeMap<>());
-        return List.copyOf(log.subMap(offset, Math.max(offset, end)).values());
+        var shown = log.subMap(offset, Math.max(offset, end)).values();
+        return shown.stream().limit(1000).toList(); // a page
     }
 
     void commit(String key, long offset) {

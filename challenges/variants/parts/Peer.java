@@ -1,0 +1,28 @@
+import java.util.LinkedHashSet;
+import java.util.Set;
+
+/** What a node of 5c-majority.java knows of another one. */
+final class Peer {
+    final Set<LamportNode.Event> lacks = new LinkedHashSet<>();
+    long promise;
+    boolean isTold; // just now
+
+    private long epoch = -1; // in which it last told this life a page of all it had; in the next it may be another life
+    private int recalled; // how many events these pages had
+    private boolean hasToldAll;
+
+    int recalledIn(long epoch) {
+        return epoch == this.epoch ? recalled : 0;
+    }
+
+    boolean hasToldAllIn(long epoch) {
+        return epoch == this.epoch && hasToldAll;
+    }
+
+    /** Notes a page of so many events. One that is not full is the last. */
+    void recall(long epoch, int events, int fullPage) {
+        recalled = recalledIn(epoch) + events;
+        hasToldAll = events < fullPage;
+        this.epoch = epoch;
+    }
+}

@@ -1,0 +1,55 @@
+package faults;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import bench.source.SourceProblem;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import node.Request;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A log that is longer than the longest message which the network takes. */
+final class LongLogRestartTest {
+    private static final int MESSAGES = 21_000;
+    private static final String TEXT = "x".repeat(800);
+
+    private record Send(String key, String msg) implements Request<SendOk> {}
+
+    private record SendOk(long offset) {}
+
+    private record Poll(Map<String, Long> offsets) implements Request<PollOk> {}
+
+    private record PollOk(Map<String, List<List<Object>>> msgs) {}
+
+    private static int count(Cluster cluster, String id) {
+        int count = 0;
+        for (long offset = 0; ; ) {
+            var answer = cluster.client.rpc(id, new Poll(Map.of("k", offset)));
+            var page = answer.msgs().getOrDefault("k", List.of());
+            if (page.isEmpty()) return count;
+            count += page.size();
+            offset = ((Number) page.getLast().getFirst()).longValue() + 1;
+        }
+    }
+
+    @Tag("long")
+    @ParameterizedTest
+    @ValueSource(strings = {"5c", "variants/5c-majority"})
+    void outlivesAllNodesOneAfterTheOther(String answer) throws SourceProblem {
+        var cluster = new Cluster(answer, "--node-count 3", 1);
+        cluster.lab.run(() -> {
+            cluster.ids.forEach(cluster::begin);
+            for (int i = 0; i < MESSAGES; i++) cluster.client.rpc("n0", new Send("k", TEXT));
+            for (var id : cluster.ids) {
+                cluster.client.sleep(Duration.ofSeconds(3));
+                cluster.beginAnew(id);
+            }
+            cluster.client.sleep(Duration.ofSeconds(3));
+            for (var id : cluster.ids) assertEquals(MESSAGES, count(cluster, id), id);
+        });
+        assertEquals(List.of(), List.copyOf(cluster.lab.world.failures()));
+    }
+}
