@@ -108,7 +108,7 @@ final class ScoreCommand implements Callable<Integer> {
         faultSeeds = givenFaultSeeds != null ? givenFaultSeeds : FAULT_SEEDS;
         UserError.unlessBetween("--seeds", seeds, 1, 1_000_000);
         UserError.unlessBetween("--fault-seeds", faultSeeds, 1, 1_000_000);
-        if (!compared.isEmpty() && compared.size() != 2)
+        if (!compared.isEmpty() && (compared.size() != 2 || compared.getFirst().equals(compared.getLast())))
             throw new UserError("--compare takes two answers: 4,4-in-memory");
         if (!compared.isEmpty() && !words.isEmpty())
             throw new UserError("--compare names the stage itself: leave out " + String.join(" ", words));
@@ -118,6 +118,7 @@ final class ScoreCommand implements Callable<Integer> {
         if (!ranges.isEmpty() && words.isEmpty() && compared.isEmpty())
             throw new UserError("--sweep takes long: name the stage, score 3d --sweep nodes=5..50");
         var stages = stages();
+        if (!compared.isEmpty()) entrants(stages.getFirst()); // refuses a wrong name before anything is printed
         stamp = Stamp.of(Repository.root(), spec);
         jsonOut = new Output("--json", json);
         markdownOut = new Output("--markdown", markdown);

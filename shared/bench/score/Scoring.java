@@ -54,7 +54,7 @@ public record Scoring(int seeds, int faultSeeds, Runnable whenOneIsDone) {
         var sampling = new Sampling(whenOneIsDone);
         var runs = new ArrayList<List<Outcome>>();
         for (var run : stage.runs()) runs.add(sampling.run(nodes, run.with(List.of()), seeds));
-        var underFaults = underFaults(stage, nodes, sampling);
+        var underFaults = underFaults(stage, nodes, sampling, Sampling.verdict(runs.getLast()));
         var verdict =
                 runs.stream().map(Sampling::verdict).max(Verdict::compareTo).orElseThrow();
         var problem = Sampling.problem(runs.stream().flatMap(List::stream).toList());
@@ -74,14 +74,19 @@ public record Scoring(int seeds, int faultSeeds, Runnable whenOneIsDone) {
                 false);
     }
 
-    /** What an answer comes to under which faults, each beside those of the stage's last run, which has cuts if any has. */
-    private Map<Verdict, List<String>> underFaults(Stage stage, Nodes nodes, Sampling sampling) {
+    /**
+     * What an answer comes to under which faults, each beside those of the stage's last run, which has cuts if any has.
+     *
+     * @param ofLastRun where its partitions fail the answer, it does not count that more of them, which are shorter, do not
+     */
+    private Map<Verdict, List<String>> underFaults(Stage stage, Nodes nodes, Sampling sampling, Verdict ofLastRun) {
         var faults = new EnumMap<Verdict, List<String>>(Verdict.class);
         for (var verdict : Verdict.values()) faults.put(verdict, new ArrayList<>());
         for (var fault : Fault.values()) {
             var trial = stage.runs().getLast().with(List.of("--faults", fault.word()));
-            faults.get(sampling.verdict(nodes, trial, faultSeeds(trial.options())))
-                    .add(fault.word());
+            var verdict = sampling.verdict(nodes, trial, faultSeeds(trial.options()));
+            boolean failsByCuts = fault == Fault.PARTITION && trial.options().partition() && ofLastRun == Verdict.FAIL;
+            faults.get(failsByCuts ? Verdict.FAIL : verdict).add(fault.word());
         }
         return faults;
     }
