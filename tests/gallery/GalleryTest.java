@@ -1,6 +1,7 @@
 package gallery;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -145,6 +146,39 @@ final class GalleryTest {
             for (var file : Set.of(exhibit.file(), exhibit.lookAlike()))
                 if (file.startsWith(Gallery.nodes(ROOT)))
                     assertTrue(NodeSource.read(file).text().lines().count() <= 85, () -> file + " is long");
+    }
+
+    /** What it has not passed on by then is not lost by the mistake that it is there for. */
+    @Test
+    void aNodeThatEndsTheRunIsCaughtForNothingElse(@TempDir Path root) throws IOException, SourceProblem {
+        var file = Gallery.nodes(root).resolve("x.java");
+        Files.createDirectories(file.getParent());
+        Files.writeString(file, """
+            // run: 3c
+            // caught for: lost
+            // seeds: 3
+            import java.util.*;
+            import node.*;
+            /** A mistake. */
+            final class A extends Node {
+                record Topology() implements Request<TopologyOk> {}
+                record TopologyOk() {}
+                record Broadcast(int message) implements Request<BroadcastOk> {}
+                record BroadcastOk() {}
+                record Read() implements Request<ReadOk> {}
+                record ReadOk(Set<Integer> messages) {}
+                final Set<Integer> seen = new TreeSet<>();
+                A() {
+                    on(Topology.class, m -> new TopologyOk());
+                    on(Broadcast.class, m -> { seen.add(m.message()); return new BroadcastOk(); });
+                    on(Read.class, m -> { if (seen.size() > 3) System.exit(1); return new ReadOk(seen); });
+                }
+                void main() { serve(); }
+            }
+            """);
+        var shown = Gallery.show(Gallery.exhibits(root).getFirst()).getFirst();
+        assertFalse(shown.isCaught());
+        assertTrue(shown.text().startsWith("node failure: ") && !shown.text().contains("lost"), shown::text);
     }
 
     @ParameterizedTest

@@ -113,8 +113,8 @@ public final class Gallery {
                                     caught.add(caught(exhibit, claim, trial, outcome, anomaly));
                                 });
                         seen.putIfAbsent(anomaly.type(), anomaly.type() + ": " + anomaly.text());
-                        runs &= !anomaly.type().equals("node failure");
                     }
+                    runs &= !outcome.hasNodeFailure();
                 }
         } catch (SourceProblem e) {
             seen.put("source", e.getMessage());
@@ -127,6 +127,10 @@ public final class Gallery {
     /** That a run shows nothing is no verdict on the node, but all that can be said of one that does nothing. */
     private static List<Anomaly> findings(Outcome outcome) {
         var findings = new ArrayList<>(outcome.anomalies());
+        if (outcome.hasNodeFailure()) { // a node that hangs is not caught for what follows from that
+            findings.removeIf(anomaly -> !anomaly.type().equals(Outcome.NODE_FAILURE));
+            return findings;
+        }
         if (outcome.opinion().vacuous() != null)
             findings.add(Anomaly.fails("vacuous", 1, outcome.opinion().vacuous()));
         return findings;

@@ -85,7 +85,7 @@ public final class Judge {
         for (var failure : world.failures()) anomalies.add(Anomaly.fails(Outcome.NODE_FAILURE, 1, failure));
         play.malformed().ifPresent(anomalies::add);
         boolean isSound = anomalies.isEmpty(); // else more follows from what is wrong already
-        anomalies.addAll(findings.anomalies());
+        if (!play.wasCutShort()) anomalies.addAll(findings.anomalies()); // else nodes had no time to agree
         world.warnings()
                 .forEach((warning, count) -> anomalies.add(Anomaly.warns(warning.type(), count, warning.text())));
         var remarks = List.<String>of();

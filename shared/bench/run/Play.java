@@ -30,6 +30,7 @@ final class Play<A> {
     private final Consumer<String> nodes;
     private final Saboteur saboteur;
     private Crew<A> crew;
+    private boolean hasWorked;
 
     /** @param nodes starts a node of this id, anew after a crash */
     Play(World world, Workload<A> workload, Trial trial, Consumer<String> nodes) {
@@ -57,9 +58,15 @@ final class Play<A> {
             return;
         }
         work();
+        hasWorked = true;
         if (!crew.hasFinalPhase()) return;
         pause(QUIET);
         crew.finish();
+    }
+
+    /** Whether a node has ended the run while clients were still at work. */
+    boolean wasCutShort() {
+        return !hasWorked && !world.failures().isEmpty();
     }
 
     private void work() {
