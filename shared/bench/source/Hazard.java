@@ -59,7 +59,7 @@ public enum Hazard {
             "java/net/(InetAddress|NetworkInterface)\\..*"),
     STATIC(
             "has static state, for which each node needs a copy of all classes",
-            "a field is the node's own without that"),
+            "leave out the word static, and each node has its own field"),
     STDIN(
             "reads stdin, which brings the node's messages and nothing else",
             "on() says what to do with each message",

@@ -81,12 +81,15 @@ final class Narrator {
             if (shown.contains(letter.position()) && letter.task() != null) tasks.add(letter.task());
         for (var change : account.changes()) if (shown.contains(change.position())) tasks.add(change.task());
         for (var task : tasks) account.deedOf(task).ifPresent(deed -> shown.add(deed.position()));
-        boolean isOfOneOrder =
-                account.anomaly().type().equals("nonlinearizable"); // then reads are what rules others out
         var telling = account.deeds().stream()
-                .filter(deed -> isOfOneOrder || Clues.writes(deed))
+                .filter(deed -> isOfOneOrder() || Clues.writes(deed))
                 .toList();
-        if (telling.size() <= (isOfOneOrder ? 2 * FEW : FEW)) telling.forEach(deed -> shown.add(deed.position()));
+        if (telling.size() <= (isOfOneOrder() ? 2 * FEW : FEW)) telling.forEach(deed -> shown.add(deed.position()));
+    }
+
+    /** Then reads are what rules other orders out. */
+    private boolean isOfOneOrder() {
+        return account.anomaly().type().equals("nonlinearizable");
     }
 
     /** @param most how many lines; those in the middle are left out where there are more */
@@ -111,10 +114,11 @@ final class Narrator {
             lines.keySet().removeIf(position -> account.events().get(position) instanceof Event.Over);
         var all = List.copyOf(lines.keySet());
         var needed = new HashSet<>(faults);
-        evidence.forEach(deed -> needed.add(deed.position()));
+        var proof = proof();
+        proof.forEach(deed -> needed.add(deed.position()));
         account.losses().forEach(loss -> needed.add(loss.letter().position()));
         account.thrown().forEach(thrown -> needed.add(thrown.position()));
-        var answers = evidence.stream()
+        var answers = proof.stream()
                 .filter(Narrator::isToldSomething)
                 .map(this::lineOfAnswer)
                 .collect(Collectors.toSet());
@@ -137,6 +141,18 @@ final class Narrator {
             size += longer;
         }
         return withGaps(leftOut);
+    }
+
+    /** What the anomaly rests on. Where no order fits, that is also what clients did while the cause was at work. */
+    private List<Deed> proof() {
+        if (!isOfOneOrder() || cited.isEmpty()) return evidence;
+        int first = Collections.min(cited);
+        int last = Collections.max(cited);
+        return account.deeds().stream()
+                .filter(deed -> evidence.contains(deed)
+                        ? deed.position() >= first || !deed.operation().isRefused()
+                        : deed.isOk() && deed.position() > first && deed.position() < last)
+                .toList();
     }
 
     /** Whether its client was told more than that it was done. */
@@ -335,6 +351,7 @@ final class Narrator {
                         + (Clues.written(evidence.getFirst(), null).isEmpty() ? " was read" : " was acknowledged")
                         + " and is not here";
             case "wrong final read" -> anomaly.text().replaceFirst("^[^;]*;", ":");
+            case "nonlinearizable" -> ": no order explains that";
             default -> "";
         };
     }

@@ -183,7 +183,9 @@ public record Story(
     }
 
     private static String cut(String line) {
-        return line.length() <= COLUMNS ? line : line.substring(0, COLUMNS - 2) + "…)";
+        if (line.length() <= COLUMNS) return line;
+        int comma = line.lastIndexOf(", ", COLUMNS - 4);
+        return line.substring(0, comma > line.indexOf('(') ? comma + 2 : COLUMNS - 2) + "…)";
     }
 
     private static List<String> wrapped(String text, String indent) {

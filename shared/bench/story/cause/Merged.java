@@ -20,8 +20,10 @@ final class Merged {
         if (!account.anomaly().type().equals("wrong final read")) return Optional.empty();
         return numbers(account)
                 .flatMap(change -> account.heardBefore(change).stream()
-                        .flatMap(letter ->
-                                putBack(account, change, letter).or(() -> replaced(account, change, letter)).stream()))
+                        .flatMap(letter -> putBack(account, change, letter)
+                                .or(() -> overtaken(account, change, letter))
+                                .or(() -> replaced(account, change, letter))
+                                .stream()))
                 .findFirst();
     }
 
@@ -66,6 +68,31 @@ final class Merged {
                                         + " falls.")
                         .citing(earlier, change)
                         .citing(letter));
+    }
+
+    /** What a node said first came last, and took the place of what it had said since. */
+    private static Optional<Diagnosis> overtaken(Account account, Change change, Letter older) {
+        if (!Words.mentions(older.body(), String.valueOf(change.after()))
+                || !new Clues(account).lacksSuchAs(Words.number(change.before()) - Words.number(change.after())))
+            return Optional.empty();
+        var firstAttempt = account.repetitions(older).getFirst();
+        return account.changes().stream()
+                .filter(earlier -> earlier.position() < change.position()
+                        && earlier.node().equals(change.node())
+                        && earlier.field().equals(change.field()))
+                .reduce((earlier, later) -> later)
+                .flatMap(earlier -> account.heardBefore(earlier)
+                        .filter(newer -> newer.src().equals(older.src()) && newer.position() > firstAttempt.position())
+                        .map(newer -> new Diagnosis(
+                                        "older word came last",
+                                        older.src() + " said \"" + Words.content(older.body()) + "\" before \""
+                                                + Words.content(newer.body()) + "\", and it came after that: "
+                                                + change.node() + " put the older in the place of the newer"
+                                                + Words.at(change.place()) + ".",
+                                        "What is late or sent again overwrites nothing newer: of a sum that only"
+                                                + " grows, keep the greater.")
+                                .citing(earlier, change)
+                                .citing(firstAttempt, newer, older)));
     }
 
     /** It had counted there by itself, and what another had counted took the place of that. */
