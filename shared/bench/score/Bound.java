@@ -6,13 +6,13 @@ import bench.workload.Options;
 /**
  * What no answer can do without.
  *
- * <p>Between servers, where a stage limits the latency to D (3d, 3e) and reads are answered at once. (Where a read asks others
- * first, nobody has to be told, and clients wait.) Latency ends where the last read begins that misses the value, and a read
- * that comes while a message is on its way to the node waits behind it. So what counts is when messages set out. Say that one to
- * a node sets out at a time s; it carries only what was acknowledged by then. A value that is acknowledged elsewhere a moment
- * later has to be on its way within D, so the next one sets out by s + D. While values come all the time, each of n nodes so
- * receives at least 1 / D messages a second, and all n / D, whatever way they come. With f operations a second that is n / D / f
- * an operation. (About: values come 20 ms apart.)
+ * <p>Between servers, where a stage limits the latency to D (3d, 3e) and clients are answered at once. (Where a read asks others
+ * first, nobody has to be told, and clients wait; a write that waits is known before it is acknowledged.) Latency ends where the
+ * last read begins that misses the value, and a read that comes while a message is on its way to the node waits behind it. So
+ * what counts is when messages set out. Say that one to a node sets out at a time s; it carries only what was acknowledged by
+ * then. A value that is acknowledged elsewhere a moment later has to be on its way within D, so the next one sets out by s + D.
+ * While values come all the time, each of n nodes so receives at least 1 / D messages a second, and all n / D, whatever way they
+ * come. With f operations a second that is n / D / f an operation. (About: values come 20 ms apart.)
  *
  * <p>A hub cannot come so low. What waits for company does so at the leaf or at the hub, a value takes a hop h to get there, and
  * there is a message up for each one down: 2 (n - 1) / (D - h) / f, and less only as far as a leaf sometimes has nothing to say.
