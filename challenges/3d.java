@@ -18,11 +18,6 @@ import tools.jackson.databind.JsonNode;
  * not show it in time is asked, and both give what the other lacks (anti-entropy: Demers et al., 1987).
  */
 class BroadcastNode extends Node {
-    // tag::constants[]
-    Duration period = Duration.ofMillis(350); // a value waits half of it in the mean; a variant has another one
-    private static final Duration PATIENCE = Duration.ofSeconds(2); // until a leaf has shown by a word what it has
-    // end::constants[]
-
     record Topology() implements Request<TopologyOk> {}
 
     record TopologyOk() {}
@@ -78,7 +73,7 @@ class BroadcastNode extends Node {
 
     // tag::learn[]
     private News newsFor(String peer) {
-        var has = known.getOrDefault(peer, Map.of());
+        var has = known.getOrDefault(peer, known.getOrDefault(hub(view), Map.of())); // or what the hub has, we guess
         var ends = new HashMap<>(logs);
         ends.replaceAll((name, log) -> log.subList(Math.min(has.getOrDefault(name, 0), log.size()), log.size()));
         return new News(lengths(), ends);
@@ -101,6 +96,9 @@ class BroadcastNode extends Node {
     // end::learn[]
 
     // tag::spread[]
+    Duration period = Duration.ofMillis(350); // a value waits half of it in the mean; a variant has another one
+    private static final Duration PATIENCE = Duration.ofSeconds(2); // until a leaf has shown by a word what it has
+
     private void spread() {
         boolean isHub = hub(view).equals(id());
         var next = hub(isHub ? view + 1 : view); // who hears at once: the hub, and from the hub the next node
@@ -132,6 +130,7 @@ class BroadcastNode extends Node {
         sleep(Duration.ofSeconds(10));
         var next = hub(nodes().indexOf(id()) + (hub(view - 1).equals(id()) ? 2 : 1)); // in the ring of the leaves
         if (had.equals(lengths()) && !next.equals(id()) && !had.equals(known.get(next))) ask(next, false);
+        else if (!had.equals(lengths()) && !hub(view).equals(id())) known.remove(next); // it has heard the hub since
     }
 
     private void ask(String peer, boolean isForAnother) {

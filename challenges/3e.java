@@ -68,7 +68,7 @@ class BroadcastNode extends Node {
     }
 
     private News newsFor(String peer) {
-        var has = known.getOrDefault(peer, Map.of());
+        var has = known.getOrDefault(peer, known.getOrDefault(hub(view), Map.of())); // or what the hub has, we guess
         var ends = new HashMap<>(logs);
         ends.replaceAll((name, log) -> log.subList(Math.min(has.getOrDefault(name, 0), log.size()), log.size()));
         long now = now().toEpochMilli();
@@ -97,8 +97,7 @@ class BroadcastNode extends Node {
     long leadMillis = 200; // by which a leaf's word is there before the hub's turn, if it is not late
     long delayMillis = 400; // by which a value may miss its turn; then the hub tells it before time
     private long turnMillis; // the hub's last one, or when to set out for it; what it tells before time is none
-    private long oldestMillis = Long.MAX_VALUE; // since when the oldest that waits here has waited
-    private long dueMillis = Long.MAX_VALUE; // when it is told
+    private long oldestMillis = Long.MAX_VALUE, dueMillis = Long.MAX_VALUE; // when the oldest here came, and is told
 
     private void spread(long waitedMillis) {
         long now = now().toEpochMilli();
@@ -133,6 +132,7 @@ class BroadcastNode extends Node {
         sleep(Duration.ofSeconds(10));
         var next = hub(nodes().indexOf(id()) + (hub(view - 1).equals(id()) ? 2 : 1)); // in the ring of the leaves
         if (had.equals(lengths()) && !next.equals(id()) && !had.equals(known.get(next))) ask(next, false);
+        else if (!had.equals(lengths()) && !hub(view).equals(id())) known.remove(next); // it has heard the hub since
     }
 
     private void ask(String peer, boolean isForAnother) {

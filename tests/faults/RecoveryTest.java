@@ -16,6 +16,7 @@ import java.util.SplittableRandom;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import node.Request;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -111,6 +112,27 @@ class RecoveryTest {
                 for (var other : others) assertTrue(cluster.told(other, VALUES).contains(value), other + ": " + value);
             }
         });
+    }
+
+    private record Broadcast(String message) implements Request<BroadcastOk> {}
+
+    private record BroadcastOk() {}
+
+    /** All values together are more than a message may have. */
+    @ParameterizedTest
+    @ValueSource(strings = {"3d", "3e"})
+    void leavesThatAgreeSendEachOtherNoValues(String stage) throws SourceProblem {
+        var cluster = new Cluster(stage, "--node-count 4", 1);
+        cluster.lab.run(() -> {
+            cluster.ids.forEach(cluster::begin);
+            for (int i = 0; i < 170; i++) {
+                cluster.client.rpc("n" + i % 4, new Broadcast(i + "x".repeat(100_000)));
+                cluster.client.sleep(Duration.ofMillis(200));
+            }
+            cluster.client.sleep(Duration.ofSeconds(25));
+            isSilentForAMinute(cluster);
+        });
+        assertEquals(Set.of(), Set.copyOf(cluster.lab.world.failures()));
     }
 
     /** It has told one leaf, and no client asks for anything any more. */
