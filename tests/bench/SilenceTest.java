@@ -18,7 +18,7 @@ final class SilenceTest {
 
     /** No partition cuts a store off. */
     @ParameterizedTest
-    @ValueSource(strings = {"--nemesis partition", "--latency 5", "--faults clock"})
+    @ValueSource(strings = {"--nemesis partition", "--latency 5", "--faults duplication"})
     void isWarnedOfWhereNothingWasInTheWay(String options) {
         passesWith(options, "warning: mostly unanswered");
     }

@@ -12,7 +12,7 @@ import java.util.Set;
  * @param worstLagMillis the longest a message was known and not yet polled; null where the workload has no such thing
  * @param phenomena of transactions the types of all anomalies that the history shows, those too that nothing asked for forbids;
  *     null where the workload is another
- * @param undecided of transactions the types of anomalies of which it took too long to tell whether the history shows them
+ * @param undecided the types of anomalies of which it took too long to tell whether the history shows them
  */
 public record Findings(
         List<Anomaly> anomalies,

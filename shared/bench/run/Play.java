@@ -30,7 +30,7 @@ final class Play<A> {
     private final Consumer<String> nodes;
     private final Saboteur saboteur;
     private Crew<A> crew;
-    private boolean hasWorked;
+    private boolean isPlayed; // to its end
 
     /** @param nodes starts a node of this id, anew after a crash */
     Play(World world, Workload<A> workload, Trial trial, Consumer<String> nodes) {
@@ -58,15 +58,16 @@ final class Play<A> {
             return;
         }
         work();
-        hasWorked = true;
-        if (!crew.hasFinalPhase()) return;
-        pause(QUIET);
-        crew.finish();
+        if (crew.hasFinalPhase()) {
+            pause(QUIET);
+            crew.finish();
+        }
+        isPlayed = true;
     }
 
-    /** Whether a node has ended the run while clients were still at work. */
+    /** Whether a node has ended the run before clients had their last answers. */
     boolean wasCutShort() {
-        return !hasWorked && !world.failures().isEmpty();
+        return !isPlayed && !world.failures().isEmpty();
     }
 
     private void work() {

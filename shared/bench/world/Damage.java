@@ -30,9 +30,9 @@ public final class Damage {
         return acts;
     }
 
-    /** Whether any act has kept a message or a node waiting. A copy of a message and a wrong clock keep nobody. */
+    /** Whether any act may have kept somebody waiting. A copy of a message keeps nobody. */
     public boolean hasHeldUp() {
-        return strikes.keySet().stream().anyMatch(fault -> fault != Fault.DUPLICATION && fault != Fault.CLOCK);
+        return strikes.keySet().stream().anyMatch(fault -> fault != Fault.DUPLICATION);
     }
 
     /** Whether this very act has struck a message or a node. */

@@ -8,6 +8,7 @@ import bench.checker.linearizable.KvAction.Read;
 import bench.history.History;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 
@@ -63,10 +64,8 @@ public final class LinearizabilityChecker implements Checker<KvAction> {
                     nullReads,
                     nullReads + " of " + reads
                             + " reads returned null, which says nothing; a key that does not exist is error 20"));
-        return Findings.of(
-                anomalies,
-                reads == nullReads
-                        ? "no read returned a value"
-                        : undecided.stream().findFirst().orElse(null));
+        if (reads == nullReads) return Findings.of(anomalies, "no read returned a value");
+        if (undecided.isEmpty()) return Findings.of(anomalies, null);
+        return new Findings(List.copyOf(anomalies), undecided.getFirst(), null, null, null, Set.of("nonlinearizable"));
     }
 }
