@@ -20,6 +20,8 @@ public final class Diagnoses {
             Crashed::of, // what was known is gone with the memory that it was in
             Unasked::of, // what clients wrote is not there, and none of them took it away
             Denied::of, // what was done is what a client was told was not
+            AddedAnyway::of,
+            HalfWay::of,
             Presumed::of,
             NeverKept::of, // what became of one value
             PutBack::of,

@@ -62,7 +62,18 @@ final class LeftOut {
                                         : "Compare, for this request, what the answer should be made of with what it is"
                                                 + " made of."))
                         .citing(told)
-                        .citing(letter));
+                        .citing(letter)
+                        .citing(firstLost()));
+    }
+
+    /** Why it had to be asked for at all, where it was sent in vain. */
+    private List<Integer> firstLost() {
+        return account.losses().stream()
+                .map(loss -> loss.letter())
+                .filter(letter -> letter.dest().equals(reader) && entry.isIn(letter))
+                .limit(1)
+                .map(Letter::position)
+                .toList();
     }
 
     /** It asked for what comes after all it has, and has something twice. */

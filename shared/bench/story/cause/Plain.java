@@ -6,6 +6,7 @@ import bench.story.facts.Facts.Change;
 import bench.story.facts.Facts.Deed;
 import bench.story.facts.Facts.Letter;
 import bench.story.facts.Facts.Task;
+import bench.story.facts.Steps;
 import bench.story.facts.Words;
 import bench.trace.Event;
 import java.util.LinkedHashMap;
@@ -59,7 +60,17 @@ final class Plain {
                 && account.letters().stream()
                         .filter(Letter::isBetweenServers)
                         .allMatch(letter -> isOneOf(letter.src(), nodes) && isOneOf(letter.dest(), nodes))
-                && isOneByOne(account, deed);
+                && isOneByOne(account, deed)
+                && !isChangedMeanwhile(account, deed);
+    }
+
+    /** Whether a task that {@code deed} did not begin changed a store, and had no answer yet while that one was under way. */
+    private static boolean isChangedMeanwhile(Account account, Deed deed) {
+        return new Steps(account)
+                .all().stream()
+                        .filter(step -> step.changes() && step.position() < deed.endPosition())
+                        .filter(step -> !account.isFor(step.request().task(), deed))
+                        .anyMatch(step -> !account.isAnsweredBefore(step.request(), deed.position()));
     }
 
     /** Whether no operation up to {@code last} began before the one before it had ended. */
