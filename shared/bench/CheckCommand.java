@@ -245,6 +245,10 @@ final class CheckCommand implements Callable<Integer> {
         }
         var source = NodeSource.read(target.file());
         var nodes = source.load();
+        if (target.isAnswer() && !nodes.hazards().isEmpty())
+            throw new SourceProblem(
+                    "an answer must not do what a seed cannot replay:\n    " + String.join("\n    ", nodes.hazards())
+                            + "\nFor a file of yours that is a warning: name it by its path.");
         return new Job(
                 target,
                 trials,
@@ -416,8 +420,9 @@ final class CheckCommand implements Callable<Integer> {
 
     private String command(Target target) {
         if (isProgramOnly()) return Repository.launcher() + " check";
-        boolean isStage = target.stage().isPresent() && !target.name().endsWith(".java");
         return Repository.launcher() + " check "
-                + (isStage ? target.name() : Repository.quoted(target.file().toString()));
+                + (target.isAnswer()
+                        ? target.name()
+                        : Repository.quoted(target.file().toString()));
     }
 }

@@ -46,6 +46,11 @@ record Target(String name, Path file, Optional<Stage> stage) {
         return new Target(String.valueOf(program.getFileName()), program, Optional.empty());
     }
 
+    /** Whether it was named as a stage: then it is our answer, and no learner's. */
+    boolean isAnswer() {
+        return stage.isPresent() && !name.endsWith(".java");
+    }
+
     /** What is judged: {@code program}, or this file where that is null. */
     Path nodeOr(Path program) {
         return program != null ? program : file;

@@ -125,8 +125,8 @@ final class KafkaCheckerTest extends KafkaHistory {
         polls(1, 2, 3);
         polls(2, 1, 2);
         assertFails("poll-skip");
-        assertFirst(
-                "process 1 at 0.007 s polled key k up to 1 and next, at 0.009 s, from 3 on: one message is missing");
+        assertFirst("process 1 at 0.007 s polled key k up to message 1 and next, at 0.009 s, from message 3 on: one"
+                + " message is missing");
     }
 
     @Test
@@ -147,8 +147,8 @@ final class KafkaCheckerTest extends KafkaHistory {
         polls(1, 2, 3);
         polls(2, 1, 2, 2, 3, 3, 4);
         assertWarns("poll-skip");
-        assertFirst("process 1 at 0.009 s polled key k up to 1, then nothing, and then, at 0.015 s, from 3 on:"
-                + " one message is missing");
+        assertFirst("process 1 at 0.009 s polled key k up to message 1, then nothing, and then, at 0.015 s,"
+                + " from message 3 on: one message is missing");
     }
 
     @Test
@@ -180,7 +180,7 @@ final class KafkaCheckerTest extends KafkaHistory {
         polls(1, 0, 1, 1, 2);
         polls(1, 1, 2);
         assertFails("nonmonotonic-poll");
-        assertTrue(check().anomalies().getFirst().text().endsWith("from 2 on: the same offset comes twice"));
+        assertTrue(check().anomalies().getFirst().text().endsWith("from message 2 on: the same offset comes twice"));
     }
 
     @Test

@@ -104,7 +104,9 @@ public final class Judge {
                 : traffic.neverArrived() ? "no message between nodes arrived" : findings.vacuous();
         if (vacuous != null && trial.options().rate() == 0) vacuous += ", since --rate 0 asks for nothing";
         if (trial.isStrict()) anomalies.replaceAll(Anomaly::strict);
-        boolean showsNothing = vacuous != null && findings.undecided().isEmpty(); // else it shows too much
+        boolean showsNothing = // not so where faults have missed, or there was too much to decide
+                traffic.neverArrived()
+                        || findings.vacuous() != null && findings.undecided().isEmpty();
         if (showsNothing && isSound) anomalies.removeIf(anomaly -> anomaly.severity() == Anomaly.Severity.WARNS);
         return new Outcome(
                 seed,

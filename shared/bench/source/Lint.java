@@ -39,7 +39,8 @@ import java.util.regex.Pattern;
  */
 final class Lint {
     private static final Pattern MUTABLE = Pattern.compile(
-            "java/util/(concurrent/)?(atomic/)?\\w*(Map|Set|List|Deque|Queue|Stack|Vector|table|Atomic\\w*|Adder|Random)\\.<init>\\(.*"
+            "java/util/(concurrent/)?(atomic/)?\\w*(Map|Set|List|Deque|Queue|Stack|Vector|table"
+                + "|Atomic\\w*|Adder|Random)\\.<init>\\(.*"
                 + "|java/lang/String(Builder|Buffer)\\.<init>\\(.*|java/util/\\w*Hash(Map|Set)\\.new\\w*\\(.*"
                 + "|java/util/(Collections|concurrent/ConcurrentHashMap)\\.(synchronized|newSet|newKeySet)\\w*\\(.*");
 

@@ -26,7 +26,7 @@ final class TxnClient extends Client<Txn> {
         var answered = ask(server, action).txn();
         if (answered.size() != asked.size())
             throw malformed(
-                    "it has " + answered.size() + " of the transaction's steps, and not all " + asked.size(),
+                    "the number of its steps is " + answered.size() + ", and that of the transaction's " + asked.size(),
                     asked,
                     answered);
         for (int i = 0; i < asked.size(); i++) {

@@ -7,7 +7,7 @@
 
 // run: 6a --time-limit 5 --rate 200
 // caught for: malformed answer
-// told: it has \d+ of the transaction's steps, and not all \d+
+// told: the number of its steps is \d+, and that of the transaction's \d+
 // seeds: 1
 // look-alike: challenges/6a.java
 

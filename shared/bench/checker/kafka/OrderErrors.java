@@ -98,9 +98,9 @@ final class OrderErrors {
         (last.foundNothingSince ? beyond : official)
                 .add(
                         Evidence.of(last.op, op).ofKey(key).ofValue(next.message()),
-                        () -> at(last.op) + " polled key " + key + " up to " + json(last.message)
+                        () -> at(last.op) + " polled key " + key + " up to message " + json(last.message)
                                 + (last.foundNothingSince ? ", then nothing, and then, at " : " and next, at ")
-                                + seconds(op) + ", from " + json(next.message()) + " on: " + because(step));
+                                + seconds(op) + ", from message " + json(next.message()) + " on: " + because(step));
     }
 
     private void followInside(Log log, String key, Entry entry, Entry next, Op<KafkaAction> op) {

@@ -88,13 +88,13 @@ final class Visibility {
         boolean isNoted = past.examineEach(candidates, this::noteGravest);
         boolean isOrderKnown = dependencies instanceof ListDependencies;
         if (!isOrderKnown) isNoted |= noteCycles(all.only(types), candidates, isNoted);
-        if (past.isCutOff()) undecided.add(causalityViolation());
+        if (past.isCutOff()) noteCausalityUndecided();
         if (!isNoted) anomalies.noteUndecidedBeyond(undecided);
         return isNoted;
     }
 
-    private String causalityViolation() {
-        return ofSessions ? "causality-violation-process" : "causality-violation";
+    private void noteCausalityUndecided() {
+        undecided.add(ofSessions ? "causality-violation-process" : "causality-violation");
     }
 
     // ---- older versions ----
@@ -131,7 +131,11 @@ final class Visibility {
                     hasVanished ? "observed-transaction-vanishes" : "fractured-read",
                     evidence,
                     () -> tell(cycle, missed, hasVanished ? "then read" : "read"));
-        else anomalies.noteCaseOfSingle(causalityViolation(), evidence, () -> tell(cycle, missed, "read"));
+        else
+            anomalies.noteCaseOfSingle(
+                    ofSessions ? "causality-violation-process" : "causality-violation",
+                    evidence,
+                    () -> tell(cycle, missed, "read"));
     }
 
     private String tell(Cycle cycle, int missed, String read) {
@@ -180,7 +184,7 @@ final class Visibility {
                 edges.add(txns.writer(order.before), txns.writer(order.after), WW_CAUSAL);
             candidates = new Candidates(txns, new Components(edges.build(txns.count()), types));
         }
-        undecided.add(causalityViolation());
+        noteCausalityUndecided();
         return false;
     }
 

@@ -1,0 +1,43 @@
+package bench;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** When a warning is told, and when it is more than that. */
+final class WarningsTest {
+    @Test
+    void areToldAlsoWhereNoFaultStruck() {
+        var check =
+                Check.run("check tests/gallery/nodes/4-counts-pending-twice.java --node-count 1 --seed 1".split(" "));
+        assertEquals(Bench.VACUOUS, check.exit(), check::toString);
+        assertTrue(check.out().contains("warning: impossible read"), check::toString);
+    }
+
+    /** The bench knows its clone by a property, so this one has a process of its own. */
+    @Test
+    void aHazardFailsAnAnswerAndNoOtherFile(@TempDir Path clone) throws IOException, InterruptedException {
+        var node = Check.echoNode(clone, "System.nanoTime(); return new EchoOk(m.echo());");
+        Check.shortly(node.toString()).passes();
+        Files.move(node, Files.createDirectory(clone.resolve("challenges")).resolve("1.java"));
+        var bench = new ProcessBuilder(
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        "-Dbench.root=" + clone,
+                        Bench.class.getName(),
+                        "check",
+                        "1")
+                .redirectErrorStream(true)
+                .start();
+        var told = new String(bench.getInputStream().readAllBytes(), UTF_8);
+        assertEquals(Bench.FAIL, bench.waitFor(), told);
+        assertTrue(told.contains("1.java:" + Check.HANDLER_LINE + " reads the machine's clock"), told);
+    }
+}
