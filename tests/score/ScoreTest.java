@@ -178,6 +178,17 @@ final class ScoreTest {
         assertEquals("t\na    name\n100  x\n1\n", grid.toText());
     }
 
+    /** The fault's partitions take the place of the stage's, and end before this one's deadline. */
+    @Test
+    void whoFailsByTheCutsOfItsStageDoesNotSurvivePartitions() throws SourceProblem {
+        var stage = Stage.find("3c").orElseThrow();
+        var entrants = Entrant.of(stage, Path.of("")).stream()
+                .filter(entrant -> entrant.name().equals("3c-deadline"))
+                .toList();
+        var row = new Scoring(2, 1, () -> {}).score(stage, entrants).getFirst();
+        assertTrue(row.failedUnder().contains("partition"), row::toString);
+    }
+
     /** Runs anew what {@code score 1 --keep} has written. */
     @Test
     void whatIsKeptIsWhatIsMeasured() throws SourceProblem, IOException {

@@ -92,7 +92,8 @@ public final class Arguments {
             paramLabel = "FAULTS",
             split = ",",
             description = "What goes wrong besides, in simulation: all that the stage must survive, or any of"
-                    + " ${COMPLETION-CANDIDATES}.",
+                    + " ${COMPLETION-CANDIDATES}. Its partitions, which are shorter,"
+                    + " take the place of those of --nemesis.",
             completionCandidates = FaultNames.class)
     private List<String> faults = List.of();
 

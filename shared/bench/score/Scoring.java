@@ -77,15 +77,16 @@ public record Scoring(int seeds, int faultSeeds, Runnable whenOneIsDone) {
     /**
      * What an answer comes to under which faults, each beside those of the stage's last run, which has cuts if any has.
      *
-     * @param ofLastRun where its partitions fail the answer, it does not count that more of them, which are shorter, do not
+     * @param ofLastRun where its partitions fail the answer, it does not count that the shorter ones of the fault do not
      */
     private Map<Verdict, List<String>> underFaults(Stage stage, Nodes nodes, Sampling sampling, Verdict ofLastRun) {
+        boolean hasCuts = stage.runs().getLast().with(List.of()).options().partition();
         var faults = new EnumMap<Verdict, List<String>>(Verdict.class);
         for (var verdict : Verdict.values()) faults.put(verdict, new ArrayList<>());
         for (var fault : Fault.values()) {
             var trial = stage.runs().getLast().with(List.of("--faults", fault.word()));
             var verdict = sampling.verdict(nodes, trial, faultSeeds(trial.options()));
-            boolean failsByCuts = fault == Fault.PARTITION && trial.options().partition() && ofLastRun == Verdict.FAIL;
+            boolean failsByCuts = fault == Fault.PARTITION && hasCuts && ofLastRun == Verdict.FAIL;
             faults.get(failsByCuts ? Verdict.FAIL : verdict).add(fault.word());
         }
         return faults;
