@@ -75,7 +75,9 @@ class BroadcastNode extends Node {
     private News newsFor(String peer) {
         var has = known.getOrDefault(peer, known.getOrDefault(hub(view), Map.of())); // or what the hub has, we guess
         var ends = new HashMap<>(logs);
-        ends.replaceAll((name, log) -> log.subList(Math.min(has.getOrDefault(name, 0), log.size()), log.size()));
+        ends.keySet()
+                .removeIf(name -> has.getOrDefault(name, -1) >= logs.get(name).size());
+        ends.replaceAll((name, log) -> log.subList(has.getOrDefault(name, 0), log.size()));
         return new News(lengths(), ends);
     }
 

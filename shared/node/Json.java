@@ -8,7 +8,12 @@ import java.lang.reflect.Modifier;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -27,6 +32,7 @@ import tools.jackson.databind.introspect.Annotated;
 import tools.jackson.databind.introspect.AnnotatedMember;
 import tools.jackson.databind.introspect.JacksonAnnotationIntrospector;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.IntNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** How records become JSON and back. */
@@ -182,6 +188,16 @@ public final class Json {
         } catch (RuntimeException | StackOverflowError | LinkageError e) {
             // Nobody may ever send one.
         }
+    }
+
+    private record Sample(Map<String, Integer> numbers, Map<String, List<JsonNode>> lists, Set<JsonNode> set) {}
+
+    /** Writes and reads a record with the usual collections: the first takes as long as many others. */
+    static void rehearse() {
+        var values = new ArrayList<JsonNode>(List.of(IntNode.valueOf(1)));
+        var lists = new HashMap<>(Map.of("a", values.subList(0, 1)));
+        var sample = new Sample(new HashMap<>(Map.of("a", 1)), lists, new LinkedHashSet<>(values));
+        read(MAPPER.valueToTree(sample), Sample.class);
     }
 
     /** The record that answers {@code request}. */

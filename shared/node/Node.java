@@ -279,7 +279,7 @@ public abstract class Node {
 
     /** Does now what the first message of each type would wait for. */
     final void prepare() {
-        Json.MAPPER.valueToTree(new Init(id, nodes)); // the first record that is written takes longer than many others
+        Json.rehearse();
         for (var handler : handlers.values()) Json.prepare(handler.type);
     }
 

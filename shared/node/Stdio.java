@@ -27,16 +27,13 @@ final class Stdio implements Driver {
     private final RealTimeLoop loop = new RealTimeLoop(this::flush);
     private final FileOutputStream stdout = new FileOutputStream(FileDescriptor.out);
     private ByteArrayOutputStream written = new ByteArrayOutputStream(2 * BUFFER_BYTES);
-    /** Many nodes start at once: what their answer to the init does not need can wait, though not for the first client. */
-    private static final Duration LEISURE = Duration.ofMillis(300);
-
     private final RandomGenerator random = new SplittableRandom();
+    private boolean prepared;
     private volatile boolean ended;
 
     Stdio(Node node) {
         this.node = node;
         node.start(this);
-        node.whenInitialised(() -> after(LEISURE, node::prepare));
     }
 
     /** Runs until stdin ends, and ends the process then. */
@@ -83,13 +80,27 @@ final class Stdio implements Driver {
         try {
             var message = Message.parse(line, 0, line.length);
             long cameNanos = loop.nanoTime();
-            return () -> node.receive(message, cameNanos);
+            return () -> {
+                prepare();
+                node.receive(message, cameNanos);
+            };
         } catch (IllegalArgumentException e) {
             var shown = new String(line, 0, Math.min(line.length, 200), StandardCharsets.UTF_8);
             return () -> {
                 if (!shown.isBlank()) log("skipped a line that is no message (" + e.getMessage() + "): " + shown);
             };
         }
+    }
+
+    /**
+     * Many nodes start at once, so the init gets no more than it needs. The rest is done before the next message: in a broadcast
+     * that is the topology, for which all wait, and no value does.
+     */
+    private void prepare() {
+        if (prepared || node.id() == null) return;
+        prepared = true;
+        node.prepare();
+        System.gc(); // the first is the dearest, and nodes that hear the same would all come to it at the same moment
     }
 
     /** What was read is handled first. A handler that does not come to an end is left behind. */
