@@ -75,8 +75,7 @@ class BroadcastNode extends Node {
     private News newsFor(String peer) {
         var has = known.getOrDefault(peer, known.getOrDefault(hub(view), Map.of())); // or what the hub has, we guess
         var ends = new HashMap<>(logs);
-        ends.keySet()
-                .removeIf(name -> has.getOrDefault(name, -1) >= logs.get(name).size());
+        ends.keySet().removeIf(n -> has.getOrDefault(n, -1) >= logs.get(n).size());
         ends.replaceAll((name, log) -> log.subList(has.getOrDefault(name, 0), log.size()));
         return new News(lengths(), ends);
     }
