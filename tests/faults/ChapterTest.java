@@ -117,4 +117,12 @@ class ChapterTest {
         assertEquals(Verdict.VACUOUS, outcome.verdict());
         assertEquals("nothing was struck by loss", outcome.opinion().vacuous());
     }
+
+    @Test
+    void severalFaultsOfWhichNoneStruckShowNothing() throws SourceProblem {
+        var outcome = run("1", "loss,duplication", 1);
+        assertEquals(Verdict.VACUOUS, outcome.verdict());
+        assertEquals(
+                "nothing was struck by loss, duplication", outcome.opinion().vacuous());
+    }
 }

@@ -146,7 +146,7 @@ final class Play<A> {
 
     /**
      * What of all that was to go wrong did not; null where everything did. Of several faults one may be for messages of a kind
-     * that these nodes do not send, or so few that all were spared; then the others show what they show.
+     * that these nodes do not send, or so few that all were spared; then the others show what they show, if one has struck.
      */
     String spared() {
         var faults = trial.options().faults();
@@ -155,9 +155,10 @@ final class Play<A> {
             return "no partition cut anybody";
         var damage = world.network().damage();
         var traffic = world.network().traffic();
+        boolean hasAnyStruck = faults.stream().anyMatch(fault -> damage.strikes(fault) > 0);
         var idle = faults.stream()
                 .filter(fault -> damage.strikes(fault) == 0)
-                .filter(fault -> faults.size() == 1
+                .filter(fault -> !hasAnyStruck
                         || switch (fault) {
                             case SLOW, PAUSE, CRASH, CLOCK -> true;
                             case PARTITION -> traffic.servers() > traffic.services();
