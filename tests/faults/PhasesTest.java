@@ -57,6 +57,21 @@ class PhasesTest {
         assertTrue(cuts.stream().allMatch(millis -> millis < 1100 || millis == healed), cuts.toString());
     }
 
+    /** It answers in time after it has read a request, and cannot know how long that had waited for it. */
+    @Test
+    void aNodeThatWeMadeSlowIsNotBlamedForALateAnswer() {
+        var outcome = run(
+                () -> new Echoing(Duration.ofMillis(4_800)),
+                "--node-count 1 --concurrency 20 --rate 100 --time-limit 60 --faults slow",
+                null);
+        assertTrue(outcome.stats().oks() < outcome.stats().invocations(), "no client had gone");
+        assertEquals(
+                List.of(),
+                outcome.anomalies().stream()
+                        .filter(anomaly -> anomaly.type().equals("late answer"))
+                        .toList());
+    }
+
     /** A client that stayed would take the answer, and nobody would know that it came too late. */
     @Test
     void aClientGoesEvenIfItsInitIsNeverAnswered() {

@@ -3,7 +3,7 @@ package bench.world;
 import java.util.HashMap;
 import java.util.Map;
 
-/** When nodes could not answer, whatever they tried. */
+/** When nodes could not answer in time, whatever they tried. */
 final class Outages {
     private final Map<String, Integer> reasons = new HashMap<>();
     private final Map<String, Long> lastEndNanos = new HashMap<>();

@@ -48,6 +48,7 @@ public final class World {
     private final Map<String, Long> pacesNanos = new HashMap<>();
     private final Set<String> paused = new HashSet<>();
     private final Outages outages = new Outages();
+    private final Outages slownesses = new Outages(); // a request may have waited before the node could read it
     private final Set<String> failures = Collections.synchronizedSet(new LinkedHashSet<>()); // nodes may have threads
     private final long beganNanos;
     private final long mostAtOnce;
@@ -113,13 +114,15 @@ public final class World {
     }
 
     /**
-     * Maelstrom never again hears a node that answers a client which has gone; we warn of it, unless the node may have waited for
-     * a message that got lost by itself, as no message does there.
+     * Maelstrom never again hears a node that answers a client which has gone; we warn of it, unless we have held the node up, or
+     * it may have waited for a message that got lost by itself: neither happens there.
      */
     private void blame(Envelope lost) {
         long sinceNanos = loop.nanoTime() - CLIENTS_WAIT_NANOS;
         if (!wasOnceClient(lost.dest())) fail(lost.src() + " sent a message to " + lost.dest() + ", which is nobody");
-        else if (!wasOut(lost.src(), sinceNanos) && !network.wasStruck(lost.src(), sinceNanos))
+        else if (!wasOut(lost.src(), sinceNanos)
+                && !slownesses.since(lost.src(), sinceNanos)
+                && !network.wasStruck(lost.src(), sinceNanos))
             warn(new Warning(
                     "late answer",
                     lost.src() + " answered a client that had gone, and Maelstrom would not hear it any more"));
@@ -154,7 +157,10 @@ public final class World {
     public void begin(Act act) {
         network.begin(act);
         switch (act.effect()) {
-            case Effect.Slow(var id, long paceNanos) -> pacesNanos.put(id, paceNanos);
+            case Effect.Slow(var id, long paceNanos) -> {
+                slownesses.begin(id);
+                pacesNanos.put(id, paceNanos);
+            }
             case Effect.Pause(var id) -> {
                 outages.begin(id);
                 paused.add(id);
@@ -172,7 +178,10 @@ public final class World {
     public void end(Act act) {
         network.end(act);
         switch (act.effect()) {
-            case Effect.Slow(var id, long pace) -> pacesNanos.remove(id);
+            case Effect.Slow(var id, long pace) -> {
+                pacesNanos.remove(id);
+                slownesses.end(id, loop.nanoTime());
+            }
             case Effect.Pause(var id) -> {
                 paused.remove(id);
                 hosts.get(id).resume();
