@@ -228,6 +228,8 @@ final class CheckCommand implements Callable<Integer> {
             if (!trials.getFirst().options().faults().isEmpty())
                 throw new UserError(
                         "--faults strike in simulation only; with --processes there is --nemesis partition");
+            if (program == null && target.isAnswer())
+                requireNoHazard(NodeSource.read(target.file()).load());
             var command = BinCommand.command(target.nodeOr(program));
             var hazards = program != null
                     ? List.<String>of()
@@ -245,10 +247,7 @@ final class CheckCommand implements Callable<Integer> {
         }
         var source = NodeSource.read(target.file());
         var nodes = source.load();
-        if (target.isAnswer() && !nodes.hazards().isEmpty())
-            throw new SourceProblem(
-                    "an answer must not do what a seed cannot replay:\n    " + String.join("\n    ", nodes.hazards())
-                            + "\nFor a file of yours that is a warning: name it by its path.");
+        if (target.isAnswer()) requireNoHazard(nodes);
         return new Job(
                 target,
                 trials,
@@ -257,6 +256,13 @@ final class CheckCommand implements Callable<Integer> {
                                 ? Simulation.runTwice(nodes, workload, trial, seed)
                                 : Simulation.run(nodes, workload, trial, seed)),
                 Optional.of(new Simulated(source, nodes)));
+    }
+
+    private static void requireNoHazard(Nodes ofAnswer) throws SourceProblem {
+        if (!ofAnswer.hazards().isEmpty())
+            throw new SourceProblem("an answer must not do what a seed cannot replay:\n    "
+                    + String.join("\n    ", ofAnswer.hazards())
+                    + "\nFor a file of yours that is a warning: name it by its path.");
     }
 
     /** The same job, whose first outcome says too why a stock JBang would fail with the file. */
@@ -282,7 +288,9 @@ final class CheckCommand implements Callable<Integer> {
         var trial = job.trials.getFirst();
         var workload = Workloads.named(trial.options().workload());
         var first = job.runner.run(workload, trial, seeds().getFirst()).orElseThrow();
-        var flaws = first.anomalies().stream().filter(Simulation::isOfTheSource).toList();
+        var flaws = first.anomalies().stream()
+                .filter(anomaly -> Simulation.isOfTheSource(anomaly) || anomaly.severity() == Anomaly.Severity.WARNS)
+                .toList();
         long beganNanos = System.nanoTime();
         var found = searching.search(job.target, job.trials, made.nodes, seed, table);
         double wallSeconds = (System.nanoTime() - beganNanos) / 1e9;

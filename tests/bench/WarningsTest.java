@@ -2,6 +2,7 @@ package bench;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -9,6 +10,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** When a warning is told, and when it is more than that. */
 final class WarningsTest {
@@ -20,9 +23,46 @@ final class WarningsTest {
         assertTrue(check.out().contains("warning: impossible read"), check::toString);
     }
 
-    /** The bench knows its clone by a property, so this one has a process of its own. */
     @Test
-    void aHazardFailsAnAnswerAndNoOtherFile(@TempDir Path clone) throws IOException, InterruptedException {
+    void areToldBesideASearch() {
+        var check = Check.run(
+                "check challenges/variants/6c-nothing-shared.java --time-limit 1 --search --time 0.1".split(" "));
+        assertTrue(check.out().contains("warning: nothing-shared"), check::toString);
+    }
+
+    /** It had ten seconds left to pass its values on. */
+    @Test
+    void aNodeThatEndsInTheQuietHasLostNothing(@TempDir Path folder) throws IOException {
+        var node = Check.source(folder, "3b-ends.java", """
+            import java.time.Duration;
+            import java.util.*;
+            import node.*;
+            final class Ends extends Node {
+                record Topology() implements Request<TopologyOk> {}
+                record TopologyOk() {}
+                record Broadcast(int message) implements Request<BroadcastOk> {}
+                record BroadcastOk() {}
+                record Read() implements Request<ReadOk> {}
+                record ReadOk(Set<Integer> messages) {}
+                Ends() {
+                    on(Topology.class, m -> new TopologyOk());
+                    on(Broadcast.class, m -> new BroadcastOk());
+                    on(Read.class, m -> new ReadOk(Set.of()));
+                    every(Duration.ofSeconds(5), () -> System.exit(1));
+                }
+                void main() { serve(); }
+            }
+            """);
+        var check = Check.shortly(node.toString(), "--no-story");
+        check.failsWith("node failure");
+        assertFalse(check.out().contains("lost"), check::toString);
+    }
+
+    /** The bench knows its clone by a property, so this one has a process of its own. */
+    @ParameterizedTest
+    @ValueSource(strings = {"--no-story", "--processes"})
+    void aHazardFailsAnAnswerAndNoOtherFile(String option, @TempDir Path clone)
+            throws IOException, InterruptedException {
         var node = Check.echoNode(clone, "System.nanoTime(); return new EchoOk(m.echo());");
         Check.shortly(node.toString()).passes();
         Files.move(node, Files.createDirectory(clone.resolve("challenges")).resolve("1.java"));
@@ -33,7 +73,8 @@ final class WarningsTest {
                         "-Dbench.root=" + clone,
                         Bench.class.getName(),
                         "check",
-                        "1")
+                        "1",
+                        option)
                 .redirectErrorStream(true)
                 .start();
         var told = new String(bench.getInputStream().readAllBytes(), UTF_8);

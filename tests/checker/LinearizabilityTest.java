@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -317,6 +318,7 @@ class LinearizabilityTest {
         assertEquals(
                 "undecided: key 1 has too many possible orders to try, with 3 operations, 1 of them of unknown outcome",
                 findings.vacuous());
+        assertEquals(Set.of("nonlinearizable"), findings.undecided()); // by which the judge keeps its warnings
     }
 
     @ParameterizedTest

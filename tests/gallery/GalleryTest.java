@@ -75,7 +75,6 @@ final class GalleryTest {
 
     /** What no node can be caught for twice, and why. */
     private static final Map<String, String> UNCAUGHT = Map.of(
-            "nothing-read", "where nobody reads anything the run is vacuous, and warnings of such a run are not told",
             "cycle-search-timeout", "no run of seconds has a component of so many ways; a test of the search has one");
 
     @Test

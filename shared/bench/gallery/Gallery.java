@@ -172,14 +172,14 @@ public final class Gallery {
         }
     }
 
-    private record Alarm(long seed, Verdict verdict, String text) {}
+    private record Alarm(long seed, Verdict verdict, boolean isOfAnomaly, String text) {}
 
     private static Alarm alarm(Outcome outcome) {
         var text = outcome.anomalies().stream()
                 .findFirst()
                 .map(anomaly -> anomaly.type() + ": " + anomaly.text())
                 .orElse(outcome.opinion().vacuous());
-        return new Alarm(outcome.seed(), outcome.verdict(), text);
+        return new Alarm(outcome.seed(), outcome.verdict(), !outcome.anomalies().isEmpty(), text);
     }
 
     /** What is wrong, or why no seed shows anything; a single seed may show nothing. */
@@ -187,7 +187,7 @@ public final class Gallery {
         var all = alarms.stream().flatMap(List::stream).toList();
         boolean showsSomething = all.stream().anyMatch(alarm -> alarm.verdict == Verdict.PASS);
         return all.stream()
-                .filter(alarm -> alarm.text != null && (alarm.verdict != Verdict.VACUOUS || !showsSomething))
+                .filter(alarm -> alarm.isOfAnomaly || alarm.text != null && !showsSomething)
                 .findFirst()
                 .map(alarm -> "seed " + alarm.seed + ": " + alarm.text)
                 .orElse(null);

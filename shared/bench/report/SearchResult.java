@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  * @param vacuousRuns how many showed nothing
  * @param endlessRuns how many were given up since they never went quiet
  * @param vacuous why the search shows nothing; null where it shows something
- * @param flaws what is wrong with the source, whatever happens in one run
+ * @param flaws what is wrong with the source, whatever happens in one run; and the warnings of one whole run
  * @param failure null where none was found
  * @param story why it failed; null where it did not, or where there is no story to tell
  */

@@ -107,7 +107,9 @@ public final class Judge {
         boolean showsNothing = // not so where faults have missed, or there was too much to decide
                 traffic.neverArrived()
                         || findings.vacuous() != null && findings.undecided().isEmpty();
-        if (showsNothing && isSound) anomalies.removeIf(anomaly -> anomaly.severity() == Anomaly.Severity.WARNS);
+        if (showsNothing && isSound)
+            anomalies.removeIf(anomaly -> anomaly.severity() == Anomaly.Severity.WARNS
+                    && (traffic.neverArrived() || !findings.anomalies().contains(anomaly))); // the checker's say why
         return new Outcome(
                 seed,
                 history,
