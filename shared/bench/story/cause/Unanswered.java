@@ -36,8 +36,17 @@ final class Unanswered {
     }
 
     static Optional<Diagnosis> of(Account account) {
+        if (account.anomaly().type().equals("never-read")) return ofLastRead(account);
         if (!TYPES.contains(account.anomaly().type()) || account.evidence().isEmpty()) return Optional.empty();
         return new Unanswered(account, account.evidence().getFirst()).diagnose();
+    }
+
+    /** A value is never read where the reads after it fail. */
+    private static Optional<Diagnosis> ofLastRead(Account account) {
+        return account.deeds().reversed().stream()
+                .filter(read -> !read.isOk() && !Clues.writes(read))
+                .findFirst()
+                .flatMap(read -> new Unanswered(account, read).diagnose().map(found -> found.citing(read)));
     }
 
     private Optional<Diagnosis> diagnose() {
@@ -79,6 +88,7 @@ final class Unanswered {
                 .or(() -> passedOn(handler, answer))
                 .or(() -> ended)
                 .or(() -> leftBehind(handler, answer))
+                .or(() -> StillSet.of(account, deed, handler))
                 .or(() -> lastAwait(handler, deed)
                         .filter(await -> !hasAllAnswers(handler, answer.position()))
                         .map(await -> waiting(
