@@ -8,7 +8,9 @@
 
 // idea: to all at once without acknowledgements; now and then a digest to one of them
 // source: rumours and anti-entropy: Demers et al., 1987
-// passes: 3d
+// run: 3d
+// warned of: diverged
+// seeds: 5
 // survives: partition, one-way, link, loss, duplication, reordering, spike, slow, pause, clock
 
 import java.time.Duration;
@@ -21,7 +23,8 @@ import tools.jackson.databind.JsonNode;
  * Half the messages of 3d-full-mesh.java: nobody acknowledges, since nearly everything arrives. What does not is found by
  * comparing: every second each node tells one other how long its logs are, and that one sends what is missing.
  *
- * <p>Twelve messages an operation and one hop. The digests never end, one a node a second, also when nothing happens.
+ * <p>Twelve messages an operation and one hop. The digests never end, one a node a second, also when nothing happens. And
+ * whom they reach is left to chance: ten seconds after a cut has healed a node may still lack a value, and the judge warns.
  */
 final class DigestNode extends ComparingNode {
     /** The value that stands at {@code place} of its sender's log. */

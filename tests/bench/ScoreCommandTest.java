@@ -1,0 +1,41 @@
+package bench;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** {@code score} as a user calls it. */
+final class ScoreCommandTest {
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        score 3z                             | there is no stage "3z"
+        score --compare 4                    | takes two answers
+        score --compare 4,4                  | takes two answers
+        score --compare 4,4-in-memmory       | has no answer "4-in-memmory"
+        score 3d --compare 4,4-in-memory     | leave out 3d
+        score --keep --compare 4,4-in-memory | leave out --compare
+        score --sweep nodes=2..5             | name the stage
+        """)
+    void whatCannotBeScoredIsRefusedBeforeAnythingIsPrinted(String words, String reason) {
+        Check.run(words.split(" ")).isRefusedWith(reason);
+    }
+
+    @Test
+    void theSameSeedsGiveTheSameBytes(@TempDir Path folder) throws IOException {
+        var file = folder.resolve("scores.json");
+        String[] words = {"score", "3a", "--seeds", "2", "--fault-seeds", "1", "--json", file.toString()};
+        Check.run(words).passes();
+        var once = Files.readString(file);
+        Files.delete(file);
+        Check.run(words).passes();
+        assertTrue(once.contains("\"3a\""), once);
+        assertEquals(once, Files.readString(file));
+    }
+}
