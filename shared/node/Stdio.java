@@ -94,7 +94,7 @@ final class Stdio implements Driver {
 
     /**
      * Many nodes start at once, so the init gets no more than it needs. The rest is done before the next message: in a broadcast
-     * that is the topology, for which all wait, and no value does.
+     * that is the topology, for which all wait, and no value does. Elsewhere the first client waits for it.
      */
     private void prepare() {
         if (prepared || node.id() == null) return;

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
+import java.util.stream.IntStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -132,6 +133,48 @@ class TxnPropertyTest {
         return write == Kind.APPEND
                 ? new ListAppendChecker(List.of(model), PROCESSES, 2)
                 : new RegisterChecker(List.of(model), PROCESSES, 2);
+    }
+
+    /** Clients give up, and go on as other processes; what they asked was done by then, is done later, or never. */
+    private static History<Txn> runWithFaults(Store store, int transactions) {
+        var recorder = new Recorder<Txn>();
+        var random = store.random;
+        var processes = IntStream.range(0, PROCESSES).toArray();
+        var asked = new HashMap<Integer, Txn>();
+        var done = new HashMap<Integer, Txn>();
+        var underWay = new ArrayList<Txn>();
+        var counts = new HashMap<Long, Long>();
+        for (int begun = 0; begun < transactions || !asked.isEmpty(); ) {
+            int thread = random.nextInt(PROCESSES);
+            int process = processes[thread];
+            if (!underWay.isEmpty() && random.nextInt(20) == 0)
+                store.execute(underWay.remove(random.nextInt(underWay.size())));
+            if (!asked.containsKey(process)) {
+                if (begun == transactions) continue;
+                begun++;
+                asked.put(process, ask(random, store.write, counts));
+                recorder.invoke(process, asked.get(process));
+            } else if (random.nextInt(6) == 0) {
+                if (!done.containsKey(process) && random.nextBoolean()) underWay.add(asked.get(process));
+                recorder.info(process, asked.remove(process));
+                processes[thread] += PROCESSES;
+            } else if (done.containsKey(process)) {
+                recorder.ok(process, done.remove(process));
+                asked.remove(process);
+            } else if (random.nextInt(10) == 0) recorder.fail(process, asked.remove(process));
+            else done.put(process, store.execute(asked.get(process)));
+        }
+        return recorder.history();
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"WRITE", "APPEND"})
+    void unknownAndFailedTransactionsPutNoBlameOnIt(Kind write) {
+        var checker = checker(write, "strict-serializable");
+        for (int seed = 0; seed < 2_000; seed++) {
+            var history = runWithFaults(new Store(new SplittableRandom(seed), write), 3 + seed % 60);
+            assertEquals(List.of(), TxnHistory.failures(checker.check(history)), "seed " + seed);
+        }
     }
 
     @ParameterizedTest
