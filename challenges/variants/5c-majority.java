@@ -15,7 +15,7 @@
 
 import java.time.Duration;
 import java.util.*;
-import kv.Tso;
+import kv.Incarnation;
 import node.Loop;
 import node.Request;
 import node.RpcError;
@@ -23,9 +23,9 @@ import node.RpcError;
 /**
  * As 5c.java, but a message or a commit goes to the others in a moment, with all that has come meanwhile, and clients hear
  * when a majority has it: so it outlives its node. It costs two messages a send and peer, fewer at a high load, and a round trip.
- * Sends stand still where no majority can be reached, and polls and a node's first start while one node cannot be.
+ * Sends stand still where no majority can be reached, and polls and a restart while one node cannot be.
  *
- * <p>With each life an epoch begins, and all clocks jump to it. What was sent in an earlier one does not count: its sender may
+ * <p>With each restart an epoch begins, and all clocks jump to it. What was sent in an earlier one does not count: its sender may
  * have ended. A new life asks all others for all they have, until all have answered in one epoch: then nothing was anywhere else.
  * It serves nobody before a majority has all that. So only what all that have it forget before another has heard it is lost.
  */
@@ -60,7 +60,7 @@ final class MajorityNode extends LamportNode {
 
     private void recover() {
         peers().forEach(peer -> known.put(peer, new Peer()));
-        clock = Math.max(0, retry(new Tso(this)::next) + 1 - nodes().size()) * EPOCH; // 0 until all have begun
+        clock = Incarnation.of(this) * EPOCH;
         every(PERIOD, this::tellAll);
         while (known.values().stream().anyMatch(this::asks)) sleep(PERIOD.dividedBy(10));
         known.values().forEach(peer -> peer.lacks.addAll(events));
@@ -73,7 +73,7 @@ final class MajorityNode extends LamportNode {
     }
 
     private boolean asks(Peer peer) {
-        return !isRecovered && !peer.hasToldAllIn(clock / EPOCH);
+        return !isRecovered && clock > 0 && !peer.hasToldAllIn(clock / EPOCH); // a first life has forgotten nothing
     }
 
     @Override

@@ -7,15 +7,15 @@ public final class Incarnation {
     private Incarnation() {}
 
     /**
-     * Leaves a mark under the node's id in lin-kv, and asks lin-tso where one is there already. To be called once in a life. It
+     * Leaves a mark under the node's id in lin-kv, and asks lin-tso where another life's is there. To be called once in a life. It
      * awaits, and asks until it is answered.
      *
      * @return 0 in the first life that gets as far; in any other, more than any node has been told before
      */
     public static long of(Node node) {
-        var hasLived = new Kv<>(node, Kv.LIN, Boolean.class);
-        if (node.retry(() -> hasLived.read(node.id())).isPresent()) return node.retry(new Tso(node)::next) + 1;
-        node.retry(() -> hasLived.casOrCreate(node.id(), true, true));
-        return 0;
+        var marks = new Kv<>(node, Kv.LIN, Long.class);
+        long mark = node.random().nextLong(); // by which a second attempt knows what the first has left
+        boolean isFirst = node.retry(() -> marks.casOrCreate(node.id(), mark, mark));
+        return isFirst ? 0 : node.retry(new Tso(node)::next) + 1;
     }
 }
