@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import bench.report.Table;
 import bench.run.Stage;
+import bench.score.Deltas;
 import bench.score.Entrant;
 import bench.score.Grid;
 import bench.score.Paper;
@@ -155,11 +156,12 @@ final class ScoreCommand implements Callable<Integer> {
             var scored = Scores.OfStage.of(stage, rows(stage));
             done.add(scored);
             print(scored.grids());
-            if (!compared.isEmpty())
-                spec.commandLine()
-                        .getOut()
-                        .println(Scores.compare(
-                                scored.rows().getFirst(), scored.rows().getLast()));
+            if (!compared.isEmpty()) {
+                var deltas =
+                        Deltas.between(scored.rows().getFirst(), scored.rows().getLast());
+                scores = new Scores(seeds, faultSeeds, done, deltas);
+                print(Stream.of(deltas.grid()));
+            }
             write(scores, Output::writeSoFar);
             if (keep) keep(stage.id(), new Scores(seeds, faultSeeds, List.of(scored)));
         }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import node.Json;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,6 +26,21 @@ final class ScoreCommandTest {
         """)
     void whatCannotBeScoredIsRefusedBeforeAnythingIsPrinted(String words, String reason) {
         Check.run(words.split(" ")).isRefusedWith(reason);
+    }
+
+    @Test
+    void whatTwoAnswersDifferByIsInTheFilesToo(@TempDir Path folder) throws IOException {
+        var json = folder.resolve("scores.json");
+        var markdown = folder.resolve("scores.md");
+        var words = "score --compare 3b,3b-grid --seeds 1 --fault-seeds 1 --json " + json + " --markdown " + markdown;
+        var check = Check.run(words.split(" "));
+        check.passes();
+        assertTrue(check.out().contains("3b-grid against 3b"), check::toString);
+        assertTrue(Files.readString(markdown).contains("## 3b-grid against 3b"));
+        assertTrue(Json.MAPPER
+                .readTree(Files.readString(json))
+                .at("/deltas/percent/server messages")
+                .isNumber());
     }
 
     @Test

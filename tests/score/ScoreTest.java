@@ -9,6 +9,7 @@ import bench.run.Stage;
 import bench.score.Bound;
 import bench.score.CodeLines;
 import bench.score.Cost;
+import bench.score.Deltas;
 import bench.score.Entrant;
 import bench.score.Front;
 import bench.score.Grid;
@@ -129,9 +130,14 @@ final class ScoreTest {
     @Test
     void aComparisonTellsWhatTheSecondCostsMoreOrLess() {
         assertEquals(
-                "b against a: server messages -50 %, all messages -25 %, median latency +100 %, greatest latency +100"
-                        + " %, operations done +0 %, lines +0 %",
-                Scores.compare(row("a", "pass", 2, 100, 2), row("b", "pass", 1, 200, 2)));
+                """
+                b against a
+                server messages  all messages  median latency  greatest latency  operations done  lines
+                -50 %            -25 %         +100 %          +100 %            +0 %             +0 %
+                """,
+                Deltas.between(row("a", "pass", 2, 100, 2), row("b", "pass", 1, 200, 2))
+                        .grid()
+                        .toText());
     }
 
     @Test

@@ -3,8 +3,8 @@ package bench.score;
 import static bench.score.Grid.number;
 
 import bench.run.Stage;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -12,8 +12,17 @@ import java.util.stream.Stream;
  *
  * @param seeds how many of each of a stage's runs
  * @param faultSeeds how many under each fault; a fifth as many of runs of more than 10,000 operations
+ * @param deltas between two answers that were compared; null where none were
  */
-public record Scores(int seeds, int faultSeeds, List<OfStage> stages) implements Paper {
+public record Scores(
+        int seeds,
+        int faultSeeds,
+        List<OfStage> stages,
+        @JsonInclude(JsonInclude.Include.NON_NULL) Deltas deltas) implements Paper {
+    public Scores(int seeds, int faultSeeds, List<OfStage> stages) {
+        this(seeds, faultSeeds, stages, null);
+    }
+
     /**
      * One stage's answers.
      *
@@ -92,7 +101,10 @@ public record Scores(int seeds, int faultSeeds, List<OfStage> stages) implements
 
     @Override
     public List<Grid> grids() {
-        return stages.stream().flatMap(OfStage::grids).toList();
+        return Stream.concat(
+                        stages.stream().flatMap(OfStage::grids),
+                        Stream.ofNullable(deltas).map(Deltas::grid))
+                .toList();
     }
 
     @Override
@@ -110,30 +122,5 @@ public record Scores(int seeds, int faultSeeds, List<OfStage> stages) implements
             Front: it passes without a warning, and no other that does is at least as good in server messages, times,
             faults and durability, and better in one.\
             """.formatted(seeds, faultSeeds);
-    }
-
-    /** What {@code b} costs more or less than {@code a}. */
-    public static String compare(Row a, Row b) {
-        return Stream.of(
-                        change(
-                                "server messages",
-                                a.cost().serverMsgsPerOp().mean(),
-                                b.cost().serverMsgsPerOp().mean()),
-                        change(
-                                "all messages",
-                                a.cost().allMsgsPerOp().mean(),
-                                b.cost().allMsgsPerOp().mean()),
-                        change("median latency", a.cost().medianMs(), b.cost().medianMs()),
-                        change("greatest latency", a.cost().maxMs(), b.cost().maxMs()),
-                        change("lag", a.cost().worstLagMs(), b.cost().worstLagMs()),
-                        change("operations done", a.cost().okOps(), b.cost().okOps()),
-                        change("lines", (double) a.codeLines(), (double) b.codeLines()))
-                .filter(change -> !change.isEmpty())
-                .collect(Collectors.joining(", ", b.name() + " against " + a.name() + ": ", ""));
-    }
-
-    private static String change(String what, Double before, Double after) {
-        if (before == null || after == null || before == 0) return "";
-        return number("%s %+.0f %%", what, 100 * (after - before) / before);
     }
 }
