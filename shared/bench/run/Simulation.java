@@ -31,7 +31,6 @@ public final class Simulation {
     /** The type of a warning that a stock JBang would refuse the source. */
     public static final String JBANG_FAILS = "jbang run fails";
 
-    private static final int HAZARDS_SHOWN = 5;
     private static final String TWO = "the same seed gave two ";
 
     private Simulation() {}
@@ -167,9 +166,8 @@ public final class Simulation {
     }
 
     private static Anomaly hazard(List<String> hazards, Trial trial) {
-        var shown = new ArrayList<>(hazards.subList(0, Math.min(HAZARDS_SHOWN, hazards.size())));
+        var shown = new ArrayList<>(hazards);
         shown.addFirst("the source does what no node should:");
-        if (hazards.size() > HAZARDS_SHOWN) shown.add("... and " + (hazards.size() - HAZARDS_SHOWN) + " more");
         var anomaly = Anomaly.warns(HAZARD, hazards.size(), String.join("\n        ", shown));
         return trial.isStrict() ? anomaly.strict() : anomaly;
     }
