@@ -4,6 +4,7 @@ import bench.story.facts.Account;
 import bench.story.facts.Facts.Deed;
 import bench.story.facts.Facts.Letter;
 import bench.story.facts.Words;
+import bench.trace.Event;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -20,6 +21,8 @@ final class Apart {
                 .toList();
         if (nodes.size() < 2 || letters.stream().anyMatch(Letter::isBetweenNodes) || haveKeysInCommon(letters))
             return Optional.empty();
+        if (account.isMinimal() && account.events().stream().anyMatch(Event.Lost.class::isInstance))
+            return Optional.empty(); // it takes a lost message to fail, so they do talk
         var what = letters.isEmpty()
                 ? " told neither each other nor a store what clients had written: "
                 : " never told each other what clients had written, nor used the same key of a store"

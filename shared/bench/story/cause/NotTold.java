@@ -13,7 +13,6 @@ import bench.story.facts.Facts.Task;
 import bench.story.facts.Words;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
@@ -192,10 +191,8 @@ final class NotTold {
 
     /** Whether the word only says what is asked for, as in "all after 7": then the answer is what tells something. */
     private boolean isQuestion(Letter letter) {
-        boolean isInList =
-                letter.body().properties().stream().map(Map.Entry::getValue).anyMatch(JsonNode::isArray);
         return !letter.isAnswer()
-                && !isInList
+                && !hasList(letter.body())
                 && !bringsIt(letter)
                 && account.letters().stream()
                         .filter(other -> other.isBetweenNodes() && other.type().equals(letter.type()))
@@ -203,6 +200,10 @@ final class NotTold {
                         .filter(answer -> !Words.isError(answer.body()))
                         .anyMatch(answer -> answer.body().properties().stream()
                                 .anyMatch(field -> !Words.isOfProtocol(field.getKey())));
+    }
+
+    private static boolean hasList(JsonNode json) {
+        return json.isArray() || json.valueStream().anyMatch(NotTold::hasList);
     }
 
     /** Whether somebody has it from a message of this type. */

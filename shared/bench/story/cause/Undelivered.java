@@ -137,11 +137,12 @@ final class Undelivered {
                 SEND_AGAIN);
     }
 
-    /** What the task that sent it had set for as long as it was at work, and never set back. */
+    /** What the task that sent it, or the one that began that, had set for as long as it was at work, and never set back. */
     private static String stuck(Account account, Letter last) {
         return account.changes().stream()
                 .filter(change -> last.task() != null
-                        && change.task().equals(last.task())
+                        && (change.task().equals(last.task())
+                                || change.task().equals(last.task().setBy()))
                         && change.position() < last.position()
                         && account.isLastOf(change))
                 .flatMap(change -> stuck(change, last.dest()).stream())
