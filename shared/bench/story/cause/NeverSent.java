@@ -42,6 +42,7 @@ final class NeverSent {
         var rule = new NeverSent(account, told, reader, entry, carrying);
         if (rule.mayBeSent() || rule.isStored()) return Optional.empty();
         return (carrying.isEmpty() ? Replaced.of(account, told, reader, entry, carrying) : rule.stoppedWaiting())
+                .or(() -> carrying.isEmpty() ? StillSet.ofSilence(account, told, reader, entry) : Optional.empty())
                 .or(rule::plainly);
     }
 

@@ -88,7 +88,7 @@ final class Unanswered {
                 .or(() -> passedOn(handler, answer))
                 .or(() -> ended)
                 .or(() -> leftBehind(handler, answer))
-                .or(() -> StillSet.of(account, deed, handler))
+                .or(() -> StillSet.ofRefusal(account, deed, handler))
                 .or(() -> lastAwait(handler, deed)
                         .filter(await -> !hasAllAnswers(handler, answer.position()))
                         .map(await -> waiting(
