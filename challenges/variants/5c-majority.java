@@ -23,7 +23,7 @@ import node.RpcError;
 /**
  * As 5c.java, but a message or a commit goes to the others in a moment, with all that has come meanwhile, and clients hear
  * when a majority has it: so it outlives its node. It costs two messages a send and peer, fewer at a high load, and a round trip.
- * Sends stand still where no majority can be reached, and polls and a restart while one node cannot be.
+ * Sends stand still without a majority, polls and a restart while one node cannot be reached, and any start without lin-kv.
  *
  * <p>With each restart an epoch begins, and all clocks jump to it. What was sent in an earlier one does not count: its sender may
  * have ended. A new life asks all others for all they have, until all have answered in one epoch: then nothing was anywhere else.

@@ -21,6 +21,7 @@ import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 import kernel.Lab;
+import kv.Incarnation;
 import kv.Kv;
 import node.Notice;
 import node.Request;
@@ -194,6 +195,19 @@ class EffectsTest {
             var error = assertThrows(RpcError.class, () -> kv.write("key", "value"));
             assertEquals(RpcError.TIMEOUT, error.code());
             assertEquals("value", kv.read("key").orElseThrow());
+        });
+        assertEquals(1, lab.world.network().damage().strikes(Fault.SERVICE_TIMEOUT));
+    }
+
+    @Test
+    void aFirstLifeKnowsItselfThoughTheAnswerIsLostAndALaterOneIsNone() {
+        var fates = new Fates(Set.of(Fault.SERVICE_TIMEOUT), Set.of(), IN_THE_MIDDLE);
+        lab.world.network().tempt(fates);
+        lab.run(() -> {
+            fates.befallNext(Fault.SERVICE_TIMEOUT);
+            assertEquals(0, Incarnation.of(n0));
+            lab.world.remove("n0");
+            assertTrue(Incarnation.of(lab.settle("n0")) > 0);
         });
         assertEquals(1, lab.world.network().damage().strikes(Fault.SERVICE_TIMEOUT));
     }
