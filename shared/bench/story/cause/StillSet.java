@@ -24,7 +24,7 @@ final class StillSet {
                 account.awaits().stream().anyMatch(await -> await.task().equals(handler));
         if (hasAwaited || !account.isMinimal()) return Optional.empty();
         return seenBy(account, handler)
-                .filter(change -> !(change.after() instanceof List<?>))
+                .filter(change -> !(change.after() instanceof List<?>) && isBeforeAnAwait(account, change))
                 .flatMap(change -> account
                         .deedOf(change.task())
                         .filter(other -> !other.isOk() && account.answeredAt(other) < deed.position())
@@ -44,6 +44,11 @@ final class StillSet {
                         .filter(account::isEndedByError)
                         .map(task -> silent(account, task, change, entry).citing(told)))
                 .findFirst();
+    }
+
+    private static boolean isBeforeAnAwait(Account account, Change change) {
+        return account.awaits().stream()
+                .anyMatch(await -> await.task().equals(change.task()) && await.position() > change.position());
     }
 
     /** What others had changed for good before {@code handler} began, and it looked at. */
