@@ -7,8 +7,8 @@ public final class Incarnation {
     private Incarnation() {}
 
     /**
-     * Leaves a mark under the node's id in lin-kv, and asks lin-tso where another life's is there. To be called once in a life. It
-     * awaits, and asks until it is answered.
+     * Leaves a mark under the node's id in lin-kv, and asks lin-tso where another life's is there. To be called once in a life.
+     * It awaits, and asks until it is answered.
      *
      * @return 0 in the first life that gets as far; in any other, more than any node has been told before
      */

@@ -66,7 +66,7 @@ final class OverlappingRestartsTest {
             long first = cluster.send(c, 1);
             pass(cluster, 200);
             cluster.send(a, 2);
-            pass(cluster, 200);
+            pass(cluster, 1_200); // c has had no answer of a yet, and so tries again after two seconds
             var toC = silence(cluster, b, c);
             cluster.beginAnew(b);
             pass(cluster, 200);
