@@ -8,6 +8,7 @@
 
 // idea: to all at once without acknowledgements; now and then a digest to one of them
 // source: rumours and anti-entropy: Demers et al., 1987
+// passes: 3d --node-count 3
 // run: 3d
 // warned of: diverged
 // seeds: 5

@@ -2,7 +2,6 @@ package bench;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -28,34 +27,6 @@ final class WarningsTest {
         var check = Check.run(
                 "check challenges/variants/6c-nothing-shared.java --time-limit 1 --search --time 0.1".split(" "));
         assertTrue(check.out().contains("warning: nothing-shared"), check::toString);
-    }
-
-    /** It had ten seconds left to pass its values on. */
-    @Test
-    void aNodeThatEndsInTheQuietHasLostNothing(@TempDir Path folder) throws IOException {
-        var node = Check.source(folder, "3b-ends.java", """
-            import java.time.Duration;
-            import java.util.*;
-            import node.*;
-            final class Ends extends Node {
-                record Topology() implements Request<TopologyOk> {}
-                record TopologyOk() {}
-                record Broadcast(int message) implements Request<BroadcastOk> {}
-                record BroadcastOk() {}
-                record Read() implements Request<ReadOk> {}
-                record ReadOk(Set<Integer> messages) {}
-                Ends() {
-                    on(Topology.class, m -> new TopologyOk());
-                    on(Broadcast.class, m -> new BroadcastOk());
-                    on(Read.class, m -> new ReadOk(Set.of()));
-                    every(Duration.ofSeconds(5), () -> System.exit(1));
-                }
-                void main() { serve(); }
-            }
-            """);
-        var check = Check.shortly(node.toString(), "--no-story");
-        check.failsWith("node failure");
-        assertFalse(check.out().contains("lost"), check::toString);
     }
 
     /** The bench knows its clone by a property, so this one has a process of its own. */

@@ -105,6 +105,16 @@ final class UnfitNodesTest {
         assertFalse(check.out().contains("not begun"), check::toString);
     }
 
+    /** It had ten seconds left to pass its values on. */
+    @Test
+    void aNodeThatEndsInTheQuietHasLostNothing() throws IOException {
+        var keepsNothing =
+                "after(java.time.Duration.ofSeconds(5), () -> System.exit(1)); if (true) return new BroadcastOk();";
+        var check = check("broadcast", keepsNothing, "--rate 10 --seed 1 --no-story");
+        check.failsWith("node failure");
+        assertFalse(check.out().contains("lost"), check::toString);
+    }
+
     @Test
     void aSearchLooksAtTheSourceToo() throws IOException {
         check("read", "System.nanoTime();", "--search --time 0.1 --strict")

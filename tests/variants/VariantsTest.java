@@ -104,7 +104,7 @@ final class VariantsTest {
         assertNotNull(story.cause(), () -> String.join("\n", story.words()));
     }
 
-    /** To run them all here would take an hour; {@code score} has, with ten seeds for each fault. */
+    /** Each variant under each fault is too much to run here; {@code score} has done it. */
     @ParameterizedTest(name = "{0}")
     @MethodSource("variants")
     void hasSurvivedWhatItClaimsTo(Variant variant) throws IOException {

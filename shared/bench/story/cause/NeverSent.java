@@ -41,8 +41,9 @@ final class NeverSent {
     static Optional<Diagnosis> of(Account account, Deed told, String reader, Entry entry, List<Letter> carrying) {
         var rule = new NeverSent(account, told, reader, entry, carrying);
         if (rule.mayBeSent() || rule.isStored()) return Optional.empty();
-        return (carrying.isEmpty() ? Replaced.of(account, told, reader, entry, carrying) : rule.stoppedWaiting())
-                .or(() -> carrying.isEmpty() ? StillSet.ofSilence(account, told, reader, entry) : Optional.empty())
+        if (!carrying.isEmpty()) return rule.stoppedWaiting().or(rule::plainly);
+        return Replaced.of(account, told, reader, entry, carrying)
+                .or(() -> StillSet.ofSilence(account, told, reader, entry))
                 .or(rule::plainly);
     }
 

@@ -20,11 +20,10 @@ final class StillSet {
 
     /** @param handler which refused {@code deed} */
     static Optional<Diagnosis> ofRefusal(Account account, Deed deed, Task handler) {
-        boolean hasAwaited =
-                account.awaits().stream().anyMatch(await -> await.task().equals(handler));
-        if (hasAwaited || !account.isMinimal()) return Optional.empty();
+        if (awaitsAfter(account, handler, handler.position()) || !account.isMinimal()) return Optional.empty();
         return seenBy(account, handler)
-                .filter(change -> !(change.after() instanceof List<?>) && isBeforeAnAwait(account, change))
+                .filter(change ->
+                        !(change.after() instanceof List<?>) && awaitsAfter(account, change.task(), change.position()))
                 .flatMap(change -> account
                         .deedOf(change.task())
                         .filter(other -> !other.isOk() && account.answeredAt(other) < deed.position())
@@ -37,18 +36,17 @@ final class StillSet {
     static Optional<Diagnosis> ofSilence(Account account, Deed told, String reader, Entry entry) {
         return account.handlers(told).stream()
                 .flatMap(handler -> seenBy(account, handler))
-                .filter(change -> Words.gained(change).contains(reader) || "true".equals(change.after()))
+                .filter(change -> Undelivered.stuck(change, reader).isPresent())
                 .flatMap(change -> account.tasks().stream()
                         .filter(task ->
                                 task.equals(change.task()) || change.task().equals(task.setBy()))
-                        .filter(account::isEndedByError)
+                        .filter(task -> account.isEndedByError(task) && awaitsAfter(account, task, change.position()))
                         .map(task -> silent(account, task, change, entry).citing(told)))
                 .findFirst();
     }
 
-    private static boolean isBeforeAnAwait(Account account, Change change) {
-        return account.awaits().stream()
-                .anyMatch(await -> await.task().equals(change.task()) && await.position() > change.position());
+    private static boolean awaitsAfter(Account account, Task task, int position) {
+        return account.awaits().stream().anyMatch(await -> await.task().equals(task) && await.position() > position);
     }
 
     /** What others had changed for good before {@code handler} began, and it looked at. */

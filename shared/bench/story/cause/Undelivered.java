@@ -151,7 +151,8 @@ final class Undelivered {
                 .orElse("");
     }
 
-    private static Optional<String> stuck(Change change, String reader) {
+    /** In words, where {@code change} sets a flag or notes {@code reader}, as one does for as long as a task is at work. */
+    static Optional<String> stuck(Change change, String reader) {
         if ("false".equals(change.before()) && "true".equals(change.after()))
             return Optional.of(
                     change.field() + ", which was set for this" + Words.at(change.place()) + ", has not been set back");
