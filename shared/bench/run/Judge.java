@@ -6,6 +6,7 @@ import bench.checker.Findings;
 import bench.history.History;
 import bench.history.Op;
 import bench.history.Operation;
+import bench.source.Reserve;
 import bench.workload.Options;
 import bench.workload.Workload;
 import bench.world.World;
@@ -142,6 +143,7 @@ public final class Judge {
             return run.get();
         } catch (OutOfMemoryError | LinkageError e) {
             if (!isOfMemory(e)) throw e;
+            Reserve.release();
             return Optional.of(overfull(seed, workload, trial));
         }
     }

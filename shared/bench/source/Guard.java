@@ -82,12 +82,8 @@ public final class Guard {
     }
 
     /** Lets the node that runs on {@code thread} end at its next step, and at every further one should it catch that. */
-    public static void stop(Thread thread) {
-        stop(thread, did(thread));
-    }
-
-    static synchronized void stop(Thread thread, String why) {
-        orders.put(thread.threadId(), new Order(new WeakReference<>(thread), why));
+    public static synchronized void stop(Thread thread) {
+        orders.put(thread.threadId(), new Order(new WeakReference<>(thread), did(thread)));
         anyStopped = true;
         thread.interrupt();
     }

@@ -12,7 +12,7 @@ import java.util.function.LongSupplier;
  * Whether Java does little but look for memory, and finds next to none. It may go on so for ten minutes and more: it says that
  * there is none only when it finds nothing at all. This holds for a collector that stops the program, as the bench's does.
  */
-final class Thrashing {
+public final class Thrashing {
     private static final Duration WINDOW = Duration.ofSeconds(5);
     private static final double MOST_COLLECTING = 0.8; // of the time
 
@@ -71,7 +71,8 @@ final class Thrashing {
         return sum;
     }
 
-    private static boolean isFull() {
+    /** Whether Java found next to no memory when it last looked. */
+    public static boolean isFull() {
         for (var pool : LONG_LIVED) {
             var usage = pool.getCollectionUsage();
             if (usage.getUsed() > LEAST_IN_USE * usage.getMax()) return true;

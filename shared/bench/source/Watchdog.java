@@ -58,6 +58,7 @@ public final class Watchdog {
     private Watchdog() {}
 
     public static void watch(Loop loop) {
+        Reserve.keep();
         lastBegunNanos = System.nanoTime();
         watched.put(loop, Seen.at(loop.turns()));
     }
@@ -104,9 +105,10 @@ public final class Watchdog {
         isInNode(Thread.currentThread()); // Java links it now, while there is room
         boolean isFull = false;
         while (true) {
+            long begunNanos = lastBegunNanos;
             LockSupport.parkNanos(LOOK_EVERY.toNanos());
             try {
-                if (isFull || thrashing.isSeen(lastBegunNanos)) for (var loop : watched.keySet()) endForMemory(loop);
+                if (isFull || thrashing.isSeen(lastBegunNanos)) endAllForMemory(begunNanos);
                 isFull = false;
                 Guard.forgetTheDead();
                 for (var loop : watched.keySet()) watched.computeIfPresent(loop, Watchdog::look);
@@ -116,11 +118,15 @@ public final class Watchdog {
         }
     }
 
-    /** All loops share the memory, so nobody knows whose node it is. Whoever does not end even so is given up like any other. */
-    private static void endForMemory(Loop loop) {
-        var runner = loop.runner();
-        if (runner.isPresent() && isInNode(runner.get())) Guard.stop(runner.get(), "filled the memory");
-        loop.cancel(new OutOfMemoryError("Java does little but look for memory"));
+    /**
+     * All loops share the memory, so nobody knows whose node has filled it. One that does not end is stopped like any other.
+     *
+     * @param begunNanos when the last run began, as of the last look: one that has begun since is not to blame for what was seen
+     */
+    private static void endAllForMemory(long begunNanos) {
+        Reserve.release();
+        if (lastBegunNanos != begunNanos) return;
+        for (var loop : watched.keySet()) loop.cancel(new OutOfMemoryError("Java does little but look for memory"));
     }
 
     /** @return what was seen; null where there is nothing more to look at */

@@ -3,6 +3,7 @@ package bench.world;
 import bench.source.Guard;
 import bench.source.Guard.NodeEnded;
 import bench.source.NodeOutput;
+import bench.source.Thrashing;
 import bench.trace.Trace;
 import java.time.Duration;
 import java.time.Instant;
@@ -110,6 +111,7 @@ final class NodeHost implements Driver, Inhabitant {
         } catch (Throwable e) {
             if (correspondence != null) throw e;
             Guard.ended();
+            if (e instanceof OutOfMemoryError && Thrashing.isFull()) throw e; // it hits whoever asks next
             world.fail(id + " " + (e instanceof NodeEnded ? e.getMessage() : "threw " + Guard.told(e)) + where(e));
             world.loop().close();
         }
