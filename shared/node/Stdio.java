@@ -22,6 +22,7 @@ final class Stdio implements Driver {
     private static final Duration LONGEST_TURN_AT_END =
             Duration.ofSeconds(1); // of processor time: the machine may be busy
     private static final int MOST_LOOKS_AT_A_TURN = 10; // which may also wait for something
+    private static final int FEW_NODES = 12; // on two cores they get ready in half a second
 
     private final Node node;
     private final RealTimeLoop loop = new RealTimeLoop(this::flush);
@@ -83,6 +84,7 @@ final class Stdio implements Driver {
             return () -> {
                 prepare();
                 node.receive(message, cameNanos);
+                if (!prepared && isOneOfFew()) prepare(); // the answer to the init has not been flushed yet
             };
         } catch (IllegalArgumentException e) {
             var shown = new String(line, 0, Math.min(line.length, 200), StandardCharsets.UTF_8);
@@ -93,14 +95,19 @@ final class Stdio implements Driver {
     }
 
     /**
-     * Many nodes start at once, so the init gets no more than it needs. The rest is done before the next message: in a broadcast
-     * that is the topology, for which all wait, and no value does. Elsewhere the first client waits for it.
+     * A node that is not ready holds up its peers, so a few get ready before they answer the init. Many that start at once have
+     * no time for that before its deadline, and do it before the next message: in a broadcast that is the topology, for which all
+     * wait, and no value does. Elsewhere the first client waits for it.
      */
     private void prepare() {
         if (prepared || node.id() == null) return;
         prepared = true;
         node.prepare();
         System.gc(); // the first is the dearest, and nodes that hear the same would all come to it at the same moment
+    }
+
+    private boolean isOneOfFew() {
+        return node.id() != null && !node.peers().isEmpty() && node.nodes().size() <= FEW_NODES;
     }
 
     /** What was read is handled first. A handler that does not come to an end is left behind. */
