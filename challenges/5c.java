@@ -7,13 +7,9 @@
 
 import com.fasterxml.jackson.annotation.JsonFormat;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
+import java.util.*;
 import kv.Incarnation;
-import node.Node;
-import node.Request;
+import node.*;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -23,7 +19,7 @@ import tools.jackson.databind.JsonNode;
  * and promises go through a hub, the first node. What a node has not yet told dies with it; the stage ends none.
  */
 final class LogNode extends Node {
-    private static final Duration PERIOD = Duration.ofMillis(70); // all see a message after four at most
+    private static final Duration PERIOD = Duration.ofMillis(70); // all see a message after two; at a low load, four
     private static final long EPOCH = 1_000_000_000_000L; // a node that begins anew takes all clocks to the next
 
     record Send(String key, JsonNode msg) implements Request<SendOk> {}
@@ -46,6 +42,7 @@ final class LogNode extends Node {
     record ListCommittedOffsetsOk(Map<String, Long> offsets) {}
 
     // tag::clients[]
+    @JsonFormat(shape = JsonFormat.Shape.ARRAY) // no names: the hub writes each event once for every leaf
     record Event(String key, long offset, boolean isCommit, JsonNode msg) {}
 
     /** With these the sender has told so many events, and heard so many; no other message comes up to {@code promise}. */
@@ -75,8 +72,8 @@ final class LogNode extends Node {
             var msgs = new TreeMap<String, List<Entry>>();
             m.offsets().forEach((key, from) -> {
                 var shown = logs.getOrDefault(key, new TreeMap<>()).subMap(from, Math.max(from, stable + 1));
-                if (!shown.isEmpty())
-                    msgs.put(key, shown.values().stream().limit(1000).toList()); // a page
+                var page = shown.values().stream().limit(1000).toList();
+                if (!page.isEmpty()) msgs.put(key, page);
             });
             return new PollOk(msgs);
         });
@@ -101,19 +98,22 @@ final class LogNode extends Node {
         whenInitialised(() -> go(() -> {
             clock = birth = Incarnation.of(this) * EPOCH;
             for (var peer : peers()) if (List.of(id(), peer).contains(nodes().getFirst())) links.put(peer, new Link());
-            links.keySet().forEach(peer -> every(PERIOD, () -> exchange(peer, links.get(peer))));
+            links.keySet().forEach(peer -> every(Duration.ZERO, () -> exchange(peer, links.get(peer))));
             if (links.isEmpty()) stable = Long.MAX_VALUE - 1; // nothing turns up at a node alone
         }));
     }
 
     // tag::exchange[]
     private void exchange(String peer, Link link) {
+        var periodIsOver = promise(); // it begins now, however slow the answer; a leaf's lets the hub come first
+        after(PERIOD.plusMillis(peer.equals(nodes().getFirst()) ? 5 : 0), () -> periodIsOver.complete(null));
         var news = newsFor(link);
         if (!hubHasAsked && (news.told() > link.delivered || news.promise() > link.ourPromise)) {
             learn(peer, retry(() -> rpc(peer, newsFor(links.get(peer)))));
             link.ourPromise = news.promise();
         }
         hubHasAsked = false;
+        periodIsOver.get();
     }
 
     private News newsFor(Link link) {
@@ -131,7 +131,7 @@ final class LogNode extends Node {
         link.heard = Math.max(link.heard, news.told());
         link.delivered = Math.max(link.delivered, news.heard());
         link.theirPromise = Math.max(link.theirPromise, news.promise());
-        clock = Math.max(clock, news.clock());
+        clock = Math.max(clock, news.clock()) + news.events().size() * (links.size() - 1L); // a hub's outruns all
         stable = Math.max(stable, Math.min(link.theirPromise, newsFor(link).promise())); // both sides: all nodes
     }
 

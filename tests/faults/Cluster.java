@@ -78,8 +78,18 @@ final class Cluster {
                 Fault.SPIKE, 0, new Effect.Spike(Duration.ofMillis(millis).toNanos()));
     }
 
+    /** As in a run, all are there before the first is told its name. */
+    void beginAll() {
+        ids.forEach(id -> lab.world.settle(id, nodes.get()));
+        ids.forEach(this::initialise);
+    }
+
     void begin(String id) {
         lab.world.settle(id, nodes.get());
+        initialise(id);
+    }
+
+    private void initialise(String id) {
         client.rpc(id, new Node.Init(id, ids), Duration.ofMinutes(1));
     }
 

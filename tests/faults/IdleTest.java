@@ -18,7 +18,7 @@ final class IdleTest {
 
     /** One value a node, and then a minute in which they spread. */
     private static void begin(Cluster cluster) {
-        cluster.ids.forEach(cluster::begin);
+        cluster.beginAll();
         for (int i = 0; i < cluster.ids.size(); i++) cluster.tell(cluster.ids.get(i), i + 1);
         cluster.client.sleep(Duration.ofMinutes(1));
         assertTrue(serverMessages(cluster) > 0);

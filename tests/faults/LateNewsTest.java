@@ -23,7 +23,7 @@ final class LateNewsTest {
     void arrivesWhenTheNextLifeHasAsked(String stage, int toldAfterMillis) throws SourceProblem {
         var cluster = new Cluster(stage, "--node-count 3 --latency 10", 1);
         cluster.lab.run(() -> {
-            cluster.ids.forEach(cluster::begin);
+            cluster.beginAll();
             cluster.client.sleep(Duration.ofSeconds(5));
             var spike = Cluster.spike(900);
             cluster.lab.world.begin(spike);
@@ -45,7 +45,7 @@ final class LateNewsTest {
         var cluster = new Cluster(stage, "--node-count 3 --latency 10", 1);
         var client = cluster.client;
         cluster.lab.run(() -> {
-            cluster.ids.forEach(cluster::begin);
+            cluster.beginAll();
             client.sleep(Duration.ofSeconds(5));
             cluster.tell("n1", 6);
             lateFor(cluster, 5, 10); // the others' answers: n1 waits for them, and keeps the next value to itself
@@ -78,7 +78,7 @@ final class LateNewsTest {
         var cluster = new Cluster(stage, "--node-count 4 --latency 30 --latency-dist exponential", seed);
         var client = cluster.client;
         cluster.lab.run(() -> {
-            cluster.ids.forEach(cluster::begin);
+            cluster.beginAll();
             int last = 0;
             for (int round = 0; round < 40; round++) {
                 var act = random.nextBoolean()

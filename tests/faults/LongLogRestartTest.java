@@ -41,7 +41,7 @@ final class LongLogRestartTest {
     void outlivesAllNodesOneAfterTheOther(String answer) throws SourceProblem {
         var cluster = new Cluster(answer, "--node-count 3", 1);
         cluster.lab.run(() -> {
-            cluster.ids.forEach(cluster::begin);
+            cluster.beginAll();
             for (int i = 0; i < MESSAGES; i++) cluster.client.rpc("n0", new Send("k", TEXT));
             for (var id : cluster.ids) {
                 cluster.client.sleep(Duration.ofSeconds(3));

@@ -60,7 +60,7 @@ final class OverlappingRestartsTest {
         var cluster = cluster(MAJORITY, 3);
         var world = cluster.lab.world;
         cluster.lab.run(() -> {
-            cluster.ids.forEach(cluster::begin);
+            cluster.beginAll();
             pass(cluster, 1_000);
             var toA = silence(cluster, c, a);
             long first = cluster.send(c, 1);
@@ -92,7 +92,7 @@ final class OverlappingRestartsTest {
         var cluster = cluster(MAJORITY, 3);
         var world = cluster.lab.world;
         cluster.lab.run(() -> {
-            cluster.ids.forEach(cluster::begin);
+            cluster.beginAll();
             pass(cluster, 1_000);
             var cut = cutOff(cluster, "n0");
             for (int msg = 0; msg < 10; msg++) cluster.send("n1", msg);
@@ -121,7 +121,7 @@ final class OverlappingRestartsTest {
         var cluster = cluster(MAJORITY, 5);
         var world = cluster.lab.world;
         cluster.lab.run(() -> {
-            cluster.ids.forEach(cluster::begin);
+            cluster.beginAll();
             pass(cluster, 1_000);
             var cut = silence(cluster, "n0", "n2", "n3", "n4");
             cluster.client.go(() -> cluster.send("n0", 1));
@@ -154,7 +154,7 @@ final class OverlappingRestartsTest {
         var cluster = cluster("5c", 3);
         var world = cluster.lab.world;
         cluster.lab.run(() -> {
-            cluster.ids.forEach(cluster::begin);
+            cluster.beginAll();
             pass(cluster, 5_000);
             var fromA = silence(cluster, a, c);
             cluster.send(a, 1);
@@ -188,7 +188,7 @@ final class OverlappingRestartsTest {
         var cluster = cluster("5c", 4);
         var world = cluster.lab.world;
         cluster.lab.run(() -> {
-            cluster.ids.forEach(cluster::begin);
+            cluster.beginAll();
             pass(cluster, 1_000);
             var fromA = silence(cluster, a, c, d);
             var sent = List.of(List.of(cluster.send(a, 1), 1L));

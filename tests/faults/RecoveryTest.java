@@ -53,7 +53,7 @@ class RecoveryTest {
         var world = cluster.lab.world;
         var client = cluster.client;
         cluster.lab.run(() -> {
-            cluster.ids.forEach(cluster::begin);
+            cluster.beginAll();
             broadcastAll(cluster);
             client.sleep(Duration.ofSeconds(5));
             var crash = new Act(Fault.CRASH, 0, new Effect.Crash(victim));
@@ -75,7 +75,7 @@ class RecoveryTest {
         var world = cluster.lab.world;
         var client = cluster.client;
         cluster.lab.run(() -> {
-            cluster.ids.forEach(cluster::begin);
+            cluster.beginAll();
             client.sleep(Duration.ofSeconds(1));
             var unheard = Map.of("n2", Set.of("n0"), "n3", Set.of("n0"), "n4", Set.of("n0"));
             var cut = new Act(Fault.ONE_WAY, 0, new Cut(unheard));
@@ -100,7 +100,7 @@ class RecoveryTest {
         var cluster = new Cluster(stage, "--node-count 5 --latency 100", 1);
         var client = cluster.client;
         cluster.lab.run(() -> {
-            cluster.ids.forEach(cluster::begin);
+            cluster.beginAll();
             client.sleep(Duration.ofSeconds(10));
             var others = Set.copyOf(cluster.ids.subList(1, 5));
             cluster.lab.world.begin(new Act(Fault.ONE_WAY, 0, new Cut(Map.of("n0", others))));
@@ -124,7 +124,7 @@ class RecoveryTest {
     void leavesThatAgreeSendEachOtherNoValues(String stage) throws SourceProblem {
         var cluster = new Cluster(stage, "--node-count 4", 1);
         cluster.lab.run(() -> {
-            cluster.ids.forEach(cluster::begin);
+            cluster.beginAll();
             for (int i = 0; i < 170; i++) {
                 cluster.client.rpc("n" + i % 4, new Broadcast(i + "x".repeat(100_000)));
                 cluster.client.sleep(Duration.ofMillis(200));
@@ -144,7 +144,7 @@ class RecoveryTest {
         var unheard =
                 leaves.stream().filter(id -> !id.equals(told)).collect(Collectors.toMap(id -> id, id -> Set.of("n0")));
         cluster.lab.run(() -> {
-            cluster.ids.forEach(cluster::begin);
+            cluster.beginAll();
             cluster.client.sleep(Duration.ofMinutes(1));
             cluster.lab.world.begin(new Act(Fault.ONE_WAY, 0, new Cut(unheard)));
             cluster.tell("n0", 7);
@@ -164,7 +164,7 @@ class RecoveryTest {
         var cluster = new Cluster(stage, "--node-count 25 --latency 100", 1);
         var client = cluster.client;
         cluster.lab.run(() -> {
-            cluster.ids.forEach(cluster::begin);
+            cluster.beginAll();
             client.sleep(Duration.ofSeconds(10));
             cluster.lab.world.begin(new Act(Fault.SLOW, 0, new Effect.Slow("n0", paceMillis * 1_000_000)));
             for (int i = 1; i <= 2_000; i++) {
@@ -196,7 +196,7 @@ class RecoveryTest {
     void aLeafThatHearsNothingDeposesNoHub(String stage, int limitMillis) throws SourceProblem {
         var cluster = new Cluster(stage, "--node-count 25 --latency 100", 1);
         cluster.lab.run(() -> {
-            cluster.ids.forEach(cluster::begin);
+            cluster.beginAll();
             cluster.lab.world.begin(new Act(Fault.ONE_WAY, 0, new Cut(Map.of("n3", Set.copyOf(cluster.ids)))));
             staysInTime(cluster, 0, limitMillis);
         });
@@ -207,7 +207,7 @@ class RecoveryTest {
     void theNextHubIsFoundWithoutTryingAllWhoAreAway(String stage, int limitMillis) throws SourceProblem {
         var cluster = new Cluster(stage, "--node-count 25 --latency 100", 1);
         cluster.lab.run(() -> {
-            cluster.ids.forEach(cluster::begin);
+            cluster.beginAll();
             cluster.ids
                     .subList(0, 12)
                     .forEach(id -> cluster.lab.world.begin(new Act(Fault.PARTITION, 0, Cut.off(id, cluster.ids))));
@@ -221,7 +221,7 @@ class RecoveryTest {
     void newsGoesRoundACutLinkToTheHub(String stage) throws SourceProblem {
         var cluster = new Cluster(stage, "--node-count 5 --latency 100", 1);
         cluster.lab.run(() -> {
-            cluster.ids.forEach(cluster::begin);
+            cluster.beginAll();
             cluster.client.sleep(Duration.ofSeconds(20));
             cluster.lab.world.begin(new Act(Fault.LINK, 0, new Cut(Map.of("n0", Set.of("n3"), "n3", Set.of("n0")))));
             cluster.tell("n1", 7);
@@ -240,7 +240,7 @@ class RecoveryTest {
         var cluster = new Cluster(stage, "--latency 2500 --node-count " + nodes, 1);
         var client = cluster.client;
         cluster.lab.run(() -> {
-            cluster.ids.forEach(cluster::begin);
+            cluster.beginAll();
             broadcastAll(cluster);
             client.sleep(Duration.ofMinutes(3));
             everybodyHas(ALL, cluster);
@@ -261,7 +261,7 @@ class RecoveryTest {
         var network = cluster.lab.world.network();
         var faults = Set.of(Fault.LOSS, Fault.DUPLICATION, Fault.REORDERING);
         cluster.lab.run(() -> {
-            cluster.ids.forEach(cluster::begin);
+            cluster.beginAll();
             var fates = new Fates(faults, Set.of(), new SplittableRandom(1));
             network.tempt(fates);
             for (var fault : faults) fates.befallNext(fault);

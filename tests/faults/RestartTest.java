@@ -36,7 +36,7 @@ final class RestartTest {
     void ofTransactionsReadsWhatWasWrittenAndWritesWhatCounts(String stage) throws SourceProblem {
         var cluster = cluster(stage);
         cluster.lab.run(() -> {
-            cluster.ids.forEach(cluster::begin);
+            cluster.beginAll();
             for (int value = 1; value <= 5; value++) cluster.write("n0", 1, value);
             cluster.write("n1", 2, 7);
             cluster.client.sleep(SECOND);
@@ -54,7 +54,7 @@ final class RestartTest {
     void ofTransactionsWritesWhatCountsAfterAnyNumberOfWrites(String stage) throws SourceProblem {
         var cluster = cluster(stage);
         cluster.lab.run(() -> {
-            cluster.ids.forEach(cluster::begin);
+            cluster.beginAll();
             for (int value = 1; value <= 5_000; value++) {
                 int written = value;
                 cluster.client.go(() -> cluster.write("n0", 1, written));
@@ -71,7 +71,7 @@ final class RestartTest {
     void ofLogsGoesOnBehindWhatItToldInItsEarlierLife() throws SourceProblem {
         var cluster = cluster("5c");
         cluster.lab.run(() -> {
-            cluster.ids.forEach(cluster::begin);
+            cluster.beginAll();
             cluster.client.sleep(Duration.ofSeconds(3)); // the first could not ask those that did not run yet
             var log = new ArrayList<List<Long>>();
             for (int msg = 1; msg <= 5; msg++) log.add(List.of(cluster.send("n0", msg), (long) msg));
@@ -91,7 +91,7 @@ final class RestartTest {
     void ofLogsIsHeardThoughAnAnswerOfItsEarlierLifeIsLate(int lifeMillis) throws SourceProblem {
         var cluster = cluster("5c");
         cluster.lab.run(() -> {
-            cluster.ids.forEach(cluster::begin);
+            cluster.beginAll();
             cluster.client.sleep(Duration.ofSeconds(3));
             var spike = Cluster.spike(300);
             cluster.lab.world.begin(spike);
@@ -123,7 +123,7 @@ final class RestartTest {
     void ofLogsLosesNothingWhenAllDoSoOneAfterTheOther(String answer) throws SourceProblem {
         var cluster = cluster(answer);
         cluster.lab.run(() -> {
-            cluster.ids.forEach(cluster::begin);
+            cluster.beginAll();
             cluster.client.sleep(Duration.ofSeconds(3));
             var sent = new ArrayList<List<Long>>();
             for (int msg = 0; msg < 100; msg++) sent.add(List.of(cluster.send("n2", msg), (long) msg));
@@ -141,7 +141,7 @@ final class RestartTest {
     void ofLogsLosesNothingThatAMajorityHad(String down, String first, String second) throws SourceProblem {
         var cluster = cluster(MAJORITY);
         cluster.lab.run(() -> {
-            cluster.ids.forEach(cluster::begin);
+            cluster.beginAll();
             cluster.client.sleep(SECOND);
             cluster.lab.world.remove(down);
             var sent = new ArrayList<List<Long>>();
@@ -163,7 +163,7 @@ final class RestartTest {
     void ofLogsLosesNoCommitThatAMajorityHad() throws SourceProblem {
         var cluster = cluster(MAJORITY);
         cluster.lab.run(() -> {
-            cluster.ids.forEach(cluster::begin);
+            cluster.beginAll();
             long offset = cluster.send("n0", 1);
             cluster.commit("n0", offset);
             cluster.beginAnew("n0");
@@ -176,7 +176,7 @@ final class RestartTest {
     void ofLogsHasShownNoCommitThatItAloneHad() throws SourceProblem {
         var cluster = cluster(MAJORITY);
         cluster.lab.run(() -> {
-            cluster.ids.forEach(cluster::begin);
+            cluster.beginAll();
             long first = cluster.send("n1", 1);
             long second = cluster.send("n1", 2);
             cluster.commit("n1", first);
@@ -190,7 +190,7 @@ final class RestartTest {
     void ofLogsLeavesInTheStoreWhatAnEarlierLifeWrote() throws SourceProblem {
         var cluster = cluster("variants/5c-leader-batches");
         cluster.lab.run(() -> {
-            cluster.ids.forEach(cluster::begin);
+            cluster.beginAll();
             var store = new Kv<>(cluster.client, Kv.LIN, JsonNode.class);
             for (int life = 0; life < 2; life++) {
                 cluster.send("n0", life);
@@ -209,7 +209,7 @@ final class RestartTest {
     void ofLogsGivesNoOffsetAgainThatAnyLifeGave(int messages) throws SourceProblem {
         var cluster = cluster("5c");
         cluster.lab.run(() -> {
-            cluster.ids.forEach(cluster::begin);
+            cluster.beginAll();
             cluster.client.sleep(Duration.ofSeconds(3));
             long last = 0;
             for (int life = 0; life < 3; life++) {
@@ -229,14 +229,14 @@ final class RestartTest {
     void ofLogsGivesNoOffsetAgainWhenAllMemoriesAreLost(int cutAfterMillis) throws SourceProblem {
         var cluster = cluster("5c");
         cluster.lab.run(() -> {
-            cluster.ids.forEach(cluster::begin);
+            cluster.beginAll();
             cluster.client.sleep(SECOND);
             cluster.beginAnew("n2");
             cluster.client.sleep(SECOND);
             var given = new LinkedHashSet<Long>();
             for (int msg = 0; msg < 50; msg++) given.add(cluster.send("n0", msg));
             cluster.ids.forEach(cluster.lab.world::remove);
-            cluster.ids.forEach(cluster::begin);
+            cluster.beginAll();
             cluster.client.sleep(Duration.ofMillis(cutAfterMillis));
             cluster.lab.world.begin(new Act(Fault.PARTITION, 0, Cut.off("n0", cluster.ids)));
             for (int msg = 50; msg < 100; msg++) given.add(cluster.send("n0", msg));
@@ -250,7 +250,7 @@ final class RestartTest {
     void ofLogsBelievesNoEndedLifeWhenItBeginsEither(int afterMillis) throws SourceProblem {
         var cluster = cluster("5c");
         cluster.lab.run(() -> {
-            cluster.ids.forEach(cluster::begin);
+            cluster.beginAll();
             cluster.client.sleep(SECOND);
             for (int msg = 0; msg < 5; msg++) cluster.send("n0", msg);
             cluster.client.sleep(SECOND);
@@ -290,7 +290,7 @@ final class RestartTest {
     void ofLogsTellsWhatFillsAMessageToTheLast() throws SourceProblem {
         var cluster = cluster("5c");
         cluster.lab.run(() -> {
-            cluster.ids.forEach(cluster::begin);
+            cluster.beginAll();
             cluster.client.sleep(Duration.ofSeconds(3));
             for (int msg = 0; msg < 10_000; msg++) { // as many as a node tells at once, all between two questions
                 int sent = msg;
