@@ -16,9 +16,7 @@
 import java.time.Duration;
 import java.util.*;
 import kv.Incarnation;
-import node.Loop;
-import node.Request;
-import node.RpcError;
+import node.*;
 
 /**
  * As 5c.java, but a message or a commit goes to the others in a moment, with all that has come meanwhile, and clients hear
@@ -38,6 +36,7 @@ final class MajorityNode extends LamportNode {
 
     private static final int PAGE = 10_000; // events in a message at most
     private static final Duration PERIOD = Duration.ofMillis(100); // of tries, where a peer does not answer
+    private static final Duration MOMENT = Duration.ofMillis(10); // between looks at whether a life may begin
     private static final long EPOCH = 1_000_000_000_000L; // of the clock; none has as many events
     private final Set<Event> events = new LinkedHashSet<>();
     private final Map<String, Peer> known = new LinkedHashMap<>();
@@ -48,7 +47,7 @@ final class MajorityNode extends LamportNode {
         clock = -1; // it has no epoch yet
         whenInitialised(() -> go(this::recover));
         on(News.class, (news, from) -> {
-            while (clock < 0) sleep(PERIOD);
+            while (clock < 0) sleep(MOMENT);
             if (news.clock() / EPOCH < clock / EPOCH) return new News(List.of(), 0, clock, Optional.empty());
             var peer = known.get(from);
             var told = news.recallFrom().map(first -> page(events, first)).orElse(List.of());
@@ -62,7 +61,7 @@ final class MajorityNode extends LamportNode {
         peers().forEach(peer -> known.put(peer, new Peer()));
         clock = Incarnation.of(this) * EPOCH;
         every(PERIOD, this::tellAll);
-        while (known.values().stream().anyMatch(this::asks)) sleep(PERIOD.dividedBy(10));
+        while (known.values().stream().anyMatch(this::asks)) sleep(MOMENT);
         known.values().forEach(peer -> peer.lacks.addAll(events));
         while (!events.stream().allMatch(this::isHeldByMajority)) sleep(PERIOD);
         isRecovered = true;
@@ -78,7 +77,7 @@ final class MajorityNode extends LamportNode {
 
     @Override
     void awaitRecovery() {
-        while (!isRecovered) sleep(PERIOD);
+        while (!isRecovered) sleep(MOMENT);
     }
 
     @Override

@@ -1,9 +1,15 @@
 package kv;
 
+import java.time.Duration;
+import java.util.function.Supplier;
+import node.Loop;
 import node.Node;
+import node.RpcError;
 
 /** Which life of a node this is. A node that begins anew remembers nothing, so it has to ask the services. */
 public final class Incarnation {
+    private static final Duration ASK_EVERY = Duration.ofMillis(250);
+
     private Incarnation() {}
 
     /**
@@ -15,7 +21,41 @@ public final class Incarnation {
     public static long of(Node node) {
         var marks = new Kv<>(node, Kv.LIN, Long.class);
         long mark = node.random().nextLong(); // by which a second attempt knows what the first has left
-        boolean isFirst = node.retry(() -> marks.casOrCreate(node.id(), mark, mark));
-        return isFirst ? 0 : node.retry(new Tso(node)::next) + 1;
+        boolean isFirst = new Hedged<>(node, () -> marks.casOrCreate(node.id(), mark, mark)).firstAnswer();
+        return isFirst ? 0 : new Hedged<>(node, new Tso(node)::next).firstAnswer() + 1;
+    }
+
+    /**
+     * A question that is asked again while the last one is still open (a hedged request: Dean and Barroso, <i>The Tail at
+     * Scale</i>, 2013). Until it has the answer a node serves nobody: to wait for a timeout would cost seconds a lost message.
+     */
+    private static final class Hedged<T> {
+        private final Node node;
+        private final Supplier<T> question;
+        private final Loop.Await<T> answer;
+        private boolean isAnswered;
+
+        Hedged(Node node, Supplier<T> question) {
+            this.node = node;
+            this.question = question;
+            this.answer = node.promise();
+        }
+
+        T firstAnswer() {
+            node.go(this::ask);
+            return answer.get();
+        }
+
+        private void ask() {
+            if (isAnswered) return;
+            node.after(ASK_EVERY, this::ask);
+            try {
+                answer.complete(question.get());
+            } catch (RpcError e) {
+                if (!e.isDefinite() || e.code() == RpcError.TEMPORARILY_UNAVAILABLE) return; // the next is under way
+                answer.fail(e);
+            }
+            isAnswered = true;
+        }
     }
 }

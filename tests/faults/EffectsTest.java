@@ -205,7 +205,9 @@ class EffectsTest {
         lab.world.network().tempt(fates);
         lab.run(() -> {
             fates.befallNext(Fault.SERVICE_TIMEOUT);
+            double beforeMillis = lab.millis();
             assertEquals(0, Incarnation.of(n0));
+            assertTrue(lab.millis() - beforeMillis < 500, "it has waited for the timeout");
             lab.world.remove("n0");
             assertTrue(Incarnation.of(lab.settle("n0")) > 0);
         });
