@@ -1,14 +1,17 @@
 package bench;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import bench.run.Arguments;
 import bench.run.Judge;
 import bench.run.Limits;
+import bench.run.Outcome;
 import bench.run.Simulation;
 import bench.run.Stage;
 import bench.run.Trial;
+import bench.run.Verdict;
 import bench.source.NodeSource;
 import bench.source.Nodes;
 import bench.source.SourceProblem;
@@ -22,16 +25,27 @@ import org.junit.jupiter.api.Test;
 /** The run that shows whether a seed decides all. */
 final class SecondRunTest {
     /** The first run's history is kept meanwhile, so the second has less room. */
-    @Test
-    void thatFindsTheMemoryFullAccusesNobodyOfChance() throws SourceProblem {
+    private static Outcome withoutRoomForIt(String stage, String file) throws SourceProblem {
         Supplier<Node> withoutRoom = () -> {
             throw new OutOfMemoryError();
         };
-        var nodes = new Nodes(NodeSource.read(Path.of("challenges/1.java")).load(), () -> withoutRoom, List.of());
-        var official = Stage.find("1").orElseThrow().runs().getFirst().arguments();
-        var trial = new Trial(Arguments.parse(official, List.of()), Limits.NONE);
-        var outcome = Simulation.runTwice(nodes, Workloads.named("echo"), trial, 1);
+        var nodes = new Nodes(NodeSource.read(Path.of(file)).load(), () -> withoutRoom, List.of());
+        var official = Stage.find(stage).orElseThrow().runs().getFirst().arguments();
+        var options = Arguments.parse(official, List.of("--time-limit", "1"));
+        return Simulation.runTwice(nodes, Workloads.named(options.workload()), new Trial(options, Limits.NONE), 1);
+    }
+
+    @Test
+    void thatFindsTheMemoryFullAccusesNobodyOfChance() throws SourceProblem {
+        var outcome = withoutRoomForIt("1", "challenges/1.java");
         assertTrue(Judge.wasOverfull(outcome), outcome.anomalies().toString());
         assertEquals(1, outcome.anomalies().size());
+    }
+
+    @Test
+    void thatFindsTheMemoryFullTakesNothingAwayThatTheFirstHasFound() throws SourceProblem {
+        var outcome = withoutRoomForIt("2", "tests/gallery/nodes/2-no-node.java");
+        assertEquals(Verdict.FAIL, outcome.verdict());
+        assertFalse(Judge.wasOverfull(outcome));
     }
 }

@@ -142,8 +142,9 @@ public final class Simulation {
     public static <A> Outcome runTwice(Nodes nodes, Workload<A> workload, Trial trial, long seed) {
         var once = run(nodes, workload, trial, seed);
         var again = once.hasNodeFailure() ? once : run(nodes.reloader().get(), workload, trial, seed);
-        if (Judge.wasOverfull(again)) once = again; // there was no room for two: that is no difference between them
-        var difference = difference(once, again);
+        boolean isOverfull = Judge.wasOverfull(again); // there was no room for two: that is no difference between them
+        var difference = isOverfull ? Optional.<String>empty() : difference(once, again);
+        if (isOverfull && once.verdict() != Verdict.FAIL) once = again;
         once = withHazards(once, nodes.hazards(), trial);
         return difference.isPresent() ? once.with(notDeterministic(difference.get(), nodes)) : once;
     }

@@ -2,6 +2,7 @@ package bench.score;
 
 import bench.checker.Anomaly;
 import bench.checker.Anomaly.Severity;
+import bench.run.Judge;
 import bench.run.Outcome;
 import bench.run.Seeds;
 import bench.run.Simulation;
@@ -11,6 +12,7 @@ import bench.source.Nodes;
 import bench.workload.Workloads;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.LongFunction;
 import java.util.function.Predicate;
 import java.util.stream.LongStream;
 
@@ -31,14 +33,14 @@ record Sampling(Runnable whenOneIsDone) {
         return verdict(run(nodes, trial, seeds, outcome -> outcome.verdict() == Verdict.FAIL));
     }
 
+    /** Seeds that run at once share the memory. Where it is not enough for all, that is no verdict: each gets it for itself. */
     private List<Outcome> run(Nodes nodes, Trial trial, int seeds, Predicate<Outcome> isEnough) {
         var workload = Workloads.named(trial.options().workload());
-        return Seeds.each(
-                LongStream.rangeClosed(1, seeds).boxed().toList(),
-                CORES,
-                seed -> Simulation.run(nodes, workload, trial, seed).withoutHistory(),
-                isEnough,
-                whenOneIsDone);
+        var all = LongStream.rangeClosed(1, seeds).boxed().toList();
+        LongFunction<Outcome> run =
+                seed -> Simulation.run(nodes, workload, trial, seed).withoutHistory();
+        var outcomes = Seeds.each(all, CORES, run, isEnough, whenOneIsDone);
+        return outcomes.stream().anyMatch(Judge::wasOverfull) ? Seeds.each(all, 1, run, isEnough, () -> {}) : outcomes;
     }
 
     /** A seed that shows nothing leaves the verdict to the others. */

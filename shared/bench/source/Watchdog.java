@@ -124,8 +124,8 @@ public final class Watchdog {
      * @param begunNanos when the last run began, as of the last look: one that has begun since is not to blame for what was seen
      */
     private static void endAllForMemory(long begunNanos) {
-        Reserve.release();
         if (lastBegunNanos != begunNanos) return;
+        Reserve.release();
         for (var loop : watched.keySet()) loop.cancel(new OutOfMemoryError("Java does little but look for memory"));
     }
 
