@@ -19,7 +19,7 @@ import tools.jackson.databind.JsonNode;
  * and promises go through a hub, the first node. What a node has not yet told dies with it; the stage ends none.
  */
 final class LogNode extends Node {
-    private static final Duration PERIOD = Duration.ofMillis(70); // all see a message after two; at a low load, four
+    private static final Duration PERIOD = Duration.ofMillis(70); // all see a message after two mostly, four at most
     private static final long EPOCH = 1_000_000_000_000L; // a node that begins anew takes all clocks to the next
 
     record Send(String key, JsonNode msg) implements Request<SendOk> {}
@@ -98,22 +98,21 @@ final class LogNode extends Node {
         whenInitialised(() -> go(() -> {
             clock = birth = Incarnation.of(this) * EPOCH;
             for (var peer : peers()) if (List.of(id(), peer).contains(nodes().getFirst())) links.put(peer, new Link());
-            links.keySet().forEach(peer -> every(Duration.ZERO, () -> exchange(peer, links.get(peer))));
+            var period = id().equals(nodes().getFirst()) ? PERIOD : PERIOD.plusMillis(5); // the hub comes first
+            links.keySet().forEach(peer -> atMostEvery(period, () -> exchange(peer, links.get(peer))));
             if (links.isEmpty()) stable = Long.MAX_VALUE - 1; // nothing turns up at a node alone
         }));
     }
 
     // tag::exchange[]
     private void exchange(String peer, Link link) {
-        var periodIsOver = promise(); // it begins now, however slow the answer; a leaf's lets the hub come first
-        after(PERIOD.plusMillis(peer.equals(nodes().getFirst()) ? 5 : 0), () -> periodIsOver.complete(null));
         var news = newsFor(link);
-        if (!hubHasAsked && (news.told() > link.delivered || news.promise() > link.ourPromise)) {
+        if (hubHasAsked) {
+            hubHasAsked = false;
+        } else if (news.told() > link.delivered || news.promise() > link.ourPromise) {
             learn(peer, retry(() -> rpc(peer, newsFor(links.get(peer)))));
             link.ourPromise = news.promise();
         }
-        hubHasAsked = false;
-        periodIsOver.get();
     }
 
     private News newsFor(Link link) {
@@ -131,7 +130,7 @@ final class LogNode extends Node {
         link.heard = Math.max(link.heard, news.told());
         link.delivered = Math.max(link.delivered, news.heard());
         link.theirPromise = Math.max(link.theirPromise, news.promise());
-        clock = Math.max(clock, news.clock()) + news.events().size() * (links.size() - 1L); // a hub's outruns all
+        clock = Math.max(clock, news.clock()) + news.events().size() * (links.size() - 1L); // a hub runs ahead
         stable = Math.max(stable, Math.min(link.theirPromise, newsFor(link).promise())); // both sides: all nodes
     }
 

@@ -8,7 +8,8 @@ import node.RpcError;
 
 /** Which life of a node this is. A node that begins anew remembers nothing, so it has to ask the services. */
 public final class Incarnation {
-    private static final Duration ASK_EVERY = Duration.ofMillis(250);
+    private static final long FIRST_PAUSE_MILLIS = 250; // each is a tenth longer than the last
+    private static final long LONGEST_PAUSE_MILLIS = 2_000;
 
     private Incarnation() {}
 
@@ -42,17 +43,18 @@ public final class Incarnation {
         }
 
         T firstAnswer() {
-            node.go(this::ask);
+            node.go(() -> ask(FIRST_PAUSE_MILLIS));
             return answer.get();
         }
 
-        private void ask() {
+        private void ask(long pauseMillis) {
             if (isAnswered) return;
-            node.after(ASK_EVERY, this::ask);
+            long nextMillis = Math.min(pauseMillis + pauseMillis / 10, LONGEST_PAUSE_MILLIS);
+            node.after(Duration.ofMillis(pauseMillis), () -> ask(nextMillis));
             try {
                 answer.complete(question.get());
-            } catch (RpcError e) {
-                if (!e.isDefinite() || e.code() == RpcError.TEMPORARILY_UNAVAILABLE) return; // the next is under way
+            } catch (RuntimeException e) {
+                if (e instanceof RpcError error && error.isWorthAnotherTry()) return; // that one is under way
                 answer.fail(e);
             }
             isAnswered = true;

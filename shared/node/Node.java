@@ -115,6 +115,16 @@ public abstract class Node {
         }));
     }
 
+    /** As {@link #every}, but the first time at once, and then {@code period} after it last began, or as soon as it has ended. */
+    protected final void atMostEvery(Duration period, Runnable task) {
+        whenInitialised(() -> go(() -> {
+            long beganNanos = driver.loop().nanoTime();
+            run(task);
+            var rest = period.minusNanos(driver.loop().nanoTime() - beganNanos);
+            driver.after(rest.isNegative() ? Duration.ZERO : rest, () -> atMostEvery(period, task));
+        }));
+    }
+
     /** Runs {@code task}, which must not await, once the node knows its id and its peers and before any other message. */
     protected final void whenInitialised(Runnable task) {
         if (id == null) whenInitialised.add(task);
@@ -262,7 +272,7 @@ public abstract class Node {
             try {
                 return attempt.get();
             } catch (RpcError e) {
-                if (e.isDefinite() && e.code() != RpcError.TEMPORARILY_UNAVAILABLE) throw e;
+                if (!e.isWorthAnotherTry()) throw e;
             }
             sleep(pause.dividedBy(2).plusNanos(random().nextLong(pause.toNanos() / 2)));
             pause = pause.multipliedBy(2).compareTo(LONGEST_PAUSE) < 0 ? pause.multipliedBy(2) : LONGEST_PAUSE;

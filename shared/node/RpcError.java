@@ -73,6 +73,11 @@ public final class RpcError extends RuntimeException {
         return isDefinite(code);
     }
 
+    /** Whether the same request may yet succeed, as it is. It may then happen twice. */
+    public boolean isWorthAnotherTry() {
+        return !isDefinite() || code == TEMPORARILY_UNAVAILABLE;
+    }
+
     /** As {@link #isDefinite()}, of a bare code. */
     public static boolean isDefinite(int code) {
         return switch (code) {

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -90,6 +91,26 @@ class TimersTest {
             clock.sleep(Duration.ofMillis(250));
         });
         assertEquals(List.of("1100 tick", "1200 tick"), events);
+    }
+
+    @Test
+    void atMostEveryCountsTheTasksOwnTimeAlsoWhereItThrows() {
+        var takesMillis = new ArrayDeque<>(List.of(30, 250, 0, 0));
+        class Ticking extends Lab.Member {
+            Ticking() {
+                atMostEvery(Duration.ofMillis(100), () -> {
+                    note("tick");
+                    sleep(Duration.ofMillis(takesMillis.remove()));
+                    throw new IllegalStateException("on purpose");
+                });
+            }
+        }
+        var clock = lab.settle("n1");
+        lab.run(() -> {
+            lab.settle("n0", new Ticking());
+            clock.sleep(Duration.ofMillis(500));
+        });
+        assertEquals(List.of("0 tick", "100 tick", "350 tick", "450 tick"), events);
     }
 
     @Test
