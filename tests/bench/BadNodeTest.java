@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -277,6 +278,7 @@ final class BadNodeTest {
         check("return null;").failsWith("without an answer (1-test.java:" + Check.HANDLER_LINE + ")");
     }
 
+    @Tag("long")
     @Test
     void loopsWhileItIsSearched() throws IOException {
         Check.run("check", Check.echoNode(folder, "while (true) {}").toString(), "--search", "--time", "30")

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -161,6 +162,7 @@ class OutputTest {
     }
 
     /** The shell may write there before and after us, and so do we. */
+    @Tag("long")
     @ParameterizedTest
     @ValueSource(strings = {"/dev/stdout", "/dev/fd/2"})
     void whatTheShellHasOpenedGetsOneDocumentBehindWhatIsThere(String opened) throws Exception {

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -30,6 +31,7 @@ final class WarningsTest {
     }
 
     /** The bench knows its clone by a property, so this one has a process of its own. */
+    @Tag("long")
     @ParameterizedTest
     @ValueSource(strings = {"--no-story", "--processes"})
     void aHazardFailsAnAnswerAndNoOtherFile(String option, @TempDir Path clone)

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import node.Json;
 import org.jsoup.Jsoup;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -29,6 +30,7 @@ import site.TerminalPage;
 
 /** The book is whole, and says what is wrong where it is not. */
 class BookTest extends WithPress {
+    @Tag("long")
     @Test
     void everyPageOfTheCourseIsPrinted() throws IOException {
         var files = new Site(ROOT, press).build();

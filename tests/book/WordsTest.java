@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -35,6 +36,7 @@ class WordsTest {
     }
 
     /** The command above a story tells it again, to the byte: what fails, the messages that show it, and why. */
+    @Tag("long")
     @ParameterizedTest(name = "{0}")
     @MethodSource("replays")
     void aFailureThatIsToldHappensAgain(Replay replay) throws IOException {

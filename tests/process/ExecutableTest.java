@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
@@ -192,6 +193,7 @@ class ExecutableTest {
         assertEquals(1, ran.err().lines().count(), ran.err());
     }
 
+    @Tag("long")
     @Test
     void itIsMadeAgainWhenItsSourceChangesAndOnlyThen() throws Exception {
         var training = folder.resolve("training");

@@ -13,6 +13,7 @@ import bench.story.Investigation;
 import bench.story.Story;
 import bench.workload.Workloads;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class LimitStoryTest {
     private static final String RUN = "-w broadcast --node-count 25 --rate 100 --latency 100 --time-limit 2";
 
+    @Tag("long")
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', textBlock = """
         # node                                    | messages | median | cause
