@@ -308,7 +308,7 @@ final class KafkaCheckerTest extends KafkaHistory {
     @Test
     void isVacuousWhereNothingWasSentOrPolled() {
         recorder.invoke(0, new Crash(null)).info(0, new Crash(null));
-        assertEquals("no message was sent", check().vacuous());
+        assertEquals("no send succeeded", check().vacuous());
         sends(1, 1, 0);
         polls(2);
         assertEquals("no message was polled", check().vacuous());

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import node.Json;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -34,6 +35,7 @@ final class SearchTest {
         return ("check " + NODES + node + ".java " + options + " " + more).split(" ");
     }
 
+    @Tag("long")
     @ParameterizedTest
     @CsvSource({"two-owners, nonlinearizable", "late-answer, malformed answer", "cas-tried-twice, G1a"})
     void findsAndFindsAgain(String node, String anomaly) {

@@ -80,7 +80,7 @@ public final class KafkaChecker implements Checker<KafkaAction> {
             polled |= operation.action() instanceof Poll poll
                     && poll.value().entries().values().stream().anyMatch(entries -> !entries.isEmpty());
         }
-        if (!sent) return "no message was sent";
+        if (!sent) return "no send succeeded";
         return polled ? null : "no message was polled";
     }
 }
