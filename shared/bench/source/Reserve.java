@@ -18,7 +18,6 @@ public final class Reserve {
     /** Makes it free for all, until the next run begins. */
     public static void release() {
         kept = null;
-        System.gc(); // a collection that Java begins by itself may end with an OutOfMemoryError, however much it has
-        // freed
+        System.gc(); // one that Java begins by itself may end in an OutOfMemoryError, however much it frees
     }
 }
