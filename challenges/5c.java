@@ -19,7 +19,7 @@ import tools.jackson.databind.JsonNode;
  * and promises go through a hub, the first node. What a node has not yet told dies with it; the stage ends none.
  */
 final class LogNode extends Node {
-    private static final Duration PERIOD = Duration.ofMillis(70); // or a round trip; a message is mostly shown after two
+    private static final Duration PERIOD = Duration.ofMillis(70); // or a round trip; most messages show after two
     private static final long EPOCH = 1_000_000_000_000L; // a node that begins anew takes all clocks to the next
 
     record Send(String key, JsonNode msg) implements Request<SendOk> {}
