@@ -22,7 +22,7 @@ final class Stdio implements Driver {
     private static final Duration LONGEST_TURN_AT_END =
             Duration.ofSeconds(1); // of processor time: the machine may be busy
     private static final int MOST_LOOKS_AT_A_TURN = 10; // which may also wait for something
-    private static final int FEW_NODES = 12; // on two cores they get ready in half a second
+    private static final int FEW_NODES = 12; // a guess: we have measured up to nine
 
     private final Node node;
     private final RealTimeLoop loop = new RealTimeLoop(this::flush);
