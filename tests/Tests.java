@@ -22,6 +22,7 @@
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClasspathRoots;
 import static org.junit.platform.launcher.LauncherConstants.CRITICAL_DISCOVERY_ISSUE_SEVERITY_PROPERTY_NAME;
 
+import bench.source.NodeOutput;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -117,6 +118,7 @@ public final class Tests implements Callable<Integer> {
 
     public static void main(String[] arguments) {
         JQWIK_LOG.setLevel(Level.WARNING); // it would tell each time that its database is off
+        System.setOut(NodeOutput.stdoutOver(System.out)); // as under the bench; once, since all tests share it
         var commandLine = new CommandLine(new Tests());
         commandLine.getCommandSpec().exitCodeOnInvalidInput(USAGE);
         System.exit(commandLine.execute(arguments));

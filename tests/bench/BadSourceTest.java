@@ -1,6 +1,5 @@
 package bench;
 
-import bench.source.NodeOutput;
 import bench.source.NodeSource;
 import bench.source.SourceProblem;
 import java.io.IOException;
@@ -155,19 +154,13 @@ final class BadSourceTest {
     /** Of processes it would be the first line, and no message. */
     @Test
     void printsWhenItIsMade() throws IOException {
-        var stdout = System.out;
-        System.setOut(NodeOutput.stdoutOver(stdout));
-        try {
-            check("import node.Node;\n"
-                            + "final class A extends Node {\n"
-                            + "    A() {\n"
-                            + "        System.out.println(1);\n"
-                            + "    }\n"
-                            + "}\n")
-                    .hasNoNodeWith("1-mine.java:4: the node prints on stdout while it is made", "log()");
-        } finally {
-            System.setOut(stdout);
-        }
+        check("import node.Node;\n"
+                        + "final class A extends Node {\n"
+                        + "    A() {\n"
+                        + "        System.out.println(1);\n"
+                        + "    }\n"
+                        + "}\n")
+                .hasNoNodeWith("1-mine.java:4: the node prints on stdout while it is made", "log()");
     }
 
     @Test
