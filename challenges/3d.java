@@ -56,9 +56,12 @@ class BroadcastNode extends Node {
             learn(from, news);
             return newsFor(from);
         });
-        on(AskFor.class, (m, from) -> List.of(from, m.peer()).forEach(node -> ask(node, true)));
+        on(AskFor.class, (m, from) -> {
+            boolean isSilent = ask(from, true) && !ask(m.peer(), true); // an answer shows that the timeout suffices
+            if (isSilent && hub(view).equals(m.peer())) while (!hub(view).equals(id())) view++; // two asked in vain
+        });
         every(Duration.ZERO, this::check); // one after the other: each takes its time
-        every(Duration.ZERO, this::doubtSilence);
+        every(Duration.ZERO, () -> doubtSilence(lengths()));
     }
 
     private String hub(int view) {
@@ -98,7 +101,6 @@ class BroadcastNode extends Node {
 
     // tag::spread[]
     Duration period = Duration.ofMillis(350); // a value waits half of it in the mean; a variant has another one
-    private static final Duration PATIENCE = Duration.ofSeconds(2); // until a leaf has shown by a word what it has
 
     private void spread() {
         boolean isHub = hub(view).equals(id());
@@ -115,31 +117,29 @@ class BroadcastNode extends Node {
 
     private void check() {
         var now = lengths(); // who has not shown after a while that it has this is asked
-        sleep(hub(view).equals(id()) ? PATIENCE : timeout(hub(view), News.class));
-        for (var peer : peers()) {
-            boolean asks = peer.equals(hub(view)) || hub(view).equals(id());
-            if (asks && isBehind(known.getOrDefault(peer, Map.of()), now)) go(() -> ask(peer, false));
-        }
+        sleep(hub(view).equals(id()) ? medianTimeout(News.class) : timeout(hub(view), News.class));
+        for (var peer : hub(view).equals(id()) ? peers() : List.of(hub(view)))
+            if (isBehind(known.getOrDefault(peer, Map.of()), now)) go(() -> ask(peer, false));
     }
 
     private static boolean isBehind(Map<String, Integer> one, Map<String, Integer> other) {
         return other.keySet().stream().anyMatch(log -> one.getOrDefault(log, -1) < other.get(log));
     }
 
-    private void doubtSilence() { // a hub that has died between telling one and telling all is silent too
-        var had = lengths();
+    private void doubtSilence(Map<String, Integer> had) { // a hub that has died while telling all is silent too
         sleep(Duration.ofSeconds(10));
         var next = hub(nodes().indexOf(id()) + (hub(view - 1).equals(id()) ? 2 : 1)); // in the ring of the leaves
         if (had.equals(lengths()) && !next.equals(id()) && !had.equals(known.get(next))) ask(next, false);
         else if (!had.equals(lengths()) && !hub(view).equals(id())) known.remove(next); // it has heard the hub since
     }
 
-    private void ask(String peer, boolean isForAnother) {
+    private boolean ask(String peer, boolean isForAnother) { // whether it answers
         try { // measured by its own answers, a hub could get ever slower
             learn(peer, rpc(peer, newsFor(peer), timeoutOfOthers(hub(view), News.class)));
+            return true;
         } catch (RpcError e) {
             if (!isForAnother) send(peers().get(random().nextInt(peers().size())), new AskFor(peer));
-            else if (hub(view).equals(peer)) while (!hub(view).equals(id())) view++; // two have asked in vain
+            return false;
         }
     }
     // end::spread[]

@@ -10,9 +10,8 @@ import node.*;
 import tools.jackson.databind.JsonNode;
 
 /**
- * 3e: Broadcast with the fewest messages that two seconds allow: 3d with a longer period, which the leaves keep too. The hub
- * tells each when to speak to be there shortly before its turn, so a period costs a leaf one message up and one down at most.
- * Until then a value is in one memory, and a crash loses it though it was acknowledged.
+ * 3e: Broadcast with the fewest messages that two seconds allow: 3d with a longer period, in which each leaf speaks once at
+ * most, shortly before the hub. Until then a value is in one memory, and a crash loses it though it was acknowledged.
  */
 class BroadcastNode extends Node {
     record Topology() implements Request<TopologyOk> {}
@@ -52,9 +51,12 @@ class BroadcastNode extends Node {
             learn(from, news);
             return newsFor(from);
         });
-        on(AskFor.class, (m, from) -> List.of(from, m.peer()).forEach(node -> ask(node, true)));
-        every(Duration.ofMillis(periodMillis), () -> go(this::check)); // they overlap
-        every(Duration.ZERO, this::doubtSilence);
+        on(AskFor.class, (m, from) -> {
+            boolean isSilent = ask(from, true) && !ask(m.peer(), true); // an answer shows that the timeout suffices
+            if (isSilent && hub(view).equals(m.peer())) while (!hub(view).equals(id())) view++; // two asked in vain
+        });
+        every(Duration.ofMillis(periodMillis), () -> go(() -> check(lengths()))); // they overlap
+        every(Duration.ZERO, () -> doubtSilence(lengths()));
     }
 
     private String hub(int view) {
@@ -100,8 +102,7 @@ class BroadcastNode extends Node {
     private long oldestMillis = Long.MAX_VALUE, dueMillis = Long.MAX_VALUE; // when the oldest here came, and is told
 
     private void spread(long waitedMillis) {
-        long now = now().toEpochMilli();
-        long passedMillis = now - turnMillis;
+        long now = now().toEpochMilli(), passedMillis = now - turnMillis;
         long waitMillis = hub(view).equals(id())
                 ? Math.min(periodMillis - passedMillis, periodMillis + delayMillis - waitedMillis)
                 : passedMillis < 4 * periodMillis ? Math.floorMod(-leadMillis - passedMillis, periodMillis) : 0;
@@ -117,30 +118,29 @@ class BroadcastNode extends Node {
     }
     // end::spread[]
 
-    private void check() {
-        var had = lengths();
-        sleep(timeout(hub(view), News.class).plusMillis(2 * periodMillis));
-        for (var peer : peers()) {
-            if (!hub(view).equals(peer) && !hub(view).equals(id())) continue;
+    private void check(Map<String, Integer> had) {
+        var timeout = hub(view).equals(id()) ? medianTimeout(News.class) : timeout(hub(view), News.class);
+        sleep(timeout.plusMillis(2 * periodMillis));
+        for (var peer : hub(view).equals(id()) ? peers() : List.of(hub(view))) {
             var has = known.getOrDefault(peer, Map.of());
             if (had.keySet().stream().anyMatch(l -> has.getOrDefault(l, -1) < had.get(l))) go(() -> ask(peer, false));
         }
     }
 
-    private void doubtSilence() { // a hub that has died between telling one and telling all is silent too
-        var had = lengths();
+    private void doubtSilence(Map<String, Integer> had) { // a hub that has died while telling all is silent too
         sleep(Duration.ofSeconds(10));
         var next = hub(nodes().indexOf(id()) + (hub(view - 1).equals(id()) ? 2 : 1)); // in the ring of the leaves
         if (had.equals(lengths()) && !next.equals(id()) && !had.equals(known.get(next))) ask(next, false);
         else if (!had.equals(lengths()) && !hub(view).equals(id())) known.remove(next); // it has heard the hub since
     }
 
-    private void ask(String peer, boolean isForAnother) {
+    private boolean ask(String peer, boolean isForAnother) { // whether it answers
         try { // measured by its own answers, a hub could get ever slower
             learn(peer, rpc(peer, newsFor(peer), timeoutOfOthers(hub(view), News.class)));
+            return true;
         } catch (RpcError e) {
             if (!isForAnother) send(peers().get(random().nextInt(peers().size())), new AskFor(peer));
-            else if (hub(view).equals(peer)) while (!hub(view).equals(id())) view++; // two have asked in vain
+            return false;
         }
     }
 

@@ -190,6 +190,12 @@ public abstract class Node {
         return Collections.max(others.map(node -> timeout(node, request)).toList());
     }
 
+    /** The median {@link #timeout} of all nodes, two seconds at least: a slow network stretches it, a few slow nodes do not. */
+    public final Duration medianTimeout(Class<?> request) {
+        var all = nodes.stream().map(node -> timeout(node, request)).sorted().toList();
+        return Collections.max(List.of(all.get(all.size() / 2), RoundTrips.FIRST_TIMEOUT));
+    }
+
     /**
      * Sends {@code request} and awaits the answer.
      *

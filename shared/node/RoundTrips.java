@@ -17,7 +17,10 @@ final class RoundTrips {
     /** What an answer usually takes, and when that was learned. */
     private record RoundTrip(long nanos, long learnedNanos) {}
 
-    private static final RoundTrip FIRST_GUESS = new RoundTrip(2 * SHORTEST_NANOS, Long.MIN_VALUE / 2);
+    /** The timeout until an answer has come. */
+    static final Duration FIRST_TIMEOUT = Duration.ofSeconds(2);
+
+    private static final RoundTrip FIRST_GUESS = new RoundTrip(FIRST_TIMEOUT.toNanos() / 2, Long.MIN_VALUE / 2);
 
     private final Map<Question, RoundTrip> usual = new HashMap<>();
 

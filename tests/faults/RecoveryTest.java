@@ -10,6 +10,8 @@ import bench.world.faults.Effect;
 import bench.world.faults.Fates;
 import bench.world.faults.Fault;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
@@ -231,6 +233,33 @@ class RecoveryTest {
             cluster.client.sleep(Duration.ofSeconds(15));
             everybodyHas(Set.of(7, 8), cluster);
         });
+    }
+
+    /** What nine nodes send each other in each of two half minutes, while they are told twenty values a second. */
+    private static List<Long> messagesByHalfMinutes(String stage, int latencyMillis) throws SourceProblem {
+        var cluster = new Cluster(stage, "--node-count 9 --latency " + latencyMillis, 1);
+        var messages = new ArrayList<Long>();
+        cluster.lab.run(() -> {
+            cluster.beginAll();
+            for (int i = 1; i <= 1_200; i++) {
+                int value = i;
+                cluster.client.go(() -> cluster.tell("n" + value % 9, value));
+                cluster.client.sleep(Duration.ofMillis(50));
+                if (i % 600 == 0)
+                    messages.add(cluster.lab.world.network().traffic().servers());
+            }
+        });
+        return List.of(messages.getFirst(), messages.getLast() - messages.getFirst());
+    }
+
+    /** No answer comes within the first timeout. Until that is learned nodes ask each other, but give up no hub. */
+    @ParameterizedTest
+    @CsvSource({"3d, 1000", "3d, 1500", "3e, 1800"})
+    void aSlowNetworkCostsMoreOnlyUntilItIsMeasured(String stage, int latencyMillis) throws SourceProblem {
+        long usual = messagesByHalfMinutes(stage, 100).getLast();
+        var slow = messagesByHalfMinutes(stage, latencyMillis);
+        assertTrue(slow.getFirst() <= 1.4 * usual, slow + " against " + usual);
+        assertEquals(usual, slow.getLast(), 0.02 * usual);
     }
 
     /** However long a message takes: here longer than any period. */

@@ -279,6 +279,23 @@ class TimersTest {
         });
     }
 
+    /** Of four peers some take a second and a half for an answer, and the others no time. */
+    @ParameterizedTest
+    @CsvSource({"0, 2000", "2, 2000", "3, 3000", "4, 3000"})
+    void theMedianTimeoutGrowsOnlyWhereMostAreSlow(int slowPeers, long expectedMillis) {
+        var five = new Lab("--node-count 5", 1);
+        var asker = new Lab.Member();
+        five.world.settle("n0", asker);
+        var starter = five.settle("c0");
+        for (int i = 1; i <= 4; i++)
+            five.settle("n" + i, answeringAfter(Duration.ofMillis(i <= slowPeers ? 1_500 : 0)));
+        five.run(() -> {
+            starter.rpc("n0", new Node.Init("n0", List.of("n0", "n1", "n2", "n3", "n4")));
+            for (var peer : asker.peers()) asker.rpc(peer, new Ping());
+        });
+        assertEquals(expectedMillis, asker.medianTimeout(Ping.class).toMillis(), 5);
+    }
+
     // ---- whom a node answers ----
 
     private static final class Slow extends Node {
