@@ -38,7 +38,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.LongStream;
-import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -372,27 +371,12 @@ final class CheckCommand implements Callable<Integer> {
         return result;
     }
 
-    /**
-     * Simulated seeds run on all cores; processes have the machine for themselves. Seeds that run at the same time share the
-     * memory, and nobody knows whose nodes have filled it: so the first of them gets it for itself before it is blamed.
-     */
+    /** Simulated seeds run on all cores; processes have the machine for themselves. */
     private List<Outcome> run(Runner runner, Trial trial, List<Long> seeds, Runnable whenOneIsDone) {
-        var outcomes = runAtOnce(runner, trial, seeds, whenOneIsDone);
-        int last = outcomes.size() - 1;
-        if (processes || interrupted || seeds.size() < 2 || !Judge.wasOverfull(outcomes.getLast())) return outcomes;
-        var alone = runAtOnce(runner, trial, List.of(seeds.get(last)), () -> {});
-        boolean isToBlame = interrupted || isEnough(trial, alone.getLast());
-        var others = isToBlame ? List.<Long>of() : seeds.subList(last + 1, seeds.size());
-        return Stream.of(outcomes.subList(0, last), alone, run(runner, trial, others, whenOneIsDone))
-                .flatMap(List::stream)
-                .toList();
-    }
-
-    private List<Outcome> runAtOnce(Runner runner, Trial trial, List<Long> seeds, Runnable whenOneIsDone) {
         var workload = Workloads.named(trial.options().workload());
         int atOnce = processes ? 1 : Runtime.getRuntime().availableProcessors();
         boolean isTold = seed != null && !processes && !noStory; // should it fail, by what is in its history
-        var outcomes = Seeds.each(
+        var outcomes = Seeds.eachWithRoom(
                 seeds,
                 atOnce,
                 seed -> {
@@ -402,6 +386,7 @@ final class CheckCommand implements Callable<Integer> {
                             history != null || isTold && one.verdict() == Verdict.FAIL ? one : one.withoutHistory());
                 },
                 outcome -> interrupted || isEnough(trial, outcome.orElseThrow()),
+                outcome -> !interrupted && Judge.wasOverfull(outcome.orElseThrow()),
                 whenOneIsDone);
         return outcomes.stream().flatMap(Optional::stream).toList();
     }

@@ -44,4 +44,27 @@ public final class Seeds {
             throw e.getCause() instanceof RuntimeException cause ? cause : new IllegalStateException(e.getCause());
         }
     }
+
+    /**
+     * As {@link #each}. But seeds that run at once share the memory, and nobody knows whose nodes have filled it: so the first
+     * that found no room gets all of it for itself, and that result counts.
+     */
+    public static <T> List<T> eachWithRoom(
+            List<Long> seeds,
+            int atOnce,
+            LongFunction<T> run,
+            Predicate<T> isEnough,
+            Predicate<T> foundNoRoom,
+            Runnable whenOneIsDone) {
+        if (atOnce == 1 || seeds.size() < 2) return each(seeds, 1, run, isEnough, whenOneIsDone);
+        var results = new ArrayList<>(each(seeds, atOnce, run, isEnough.or(foundNoRoom), whenOneIsDone));
+        if (!foundNoRoom.test(results.getLast())) return results;
+        int last = results.size() - 1;
+        results.set(
+                last, each(List.of(seeds.get(last)), 1, run, isEnough, () -> {}).getFirst());
+        if (isEnough.test(results.getLast())) return results;
+        var others = seeds.subList(last + 1, seeds.size());
+        results.addAll(eachWithRoom(others, atOnce, run, isEnough, foundNoRoom, () -> {})); // they have been counted
+        return results;
+    }
 }

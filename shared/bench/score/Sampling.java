@@ -33,14 +33,12 @@ record Sampling(Runnable whenOneIsDone) {
         return verdict(run(nodes, trial, seeds, outcome -> outcome.verdict() == Verdict.FAIL));
     }
 
-    /** Seeds that run at once share the memory. Where it is not enough for all, that is no verdict: each gets it for itself. */
     private List<Outcome> run(Nodes nodes, Trial trial, int seeds, Predicate<Outcome> isEnough) {
         var workload = Workloads.named(trial.options().workload());
         var all = LongStream.rangeClosed(1, seeds).boxed().toList();
         LongFunction<Outcome> run =
                 seed -> Simulation.run(nodes, workload, trial, seed).withoutHistory();
-        var outcomes = Seeds.each(all, CORES, run, isEnough, whenOneIsDone);
-        return outcomes.stream().anyMatch(Judge::wasOverfull) ? Seeds.each(all, 1, run, isEnough, () -> {}) : outcomes;
+        return Seeds.eachWithRoom(all, CORES, run, isEnough, Judge::wasOverfull, whenOneIsDone);
     }
 
     /** A seed that shows nothing leaves the verdict to the others. */
