@@ -120,11 +120,19 @@ final class ScoreTest {
     @Test
     void theBoundIsAMessageANodeWheneverAValueMightElseBeLate() {
         var run = Stage.find("3d").orElseThrow().runs().getFirst().with(List.of());
-        assertEquals(25 / 0.6 / 100, Bound.serverMessagesPerOp(run.options(), run.limits()), 1e-9);
+        assertEquals(25 / (0.6 + 1 / 48d) / 100, Bound.serverMessagesPerOp(run.options(), run.limits()), 1e-9);
         var log = Stage.find("5c").orElseThrow().runs().getFirst().with(List.of());
-        assertEquals(2 / 0.3 / 1000, Bound.serverMessagesPerOp(log.options(), log.limits()), 1e-9);
+        assertEquals(2 / (0.3 + 1 / 250d) / 1000, Bound.serverMessagesPerOp(log.options(), log.limits()), 1e-9);
         var unlimited = Stage.find("4").orElseThrow().runs().getFirst().with(List.of());
         assertEquals(0, Bound.serverMessagesPerOp(unlimited.options(), unlimited.limits()));
+    }
+
+    /** To tell each value to each of 24 nodes at once is always possible, and where values are rare nothing is cheaper. */
+    @Test
+    void theBoundIsNeverMoreThanFloodingCosts() {
+        var rare = Stage.find("3d").orElseThrow().runs().getFirst().with(List.of("--rate", "0.01"));
+        double bound = Bound.serverMessagesPerOp(rare.options(), rare.limits());
+        assertTrue(bound > 11.9 && bound < 12, "" + bound);
     }
 
     @Test

@@ -10,9 +10,10 @@ import bench.workload.Options;
  * first, nobody has to be told, and clients wait; a write that waits is known before it is acknowledged.) Latency ends where the
  * last read begins that misses the value, and a read that comes while a message is on its way to the node waits behind it. So
  * what counts is when messages set out. Say that one to a node sets out at a time s; it carries only what was acknowledged by
- * then. A value that is acknowledged elsewhere a moment later has to be on its way within D, so the next one sets out by s + D.
- * While values come all the time, each of n nodes so receives at least 1 / D messages a second, and all n / D, whatever way they
- * come. With f operations a second that is n / D / f an operation. (About: values come 20 ms apart.)
+ * then. The next value is acknowledged elsewhere after a gap g, in the mean, and has to be on its way within D, so the next
+ * message sets out by s + g + D. Each of n nodes so receives at least 1 / (D + g) messages a second, whatever way they come.
+ * With f operations a second that is n / (D + g) / f an operation. Half of them bring a value, and n - 1 in n of these to other
+ * nodes, so g = 2 n / (n - 1) / f. Where values are rare, the bound comes to one message a value for each other node.
  *
  * <p>A hub cannot come so low. What waits for company does so at the leaf or at the hub, a value takes a hop h to get there, and
  * there is a message up for each one down: 2 (n - 1) / (D - h) / f, and less only as far as a leaf sometimes has nothing to say.
@@ -28,6 +29,9 @@ public final class Bound {
     /** The worst lag that we allow a log, where messages take no time. */
     private static final double LAG_MILLIS = 300;
 
+    /** The part of all operations that broadcast a value, or send one to a log. */
+    private static final double WRITES = 1 / 2d;
+
     private Bound() {}
 
     /** Server messages an operation. */
@@ -35,6 +39,8 @@ public final class Bound {
         boolean isSharedLog = options.workload().equals("kafka") && options.nodeCount() > 1;
         if (limits.maxMillis() == null && !isSharedLog) return 0;
         double maxMillis = isSharedLog ? LAG_MILLIS : limits.maxMillis();
-        return options.nodeCount() / (maxMillis / 1000) / options.rate();
+        double nodes = options.nodeCount();
+        double gapSeconds = nodes / (nodes - 1) / (WRITES * options.rate());
+        return nodes / (maxMillis / 1000 + gapSeconds) / options.rate();
     }
 }
