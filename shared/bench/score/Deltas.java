@@ -33,8 +33,9 @@ public record Deltas(String of, String against, Map<String, Double> percent) {
         return new Deltas(second.name(), first.name(), percent);
     }
 
+    /** In whole percent, rounded first: there is no "-0 %". */
     public Grid grid() {
-        var cells = percent.values().stream().map(each -> Grid.number("%+.0f %%", each));
+        var cells = percent.values().stream().map(each -> Grid.number("%+.0f %%", (double) Math.round(each)));
         return new Grid(of + " against " + against, List.copyOf(percent.keySet()), List.of(cells.toList()));
     }
 }
