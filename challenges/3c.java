@@ -4,6 +4,7 @@
 //SOURCES ../shared/node/*.java
 //MAIN BroadcastNode
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -11,6 +12,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import node.Node;
 import node.Request;
 import tools.jackson.databind.JsonNode;
@@ -69,6 +71,7 @@ final class BroadcastNode extends Node {
             return newsFor(from);
         });
         // end::handlers[]
+        every(Duration.ZERO, this::doubtSilence);
     }
 
     // tag::tell[]
@@ -84,10 +87,14 @@ final class BroadcastNode extends Node {
 
     /** Whether {@code peer} lacks something of this node's logs, or of its own earlier lives'; or may lack anything. */
     private boolean isBehind(String peer) {
+        return lacks(peer, log -> isOf(id(), log) || isOf(peer, log));
+    }
+
+    private boolean lacks(String peer, Predicate<String> ofLogs) {
         var has = known.get(peer);
         return has == null
                 || logs.keySet().stream()
-                        .filter(name -> isOf(id(), name) || isOf(peer, name))
+                        .filter(ofLogs)
                         .anyMatch(name ->
                                 has.getOrDefault(name, 0) < logs.get(name).size());
     }
@@ -96,6 +103,15 @@ final class BroadcastNode extends Node {
         return log.startsWith(node + "-");
     }
     // end::tell[]
+
+    // tag::silence[]
+    /** Who has told some and not all may never come back. So when nothing new has come for a while, all answer for all logs. */
+    private void doubtSilence() {
+        int had = seen.size();
+        sleep(Duration.ofSeconds(10));
+        if (seen.size() == had) for (var peer : peers()) if (lacks(peer, log -> true)) tell(peer);
+    }
+    // end::silence[]
 
     // tag::learn[]
     private News newsFor(String peer) {

@@ -60,7 +60,7 @@ class BroadcastNode extends Node {
             boolean isSilent = ask(from, true) && !ask(m.peer(), true); // an answer shows that the timeout suffices
             if (isSilent && hub(view).equals(m.peer())) while (!hub(view).equals(id())) view++; // two asked in vain
         });
-        every(Duration.ZERO, this::check); // one after the other: each takes its time
+        atMostEvery(Duration.ofSeconds(2), () -> go(() -> check(lengths()))); // on a slow network they overlap
         every(Duration.ZERO, () -> doubtSilence(lengths()));
     }
 
@@ -115,11 +115,11 @@ class BroadcastNode extends Node {
         });
     }
 
-    private void check() {
-        var now = lengths(); // who has not shown after a while that it has this is asked
-        sleep(hub(view).equals(id()) ? medianTimeout(News.class) : timeout(hub(view), News.class));
+    private void check(Map<String, Integer> had) { // who has not shown after a while that it has this is asked
+        var timeout = hub(view).equals(id()) ? medianTimeout(News.class) : timeout(hub(view), News.class);
+        sleep(Duration.ofMillis(Math.min(timeout.toMillis(), 5_000))); // better to ask in vain than to repair late
         for (var peer : hub(view).equals(id()) ? peers() : List.of(hub(view)))
-            if (isBehind(known.getOrDefault(peer, Map.of()), now)) go(() -> ask(peer, false));
+            if (isBehind(known.getOrDefault(peer, Map.of()), had)) go(() -> ask(peer, false));
     }
 
     private static boolean isBehind(Map<String, Integer> one, Map<String, Integer> other) {

@@ -120,7 +120,7 @@ class BroadcastNode extends Node {
 
     private void check(Map<String, Integer> had) {
         var timeout = hub(view).equals(id()) ? medianTimeout(News.class) : timeout(hub(view), News.class);
-        sleep(timeout.plusMillis(2 * periodMillis));
+        sleep(Duration.ofMillis(Math.min(timeout.toMillis(), 5_000) + 2 * periodMillis));
         for (var peer : hub(view).equals(id()) ? peers() : List.of(hub(view))) {
             var has = known.getOrDefault(peer, Map.of());
             if (had.keySet().stream().anyMatch(l -> has.getOrDefault(l, -1) < had.get(l))) go(() -> ask(peer, false));

@@ -137,10 +137,10 @@ class RecoveryTest {
         assertEquals(Set.of(), Set.copyOf(cluster.lab.world.failures()));
     }
 
-    /** It has told one leaf, and no client asks for anything any more. */
+    /** It has told one other node, and no client asks for anything any more. */
     @ParameterizedTest
-    @CsvSource({"3d, n1", "3d, n4", "3e, n1", "3e, n3"})
-    void whatADeadHubHasToldSomeComesToAll(String stage, String told) throws SourceProblem {
+    @CsvSource({"3c, n1", "3d, n1", "3d, n4", "3e, n1", "3e, n3"})
+    void whatADeadNodeHasToldSomeComesToAll(String stage, String told) throws SourceProblem {
         var cluster = new Cluster(stage, "--node-count 5 --latency 100", 1);
         var leaves = cluster.ids.subList(1, 5);
         var unheard =
@@ -260,6 +260,27 @@ class RecoveryTest {
         var slow = messagesByHalfMinutes(stage, latencyMillis);
         assertTrue(slow.getFirst() <= 1.4 * usual, slow + " against " + usual);
         assertEquals(usual, slow.getLast(), 0.02 * usual);
+    }
+
+    /** Whenever in the round of checks it is lost, and however long the nodes have learned to wait for an answer. */
+    @ParameterizedTest
+    @CsvSource({"3d, n0", "3d, n1", "3e, n0", "3e, n1"})
+    void onASlowNetworkWhatWasLostIsSentAgainWithinTenSeconds(String stage, String origin) throws SourceProblem {
+        var cluster = new Cluster(stage, "--node-count 2 --latency 2000", 1);
+        var cut = new Cut(Map.of("n0", Set.of("n1"), "n1", Set.of("n0")));
+        cluster.lab.run(() -> {
+            cluster.beginAll();
+            for (int value = 1; value <= 16; value++) {
+                cluster.client.sleep(Duration.ofMillis(30_000 + 500 * value));
+                var act = new Act(Fault.LINK, 0, cut);
+                cluster.lab.world.begin(act);
+                cluster.tell(origin, value);
+                cluster.client.sleep(Duration.ofMillis(1_500));
+                cluster.lab.world.end(act);
+                cluster.client.sleep(Duration.ofMillis(8_500 + 2_000)); // and is under way then
+                for (var id : cluster.ids) assertTrue(cluster.told(id, VALUES).contains(value), id + ": " + value);
+            }
+        });
     }
 
     /** However long a message takes: here longer than any period. */
