@@ -10,8 +10,8 @@ import node.*;
 import tools.jackson.databind.JsonNode;
 
 /**
- * 3e: Broadcast with the fewest messages that two seconds allow: 3d with a longer period, in which each leaf speaks once at
- * most, shortly before the hub. Until then a value is in one memory, and a crash loses it though it was acknowledged.
+ * 3e: Broadcast with fewer messages still: 3d with a longer period, which the leaves keep too. Each speaks shortly before
+ * the hub's turn. Until then a value is in one memory, and a crash loses it though it was acknowledged.
  */
 class BroadcastNode extends Node {
     record Topology() implements Request<TopologyOk> {}
@@ -52,7 +52,7 @@ class BroadcastNode extends Node {
             return newsFor(from);
         });
         on(AskFor.class, (m, from) -> {
-            boolean isSilent = ask(from, true) && !ask(m.peer(), true); // an answer shows that the timeout suffices
+            boolean isSilent = ask(from, true) && !ask(m.peer(), true); // if both are, the network may be slow
             if (isSilent && hub(view).equals(m.peer())) while (!hub(view).equals(id())) view++; // two asked in vain
         });
         every(Duration.ofMillis(periodMillis), () -> go(() -> check(lengths()))); // they overlap

@@ -39,6 +39,13 @@ class SeedsTest {
         assertEquals(List.of("ok 1", FULL), results(2, seed -> seed == 2 ? FULL : "ok " + seed));
     }
 
+    /** A second try is due also where what it found would not end the run. */
+    @Test
+    void whoFindsNoRoomHasASecondTryThoughThatIsNotEnough() {
+        var results = Seeds.eachWithRoom(SEEDS, 2, crowded(2L), _ -> false, FULL::equals, () -> {});
+        assertEquals(List.of("ok 1", "ok 2", "ok 3", "ok 4", "ok 5"), results);
+    }
+
     @Test
     void whoWasAloneHasNoSecondTry() {
         assertEquals(List.of("ok 1", FULL), results(1, crowded(2L)));

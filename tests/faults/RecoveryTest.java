@@ -252,7 +252,7 @@ class RecoveryTest {
         return List.of(messages.getFirst(), messages.getLast() - messages.getFirst());
     }
 
-    /** No answer comes within the first timeout. Until that is learned nodes ask each other, but give up no hub. */
+    /** No answer comes within the first timeout. Until that is learned nodes ask each other; hubs that were given up cost more. */
     @ParameterizedTest
     @CsvSource({"3d, 1000", "3d, 1500", "3e, 1800"})
     void aSlowNetworkCostsMoreOnlyUntilItIsMeasured(String stage, int latencyMillis) throws SourceProblem {
@@ -266,7 +266,7 @@ class RecoveryTest {
     @ParameterizedTest
     @CsvSource({"3d, n0", "3d, n1", "3e, n0", "3e, n1"})
     void onASlowNetworkWhatWasLostIsSentAgainWithinTenSeconds(String stage, String origin) throws SourceProblem {
-        var cluster = new Cluster(stage, "--node-count 2 --latency 2000", 1);
+        var cluster = new Cluster(stage, "--node-count 2 --latency 2400", 1);
         var cut = new Cut(Map.of("n0", Set.of("n1"), "n1", Set.of("n0")));
         cluster.lab.run(() -> {
             cluster.beginAll();
@@ -277,7 +277,7 @@ class RecoveryTest {
                 cluster.tell(origin, value);
                 cluster.client.sleep(Duration.ofMillis(1_500));
                 cluster.lab.world.end(act);
-                cluster.client.sleep(Duration.ofMillis(8_500 + 2_000)); // and is under way then
+                cluster.client.sleep(Duration.ofMillis(8_500)); // a read waits behind what is under way then
                 for (var id : cluster.ids) assertTrue(cluster.told(id, VALUES).contains(value), id + ": " + value);
             }
         });

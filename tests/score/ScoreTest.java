@@ -130,9 +130,18 @@ final class ScoreTest {
     /** To tell each value to each of 24 nodes at once is always possible, and where values are rare nothing is cheaper. */
     @Test
     void theBoundIsNeverMoreThanFloodingCosts() {
-        var rare = Stage.find("3d").orElseThrow().runs().getFirst().with(List.of("--rate", "0.01"));
-        double bound = Bound.serverMessagesPerOp(rare.options(), rare.limits());
+        var official = Stage.find("3d").orElseThrow().runs().getFirst();
+        var rare = official.with(List.of("--rate", "0.01")).options();
+        double bound = Bound.serverMessagesPerOp(rare, official.with(List.of()).limits());
         assertTrue(bound > 11.9 && bound < 12, "" + bound);
+    }
+
+    @Test
+    void aDifferenceOfNextToNothingHasNoMinus() {
+        var text = Deltas.between(row("a", "pass", 2, 1000, 2), row("b", "pass", 2, 999, 2))
+                .grid()
+                .toText();
+        assertTrue(text.contains("+0 %") && !text.contains("-0 %"), text);
     }
 
     @Test

@@ -16,8 +16,8 @@ import bench.workload.Options;
  * nodes, so g = 2 n / (n - 1) / f. Where values are rare, the bound comes to one message a value for each other node.
  *
  * <p>A hub cannot come so low. What waits for company does so at the leaf or at the hub, a value takes a hop h to get there, and
- * there is a message up for each one down: 2 (n - 1) / (D - h) / f, and less only as far as a leaf sometimes has nothing to say.
- * The chapters of 3d and 3e have both numbers.
+ * there is a message up for each one down: about 2 (n - 1) / (D - h) / f where values are so many that g does not count and
+ * no leaf is idle. The chapters of 3d and 3e have both numbers.
  *
  * <p>The course sets no limit to the lag of a log. We ask for 300 ms, and with that for D the same holds of logs on several nodes
  * whose polls are answered at once.
