@@ -118,17 +118,23 @@ class DeterminismTest {
         for (var name : REAL_TIME) assertTrue(OURS.contain(name), name);
     }
 
+    /**
+     * Either would make a failure come and go. Tests run at the same time in one JVM, and picocli, for one, drops the writers
+     * that it was given where System.out has changed since its command line was made.
+     */
     @Test
-    void testsDoNotSleep() throws IOException {
+    void testsNeitherSleepNorSwapWhatAllShare() throws IOException {
         var tests = new ClassFileImporter()
                 .withImportOption(location -> location.matches(Pattern.compile(".*Test(\\$.*)?\\.class")))
                 .importPackages(testFolders());
+        var forbidden = Pattern.compile("java\\.[\\w.$]*\\.(sleep|setOut|setErr|setIn|setDefault)\\(");
         noClasses()
                 .should()
                 .callCodeUnitWhere(DescribedPredicate.describe(
-                        "sleep",
-                        call -> call.getTarget().getName().equals("sleep")
-                                && call.getTargetOwner().getName().startsWith("java.")))
+                        "sleeps, or swaps what all share",
+                        call -> forbidden
+                                .matcher(call.getTarget().getFullName())
+                                .lookingAt()))
                 .check(tests);
     }
 

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import node.Json;
 import org.jsoup.Jsoup;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -128,6 +129,7 @@ class VerbsTest {
         assertEquals(1, list.waitFor());
     }
 
+    @Tag("long")
     @Test
     @DisabledOnOs(OS.WINDOWS) // which has its opener wherever the PATH leads
     void withoutABrowserTheBookIsBuiltAndItsAddressTold() throws IOException, InterruptedException {

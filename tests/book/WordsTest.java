@@ -104,6 +104,7 @@ class WordsTest {
         return claims.stream();
     }
 
+    @Tag("long")
     @ParameterizedTest(name = "{0} {1}")
     @MethodSource("claims")
     void aCommandDoesWhatIsSaidOfIt(String command, String does) {

@@ -252,7 +252,7 @@ class RecoveryTest {
         return List.of(messages.getFirst(), messages.getLast() - messages.getFirst());
     }
 
-    /** No answer comes within the first timeout. Until that is learned nodes ask each other; hubs that were given up cost more. */
+    /** No answer comes within the first timeout. Until that is learned nodes ask each other; to give up hubs costs more. */
     @ParameterizedTest
     @CsvSource({"3d, 1000", "3d, 1500", "3e, 1800"})
     void aSlowNetworkCostsMoreOnlyUntilItIsMeasured(String stage, int latencyMillis) throws SourceProblem {

@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -284,6 +285,7 @@ class LintTest {
                 .sorted();
     }
 
+    @Tag("long") // each has to be compiled; check refuses an answer that has one anyway
     @ParameterizedTest
     @MethodSource("ours")
     void ourNodesHaveNone(Path file) throws Exception {

@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,6 +25,21 @@ import org.junit.jupiter.api.io.TempDir;
 /** The contract, kept by a real process on real pipes; and what a process owes besides, which has lines and an end. */
 @Order(1) // it takes long
 class ProcessNodeTest extends NodeContract {
+    /** Of the classes that a node loads, which are half of what it costs to start one. */
+    private static Path archive;
+
+    @BeforeAll
+    static void archiveClasses(@TempDir Path folder) throws IOException, InterruptedException {
+        archive = folder.resolve("classes.jsa");
+        try (var node = new WithAProcess(folder.resolve("stderr"), "-XX:ArchiveClassesAtExit=" + archive)) {
+            node.play(INIT + """
+                c1 -> n0 {'type':'echo','msg_id':1,'value':1}
+                n0 -> c1 {'type':'echo_ok','in_reply_to':1,'value':1}
+                """);
+            assertEquals(0, node.endOfStdin());
+        }
+    }
+
     private static final class WithAProcess extends Conversation implements AutoCloseable {
         private static final Duration LONGEST_SILENCE = Duration.ofMinutes(1);
 
@@ -31,10 +47,16 @@ class ProcessNodeTest extends NodeContract {
         private final Process process;
 
         WithAProcess(Path log) throws IOException {
+            this(log, "-XX:SharedArchiveFile=" + archive);
+        }
+
+        WithAProcess(Path log, String archiveOption) throws IOException {
             process = Children.start(new ProcessBuilder(
                             Children.java().toString(),
                             "-XX:+UseSerialGC",
                             "-XX:TieredStopAtLevel=1",
+                            archiveOption,
+                            "-Xlog:disable", // what cannot be archived Java would tell on stdout
                             "-Djdk.virtualThreadScheduler.parallelism=1", // as a node's program has it
                             "-cp",
                             System.getProperty("java.class.path"),

@@ -56,7 +56,7 @@ final class SearchTest {
 
     @Test
     void hasNoTableWhereTheSmallestSizeFails() {
-        var found = Check.run("check", "tests/gallery/nodes/5b-two-owners.java", "--search", "--no-story");
+        var found = Check.run("check", "tests/gallery/nodes/2-no-node.java", "--search", "--no-story");
         found.failsWith("replay: ");
         assertTrue(!found.out().contains(" orders"), found.out());
     }

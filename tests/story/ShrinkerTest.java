@@ -80,6 +80,10 @@ class ShrinkerTest {
         var again = subject.run(shrunk.trial(), shrunk.seed(), null);
         assertEquals(shrunk.outcome().history(), again.history());
         assertTrue(again.anomalies().stream().map(Anomaly::type).anyMatch(type(original)::equals), again.toString());
+        if (Stage.find(run).isEmpty()) return;
+        // What is shrunk would blame a right node if it asked for less than the whole run does.
+        var right = subject("challenges/" + run + ".java", run).run(shrunk.trial(), shrunk.seed(), null);
+        assertFalse(right.verdict() == Verdict.FAIL, right.anomalies().toString());
     }
 
     /** What a search has found, or somebody has typed. An operation that came amid a cut still does when others are left out. */
@@ -97,17 +101,6 @@ class ShrinkerTest {
         assertEquals(1, shrunk.trial().script().orElseThrow().cues().size());
         var left = shrunk.trial().schedule().orElseThrow().toString();
         assertTrue(left.startsWith(needed), left);
-    }
-
-    /** What is shrunk would blame a right node if it asked for less than the whole run does. */
-    @ParameterizedTest
-    @CsvSource({"3c-no-retry, 3c", "4-adds-twice, 4", "5b-two-owners, 5b", "2-no-node, 2"})
-    void aRightNodePassesTheShrunkRun(String file, String stage) throws SourceProblem {
-        var subject = subject("tests/gallery/nodes/" + file + ".java", stage);
-        var original = subject.firstFailure();
-        var shrunk = new Shrinker(subject::run, type(original), original).shrink();
-        var right = subject("challenges/" + stage + ".java", stage).run(shrunk.trial(), shrunk.seed(), null);
-        assertFalse(right.verdict() == Verdict.FAIL, right.anomalies().toString());
     }
 
     @Test

@@ -18,6 +18,8 @@ import node.Node;
 final class Table {
     private Table() {}
 
+    private static final Options USUAL = options(1, 4, Topology.GRID, 16); // to parse them takes milliseconds
+
     static Options options(int nodeCount, int concurrency, Topology topology, int maxWritesPerKey) {
         return Arguments.parse(
                 "--rate 100 --time-limit 20 --node-count %d --concurrency %d --topology %s --max-writes-per-key %d"
@@ -26,7 +28,7 @@ final class Table {
     }
 
     static Options options() {
-        return options(1, 4, Topology.GRID, 16);
+        return USUAL;
     }
 
     @SuppressWarnings("unchecked") // a test knows its workload's actions
