@@ -31,9 +31,10 @@ record OfficialRun(List<String> arguments, double bound) {
         return argument("--node-count") - 1;
     }
 
-    /** The latency that every value has to stay below: the bound is made of it. */
+    /** The latency that every value has to stay below: the bound is made of it, and of the gap between two values. */
     double limitMillis() {
-        return argument("--node-count") * 1000 / bound / argument("--rate");
+        double gapMillis = 1000 / (leavesSay() * argument("--rate"));
+        return argument("--node-count") * 1000 / bound / argument("--rate") - gapMillis;
     }
 
     /** How long a value may lie if its way has two hops. */

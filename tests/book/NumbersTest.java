@@ -69,6 +69,14 @@ class NumbersTest {
                 number(stage, "hub-bound"));
     }
 
+    /** The book finds it from the bound, whose formula may change. */
+    @Test
+    void theLimitIsTheStages() throws IOException {
+        var numbers = Numbers.of(Path.of(""), Path.of("docs/measured/three-judges.adoc"));
+        assertEquals(official("3d").limits().maxMillis(), Double.parseDouble(numbers.get("limit-3d")), 0.5);
+        assertEquals("300", numbers.get("limit-5c"));
+    }
+
     @Test
     void aLeafSendsWhatItsClientsBroadcast() throws IOException {
         double nodes = official("3d").options().nodeCount();
