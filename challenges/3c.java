@@ -22,8 +22,8 @@ import tools.jackson.databind.JsonNode;
  * answer says how long the sender's logs are, so a node knows what the others lack, and tells them until they have it: no
  * deadline, since a fault may last longer than any (anti-entropy: Demers et al., 1987).
  *
- * <p>So a link that works costs a message and an answer a value at most; a link that is cut costs one message every few seconds
- * however many values wait, and one message when it is back.
+ * <p>So a link that works costs a message and an answer a value at most, and as much when all has come to rest; a link that is
+ * cut costs one message every few seconds however many values wait, and one message when it is back.
  *
  * <p>A log belongs to one life of a node. The next life asks the others for what there is, and cares for the logs of all its
  * lives: they may have ended before all were told.

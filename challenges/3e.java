@@ -52,7 +52,7 @@ class BroadcastNode extends Node {
             return newsFor(from);
         });
         on(AskFor.class, (m, from) -> {
-            boolean isSilent = ask(from, true) && !ask(m.peer(), true); // if both are, the network may be slow
+            boolean isSilent = ask(from, true) & !ask(m.peer(), true); // both are asked; two silent: a slow network?
             if (isSilent && hub(view).equals(m.peer())) while (!hub(view).equals(id())) view++; // two asked in vain
         });
         every(Duration.ofMillis(periodMillis), () -> go(() -> check(lengths()))); // they overlap

@@ -235,6 +235,23 @@ class RecoveryTest {
         });
     }
 
+    /** The hub does not reach n2, and does not hear n1, which it asks for help. Its clients never rest. */
+    @ParameterizedTest
+    @ValueSource(strings = {"3d", "3e"})
+    void whoIsAskedForHelpGivesItThoughTheAskerDoesNotHearIt(String stage) throws SourceProblem {
+        var cluster = new Cluster(stage, "--node-count 3 --latency 100", 1);
+        cluster.lab.run(() -> {
+            cluster.beginAll();
+            cluster.client.sleep(Duration.ofSeconds(25));
+            cluster.lab.world.begin(new Act(Fault.ONE_WAY, 0, new Cut(Map.of("n2", Set.of("n0"), "n0", Set.of("n1")))));
+            for (int value = 1; value <= 60; value++) {
+                cluster.tell("n0", value);
+                cluster.client.sleep(Duration.ofMillis(500));
+            }
+            assertTrue(cluster.told("n2", VALUES).contains(20));
+        });
+    }
+
     /** What nine nodes send each other in each of two half minutes, while they are told twenty values a second. */
     private static List<Long> messagesByHalfMinutes(String stage, int latencyMillis) throws SourceProblem {
         var cluster = new Cluster(stage, "--node-count 9 --latency " + latencyMillis, 1);
@@ -254,12 +271,13 @@ class RecoveryTest {
 
     /** No answer comes within the first timeout. Until that is learned nodes ask each other; to give up hubs costs more. */
     @ParameterizedTest
-    @CsvSource({"3d, 1000", "3d, 1500", "3e, 1800"})
-    void aSlowNetworkCostsMoreOnlyUntilItIsMeasured(String stage, int latencyMillis) throws SourceProblem {
+    @CsvSource({"3d, 1000, 1.4, 0.02", "3d, 1500, 1.4, 0.02", "3e, 1500, 1.4, 0.02", "3e, 1800, 1.7, 0.05"})
+    void aSlowNetworkCostsMoreOnlyUntilItIsMeasured(
+            String stage, int latencyMillis, double timesAtFirst, double partLater) throws SourceProblem {
         long usual = messagesByHalfMinutes(stage, 100).getLast();
         var slow = messagesByHalfMinutes(stage, latencyMillis);
-        assertTrue(slow.getFirst() <= 1.4 * usual, slow + " against " + usual);
-        assertEquals(usual, slow.getLast(), 0.02 * usual);
+        assertTrue(slow.getFirst() <= timesAtFirst * usual, slow + " against " + usual);
+        assertEquals(usual, slow.getLast(), partLater * usual);
     }
 
     /** Whenever in the round of checks it is lost, and however long the nodes have learned to wait for an answer. */
