@@ -210,8 +210,9 @@ public abstract class Node {
         var asked = new Pending(dest, request.getClass(), driver.loop().nanoTime(), promise());
         pending.put(msgId, asked);
         driver.after(timeout, () -> {
-            if (!pending.containsKey(msgId)) return;
-            asked.answer.fail(
+            var open = pending.get(msgId); // not `asked`: the timer would keep each answer in memory until it is due
+            if (open == null) return;
+            open.answer.fail(
                     new RpcError(RpcError.TIMEOUT, dest + " did not answer within " + timeout.toMillis() + " ms"));
             driver.after(LONGEST_ROUND_TRIP, () -> pending.remove(msgId)); // until then a late answer tells how late
         });

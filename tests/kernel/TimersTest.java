@@ -1,9 +1,11 @@
 package kernel;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.lang.ref.WeakReference;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -211,6 +213,25 @@ class TimersTest {
             assertThrows(RpcError.class, () -> asker.rpc("n1", new Ping()));
             asker.sleep(Duration.ofSeconds(1));
             assertEquals(new PingOk(), asker.rpc("n1", new Ping()));
+        });
+    }
+
+    /** Else who asks often and patiently would hold all answers of the last seconds. */
+    @Test
+    void aTimeoutThatIsStillToComeKeepsNoAnswerInMemory() {
+        var answer = new AtomicReference<WeakReference<ObjectNode>>();
+        var asker = lab.settle("n0", new Lab.Member() {
+            @Override
+            protected <R extends Record> R read(ObjectNode body, Class<R> type) {
+                answer.compareAndSet(null, new WeakReference<>(body));
+                return super.read(body, type);
+            }
+        });
+        lab.settle("n1", answeringAfter(Duration.ZERO));
+        lab.run(() -> {
+            for (int i = 0; i < 2; i++) asker.rpc("n1", new Ping(), Duration.ofHours(1)); // the last may linger
+            System.gc();
+            assertNull(answer.get().get());
         });
     }
 
