@@ -38,6 +38,17 @@ class SetCheckerTest {
         assertEquals(List.of(type, count, severity), List.of(anomaly.type(), anomaly.count(), anomaly.severity()));
     }
 
+    /** Small integers are kept in less room than other values. */
+    @Test
+    void aReadHoldsWhatWasReadWhateverItIs() {
+        assertEquals(
+                List.of(-1L, 0L, 2_147_483_647L),
+                read(-1, 0L, Integer.MAX_VALUE).value());
+        assertEquals(List.of(1L, 2_147_483_648L), read(1, 2_147_483_648L).value());
+        assertEquals(List.of(1L, "1", 1.0), read(1, "1", 1.0).value());
+        assertEquals(List.of(1L, 2L).hashCode(), read(1, 2).value().hashCode());
+    }
+
     @Test
     void passesAValueThatEveryReadSees() {
         add(0);
