@@ -49,13 +49,15 @@ final class LogNode extends Node {
     record News(List<Event> events, int told, int heard, long promise, long clock) implements Request<News> {}
 
     private final class Link { // between the hub and a leaf, for one epoch
-        final List<Event> outbox = new ArrayList<>(events);
-        int delivered, heard; // how many events of this outbox, and of the other end's
+        final Queue<Event> outbox = new ArrayDeque<>(List.of(logs, commits).stream()
+                .flatMap(byKey -> byKey.values().stream())
+                .flatMap(log -> log.values().stream())
+                .toList()); // all there is, and then all that comes, until the other end has heard it
+        int delivered, heard; // how many events have left this outbox, and have come from the other end's
         long ourPromise = Long.MIN_VALUE, theirPromise = -1;
     }
 
-    private final List<Event> events = new ArrayList<>();
-    private final Map<String, TreeMap<Long, Entry>> logs = new TreeMap<>(), commits = new TreeMap<>();
+    private final Map<String, TreeMap<Long, Event>> logs = new TreeMap<>(), commits = new TreeMap<>();
     private final Map<String, Link> links = new TreeMap<>();
     private long clock, stable, birth = Long.MAX_VALUE; // offsets: greatest known, last to show, where this life began
     private boolean hubHasAsked; // in this period: then a leaf need not
@@ -72,8 +74,8 @@ final class LogNode extends Node {
             var msgs = new TreeMap<String, List<Entry>>();
             m.offsets().forEach((key, from) -> {
                 var shown = logs.getOrDefault(key, new TreeMap<>()).subMap(from, Math.max(from, stable + 1));
-                var page = shown.values().stream().limit(1000).toList();
-                if (!page.isEmpty()) msgs.put(key, page);
+                var page = shown.values().stream().limit(1000).map(event -> new Entry(event.offset(), event.msg()));
+                if (!shown.isEmpty()) msgs.put(key, page.toList());
             });
             return new PollOk(msgs);
         });
@@ -106,20 +108,19 @@ final class LogNode extends Node {
 
     // tag::exchange[]
     private void exchange(String peer, Link link) {
-        var news = newsFor(link);
-        if (hubHasAsked) {
-            hubHasAsked = false;
-        } else if (news.told() > link.delivered || news.promise() > link.ourPromise) {
-            learn(peer, retry(() -> rpc(peer, newsFor(links.get(peer)))));
-            link.ourPromise = news.promise();
-        }
+        long promise = newsFor(link).promise();
+        boolean isDue = !hubHasAsked && (!link.outbox.isEmpty() || promise > link.ourPromise);
+        hubHasAsked = false;
+        if (!isDue) return;
+        learn(peer, retry(() -> rpc(peer, newsFor(links.get(peer)))));
+        link.ourPromise = promise;
     }
 
     private News newsFor(Link link) {
-        int told = Math.min(link.outbox.size(), link.delivered + 10_000); // the rest goes a period later
-        long promise = told < link.outbox.size() ? -1 : clock;
+        var events = link.outbox.stream().limit(10_000).toList(); // the rest goes a period later
+        long promise = events.size() < link.outbox.size() ? -1 : clock;
         for (var other : links.values()) if (other != link) promise = Math.min(promise, other.theirPromise);
-        return new News(link.outbox.subList(link.delivered, told), told, link.heard, promise, clock);
+        return new News(events, link.delivered + events.size(), link.heard, promise, clock);
     }
 
     private void learn(String from, News news) {
@@ -128,7 +129,7 @@ final class LogNode extends Node {
         var link = links.get(from);
         news.events().forEach(event -> keep(event, link));
         link.heard = Math.max(link.heard, news.told());
-        link.delivered = Math.max(link.delivered, news.heard());
+        for (; link.delivered < news.heard(); link.delivered++) link.outbox.remove();
         link.theirPromise = Math.max(link.theirPromise, news.promise());
         clock = Math.max(clock, news.clock()) + news.events().size() * (links.size() - 1L); // a hub runs ahead
         stable = Math.max(stable, Math.min(link.theirPromise, newsFor(link).promise())); // both sides: all nodes
@@ -137,8 +138,8 @@ final class LogNode extends Node {
     private void keep(Event event, Link from) {
         var log = (event.isCommit() ? commits : logs).computeIfAbsent(event.key(), key -> new TreeMap<>());
         if (event.isCommit() ? log.ceilingKey(event.offset()) != null : log.containsKey(event.offset())) return;
-        log.put(event.offset(), new Entry(event.offset(), event.msg()));
-        events.add(event);
+        if (event.isCommit()) log.clear(); // only the greatest counts: to read and commit costs no memory
+        log.put(event.offset(), event);
         for (var link : links.values()) if (link != from) link.outbox.add(event);
     }
     // end::exchange[]

@@ -3,6 +3,7 @@
 //DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../shared/node/*.java
 //SOURCES ../../shared/kv/*.java
+//SOURCES parts/Events.java
 //SOURCES parts/Peer.java
 //SOURCES parts/LamportNode.java
 //SOURCES parts/KafkaNode.java
@@ -34,11 +35,10 @@ final class MajorityNode extends LamportNode {
      */
     record News(List<Event> events, long promise, long clock, Optional<Integer> recallFrom) implements Request<News> {}
 
-    private static final int PAGE = 10_000; // events in a message at most
     private static final Duration PERIOD = Duration.ofMillis(100); // of tries, where a peer does not answer
     private static final Duration MOMENT = Duration.ofMillis(10); // between looks at whether a life may begin
     private static final long EPOCH = 1_000_000_000_000L; // of the clock; none has as many events
-    private final Set<Event> events = new LinkedHashSet<>();
+    private final Events events = new Events();
     private final Map<String, Peer> known = new LinkedHashMap<>();
     private final LinkedHashMap<Event, Loop.Await<Void>> waiting = new LinkedHashMap<>(); // for a majority to have it
     private boolean isRecovered;
@@ -50,8 +50,10 @@ final class MajorityNode extends LamportNode {
             while (clock < 0) sleep(MOMENT);
             if (news.clock() / EPOCH < clock / EPOCH) return new News(List.of(), 0, clock, Optional.empty());
             var peer = known.get(from);
-            var told = news.recallFrom().map(first -> page(events, first)).orElse(List.of());
-            if (news.recallFrom().equals(Optional.of(0))) peer.lacks.addAll(events); // until it says that it has them
+            var told = news.recallFrom()
+                    .map(first -> Events.page(events.all(), first))
+                    .orElse(List.of());
+            if (news.recallFrom().equals(Optional.of(0))) peer.lacks.addAll(events.all()); // until it has them
             learn(peer, news);
             return new News(told, peer.lacks.isEmpty() ? safe() : 0, clock, Optional.empty());
         });
@@ -62,13 +64,10 @@ final class MajorityNode extends LamportNode {
         clock = Incarnation.of(this) * EPOCH;
         every(PERIOD, this::tellAll);
         while (known.values().stream().anyMatch(this::asks)) sleep(MOMENT);
-        known.values().forEach(peer -> peer.lacks.addAll(events));
-        while (!events.stream().allMatch(this::isHeldByMajority)) sleep(PERIOD);
+        var recalled = List.copyOf(events.all());
+        known.values().forEach(peer -> peer.lacks.addAll(recalled));
+        while (!recalled.stream().allMatch(this::isHeldByMajority)) sleep(PERIOD);
         isRecovered = true;
-    }
-
-    private static List<Event> page(Set<Event> events, int from) {
-        return events.stream().skip(from).limit(PAGE).toList();
     }
 
     private boolean asks(Peer peer) {
@@ -118,13 +117,13 @@ final class MajorityNode extends LamportNode {
         try {
             do {
                 long epoch = clock / EPOCH;
-                var told = page(peer.lacks, 0);
+                var told = Events.page(peer.lacks, 0);
                 long promise = told.size() == peer.lacks.size() ? safe() : 0;
                 var recallFrom = Optional.of(peer.recalledIn(epoch)).filter(first -> asks(peer));
                 var answer = rpc(name, new News(told, promise, clock, recallFrom));
                 clock = Math.max(clock, answer.clock());
                 if (clock / EPOCH > epoch) continue;
-                if (recallFrom.isPresent()) peer.recall(epoch, answer.events().size(), PAGE);
+                if (recallFrom.isPresent()) peer.recall(epoch, answer.events().size());
                 told.forEach(peer.lacks::remove);
                 learn(peer, answer);
                 for (var event : List.copyOf(waiting.keySet()))
@@ -137,7 +136,7 @@ final class MajorityNode extends LamportNode {
     }
 
     private void learn(Peer peer, News news) {
-        events.addAll(news.events());
+        news.events().forEach(events::add);
         news.events().forEach(this::apply);
         peer.promise = Math.max(peer.promise, news.promise());
         clock = Math.max(clock, news.clock());

@@ -11,6 +11,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Supplier;
 import kernel.Lab;
@@ -56,6 +57,7 @@ final class Cluster {
     final Lab lab;
     final List<String> ids;
     final Lab.Member client;
+    final Map<String, Node> latestLives = new TreeMap<>();
     private final char challenge;
     private final Supplier<Node> nodes;
 
@@ -80,13 +82,18 @@ final class Cluster {
 
     /** As in a run, all are there before the first is told its name. */
     void beginAll() {
-        ids.forEach(id -> lab.world.settle(id, nodes.get()));
+        ids.forEach(this::settle);
         ids.forEach(this::initialise);
     }
 
     void begin(String id) {
-        lab.world.settle(id, nodes.get());
+        settle(id);
         initialise(id);
+    }
+
+    private void settle(String id) {
+        latestLives.put(id, nodes.get());
+        lab.world.settle(id, latestLives.get(id));
     }
 
     private void initialise(String id) {

@@ -20,9 +20,9 @@ final class Peer {
     }
 
     /** Notes a page of so many events. One that is not full is the last. */
-    void recall(long epoch, int events, int fullPage) {
+    void recall(long epoch, int events) {
         recalled = recalledIn(epoch) + events;
-        hasToldAll = events < fullPage;
+        hasToldAll = events < Events.PAGE;
         this.epoch = epoch;
     }
 }

@@ -1,0 +1,79 @@
+package faults;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import bench.source.SourceProblem;
+import java.lang.reflect.Modifier;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import node.Node;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A log takes room for what was sent to it, and none for what was read. */
+final class MemoryTest {
+    private static final int MESSAGES = 200;
+
+    @ParameterizedTest
+    @ValueSource(strings = {"5b", "5c", "variants/5c-majority"})
+    void toReadAndCommitEachMessageLeavesNothingBehind(String answer) throws SourceProblem {
+        var cluster = new Cluster(answer, "--node-count 3", 1);
+        cluster.lab.run(() -> {
+            cluster.beginAll();
+            var offsets = new ArrayList<Long>();
+            for (int i = 0; i < MESSAGES; i++) offsets.add(cluster.send(cluster.ids.get(i % 3), i));
+            cluster.commit("n1", offsets.stream().min(Long::compare).orElseThrow());
+            long unread = entriesAtRest(cluster);
+            assertTrue(unread >= MESSAGES, "the messages themselves are not counted: " + unread);
+            for (long offset : offsets.stream().sorted().toList()) {
+                assertEquals(offset, cluster.poll("n1", offset).getFirst().getFirst());
+                cluster.commit("n1", offset);
+            }
+            assertEquals(unread, entriesAtRest(cluster));
+        });
+    }
+
+    private static long entriesAtRest(Cluster cluster) {
+        cluster.client.sleep(Duration.ofSeconds(10));
+        return cluster.latestLives.values().stream()
+                .mapToLong(node -> entries(node, node, Collections.newSetFromMap(new IdentityHashMap<>())))
+                .sum();
+    }
+
+    /** Of all collections and maps that the answer's own fields lead to. */
+    private static long entries(Object object, Node node, Set<Object> seen) {
+        if (object == null || !seen.add(object)) return 0;
+        var inside = switch (object) {
+            case Map<?, ?> map -> map.values();
+            case Collection<?> collection -> collection;
+            default -> ownFields(object, node);
+        };
+        long here = object instanceof Map || object instanceof Collection ? inside.size() : 0;
+        return here
+                + inside.stream().mapToLong(part -> entries(part, node, seen)).sum();
+    }
+
+    private static List<Object> ownFields(Object object, Node node) {
+        var values = new ArrayList<>();
+        var loader = node.getClass().getClassLoader(); // of the answer's classes, and not of the kernel's
+        for (var type = object.getClass(); type.getClassLoader() == loader; type = type.getSuperclass()) {
+            for (var field : type.getDeclaredFields()) {
+                if (Modifier.isStatic(field.getModifiers())) continue;
+                field.setAccessible(true);
+                try {
+                    values.add(field.get(object));
+                } catch (IllegalAccessException e) {
+                    throw new AssertionError(e);
+                }
+            }
+        }
+        return values;
+    }
+}
