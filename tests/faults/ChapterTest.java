@@ -91,6 +91,25 @@ class ChapterTest {
         assertTrue(repairs > 0 && repairs * 10 <= news.size(), repairs + " of " + news.size());
     }
 
+    /** 3c tells and repairs by the same messages. So it is held against 3b, for the same values where nothing needs repair. */
+    @ParameterizedTest
+    @ValueSource(strings = {"", "partition"})
+    void repairMakes3cATenthDearerAtMost(String nemesis) throws SourceProblem {
+        long sound = 0, repairing = 0;
+        for (long seed = 1; seed <= 10; seed++) {
+            sound += serverMessages("3b", "", seed);
+            repairing += serverMessages("3c", nemesis, seed);
+        }
+        assertTrue(repairing * 10 <= sound * 11, repairing + " against " + sound);
+    }
+
+    private static long serverMessages(String stage, String nemesis, long seed) throws SourceProblem {
+        var nodes = NodeSource.read(Path.of("challenges", stage + ".java")).load();
+        var trial = Stage.find(stage).orElseThrow().runs().getFirst().with(List.of("--nemesis", nemesis));
+        var outcome = Simulation.run(nodes, Workloads.named("broadcast"), trial, seed);
+        return outcome.stats().serverMessages();
+    }
+
     @ParameterizedTest
     @EnumSource
     void eachFaultStrikesOnItsOwnAndTheSameTwice(Fault fault) throws SourceProblem {
