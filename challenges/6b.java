@@ -6,10 +6,7 @@
 
 import com.fasterxml.jackson.annotation.JsonFormat;
 import java.time.Duration;
-import java.util.HashMap;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
+import java.util.*;
 import node.Node;
 import node.Request;
 import node.RpcError;
@@ -21,7 +18,7 @@ import tools.jackson.databind.node.NullNode;
  * takes one Lamport time for all its writes. Of two writes of a key the later one counts, everywhere (by time, then by name): so
  * all nodes come to the same, and never to a mixture of two transactions that wrote the same keys.
  *
- * <p>A node that has news sends each peer its whole store, every PERIOD at most, until the peer has acknowledged it. What is news
+ * <p>A node that has news sends each peer its whole store, a batch at a time, until the peer has acknowledged it. What is news
  * there goes on from there, and ends where it is none: an idle network is silent. (A state-based replicated data type: Shapiro et
  * al., 2011.) So whoever has an answer has the question too, since one message holds all that its sender knows, and is taken in
  * one step. The price is bytes: messages grow with the store.
@@ -30,8 +27,9 @@ import tools.jackson.databind.node.NullNode;
  * clock's nanoseconds, or its writes would be older than those of that life.
  */
 final class TransactionNode extends Node {
-    /** A node tells one peer in that time, on average: each more makes views older, and not messages more. */
-    private static final Duration PERIOD = Duration.ofMillis(100);
+    private static final Duration PERIOD = Duration.ofMillis(100); // a busy node tells one peer in that time
+    private static final int BATCH = 40; // transactions that are worth a message
+    private static final Duration PATIENCE = Duration.ofSeconds(2); // after which fewer are worth one too
 
     record Txn(List<Op> txn) implements Request<TxnOk> {}
 
@@ -57,6 +55,7 @@ final class TransactionNode extends Node {
 
     private final Map<JsonNode, Write> store = new HashMap<>();
     private long changes; // how many there have been to the store
+    private long served; // transactions of this node's own clients
     private long clock;
     private String life; // this node's name in this life: two may come to the same time
 
@@ -76,6 +75,7 @@ final class TransactionNode extends Node {
         on(Txn.class, m -> {
             var writes = new LinkedHashMap<JsonNode, JsonNode>();
             var done = m.txn().stream().map(op -> carryOut(op, writes)).toList();
+            served++;
             clock++;
             writes.forEach((k, v) -> install(new Write(k, v, clock, life)));
             return new TxnOk(done);
@@ -123,8 +123,17 @@ final class TransactionNode extends Node {
     }
 
     private void keepTelling(String peer) {
-        for (long told = 0; ; sleep(PERIOD.multipliedBy(peers().size())))
-            if (told < changes) told = retry(() -> tell(peer));
+        for (long told = 0; ; pause()) {
+            while (told == changes) sleep(PERIOD);
+            told = retry(() -> tell(peer));
+        }
+    }
+
+    /** Awaits the next message to a peer. Each peer has its share of the periods, and of the transactions. */
+    private void pause() {
+        long due = served + (long) BATCH * peers().size();
+        sleep(PERIOD.multipliedBy(peers().size()));
+        for (int i = peers().size(); i < PATIENCE.dividedBy(PERIOD) && served < due; i++) sleep(PERIOD);
     }
 
     /** @return how many changes the peer knows of now */

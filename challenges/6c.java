@@ -6,12 +6,7 @@
 
 import com.fasterxml.jackson.annotation.JsonFormat;
 import java.time.Duration;
-import java.util.HashMap;
-import java.util.HashSet;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
-import java.util.Set;
+import java.util.*;
 import node.Node;
 import node.Request;
 import node.RpcError;
@@ -33,8 +28,9 @@ import tools.jackson.databind.node.NullNode;
  * from another node that has not yet told it all there is. Its clients it answers meanwhile, as the stage asks.
  */
 class TransactionNode extends Node {
-    /** A node tells one peer in that time, on average: each more makes views older, and not messages more. */
-    private static final Duration PERIOD = Duration.ofMillis(100);
+    private static final Duration PERIOD = Duration.ofMillis(100); // a busy node tells one peer in that time
+    private static final int BATCH = 40; // transactions that are worth a message
+    private static final Duration PATIENCE = Duration.ofSeconds(2); // after which fewer are worth one too
 
     record Txn(List<Op> txn) implements Request<TxnOk> {}
 
@@ -59,6 +55,7 @@ class TransactionNode extends Node {
     final Map<JsonNode, Write> store = new HashMap<>(); // a variant merges in another way
     private final Map<String, Map<JsonNode, Write>> owed = new LinkedHashMap<>();
     private final Set<String> heard = new HashSet<>(); // the peers that have told this life all they had
+    private long served; // transactions of this node's own clients
     long clock;
     private String life; // this node's name in this life: two may come to the same time
 
@@ -78,6 +75,7 @@ class TransactionNode extends Node {
         on(Txn.class, m -> {
             var writes = new LinkedHashMap<JsonNode, JsonNode>();
             var done = m.txn().stream().map(op -> carryOut(op, writes)).toList();
+            served++;
             clock++;
             writes.forEach((k, v) -> install(new Write(k, v, clock, life)));
             return new TxnOk(done);
@@ -126,16 +124,23 @@ class TransactionNode extends Node {
     // tag::pay[]
     private void pay(String peer, Map<JsonNode, Write> debt) {
         while (!debt.isEmpty()) {
-            sleep(PERIOD.multipliedBy(peers().size()));
             var paid = retry(() -> {
                 var writes = List.copyOf(debt.values());
                 rpc(peer, new Merge(writes));
                 return writes;
             });
+            pause(); // still in debt, so that nobody else begins to pay
             for (var write : paid) debt.remove(write.k(), write); // unless it has been overwritten since
         }
     }
     // end::pay[]
+
+    /** Awaits the next message to a peer. Each peer has its share of the periods, and of the transactions. */
+    private void pause() {
+        long due = served + (long) BATCH * peers().size();
+        sleep(PERIOD.multipliedBy(peers().size()));
+        for (int i = peers().size(); i < PATIENCE.dividedBy(PERIOD) && served < due; i++) sleep(PERIOD);
+    }
 
     void main() {
         serve();

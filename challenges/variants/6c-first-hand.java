@@ -11,7 +11,7 @@
 // survives: partition, one-way, link, loss, duplication, reordering, spike, slow, pause, clock
 // run: 6c --node-count 3 --consistency-models strong-session-causal --rate 50 --time-limit 8 --nemesis-interval 2
 // caught for: causality-violation-process
-// seeds: 45
+// seeds: 12
 
 import java.util.List;
 

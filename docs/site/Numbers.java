@@ -35,7 +35,7 @@ public final class Numbers {
             "3e", nodes -> 2 * (nodes - 1), // and they to the hub
             "4", nodes -> 2 * nodes, // each to one, and an acknowledgement
             "5c", nodes -> 2 * (nodes - 1), // the hub's question to each other, and the answer
-            "6b", nodes -> 2 * nodes, // each to one other, and an acknowledgement
+            "6b", nodes -> 2 * nodes, // each that is busy to one other, and an acknowledgement
             "6c", nodes -> 2 * nodes);
 
     /** The part of all operations that change a counter: a third are adds, and one of five adds nothing. */

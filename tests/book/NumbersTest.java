@@ -19,6 +19,7 @@ import java.util.Locale;
 import java.util.Random;
 import java.util.function.Predicate;
 import node.Json;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -91,8 +92,9 @@ class NumbersTest {
     }
 
     /** As many messages a second as chapter 6b explains, also where there are more nodes than the stage has. */
+    @Tag("long")
     @Test
-    void aNodeThatTellsOneOtherAPeriodSendsWhatIsSaidOfIt() throws IOException {
+    void aBusyNodeThatTellsOneOtherAPeriodSendsWhatIsSaidOfIt() throws IOException {
         var root = SmallBook.in(folder, "");
         var scores = Path.of("docs/measured/score/6b.json");
         Files.createDirectories(root.resolve(scores).getParent());
@@ -101,12 +103,12 @@ class NumbersTest {
         Files.copy(Path.of("challenges/6b.java"), root.resolve("challenges/6b.java"), REPLACE_EXISTING);
         var said = Numbers.of(root, Path.of("challenges/6b.adoc")).get("paced-a-second");
         var results = folder.resolve("results.json");
-        Check.run(("check 6b --node-count 5 --rate 100 --time-limit 5 --seeds 1 --json " + results).split(" "));
+        Check.run(("check 6b --node-count 5 --rate 2500 --time-limit 10 --seeds 1 --json " + results).split(" "));
         double sent = Json.MAPPER
                 .readTree(Files.readString(results))
                 .at("/runs/0/msgs_per_op/servers")
                 .doubleValue();
-        assertEquals(Double.parseDouble(said), 100 * sent, 20);
+        assertEquals(Double.parseDouble(said), 2500 * sent, 20);
     }
 
     static List<Course.Entry> pages() {

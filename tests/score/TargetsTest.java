@@ -44,7 +44,13 @@ final class TargetsTest {
         5c             | --node-count 9           | 0.27    |        |      | 300
         5c-majority    |                          | 1.05    |        |      | 300
         6b             |                          | 0.1     |        |      |
+        6b             | --rate 10                | 0.3     |        |      |
+        6b             | --rate 100               | 0.1     |        |      |
+        6b             | --node-count 9           | 0.1     |        |      |
         6c             |                          | 0.1     |        |      |
+        6c             | --rate 10                | 0.3     |        |      |
+        6c             | --rate 100               | 0.1     |        |      |
+        6c             | --node-count 9           | 0.1     |        |      |
         """)
     void costsNoMoreThan(
             String answer, String options, double servers, Double medianMillis, Double maxMillis, Double lagMillis)
