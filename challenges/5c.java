@@ -49,7 +49,7 @@ final class LogNode extends Node {
     record News(List<Event> events, int told, int heard, long promise, long clock) implements Request<News> {}
 
     private final class Link { // between the hub and a leaf, for one epoch
-        final Queue<Event> outbox = new ArrayDeque<>(List.of(logs, commits).stream()
+        final Queue<Event> outbox = new LinkedList<>(List.of(logs, commits).stream()
                 .flatMap(byKey -> byKey.values().stream())
                 .flatMap(log -> log.values().stream())
                 .toList()); // all there is, and then all that comes, until the other end has heard it

@@ -53,7 +53,7 @@ final class MajorityNode extends LamportNode {
             var told = news.recallFrom()
                     .map(first -> Events.page(events.all(), first))
                     .orElse(List.of());
-            if (news.recallFrom().equals(Optional.of(0))) peer.lacks.addAll(events.all()); // until it has them
+            if (news.recallFrom().equals(Optional.of(0))) peer.hasForgotten(events.all(), waiting.keySet());
             learn(peer, news);
             return new News(told, peer.lacks.isEmpty() ? safe() : 0, clock, Optional.empty());
         });

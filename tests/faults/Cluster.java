@@ -153,6 +153,11 @@ final class Cluster {
         client.rpc(id, new CommitOffsets(Map.of("k", offset)));
     }
 
+    /** For other logs than that one too. */
+    void commit(String id, Map<String, Long> offsets, Duration patience) {
+        client.rpc(id, new CommitOffsets(offsets), patience);
+    }
+
     long committed(String id) {
         return client.rpc(id, new ListCommittedOffsets(List.of("k"))).offsets().get("k");
     }

@@ -42,13 +42,18 @@ final class LongLogRestartTest {
         var cluster = new Cluster(answer, "--node-count 3", 1);
         cluster.lab.run(() -> {
             cluster.beginAll();
-            for (int i = 0; i < MESSAGES; i++) cluster.client.rpc("n0", new Send("k", TEXT));
+            long offset = 0;
+            for (int i = 1; i <= MESSAGES; i++) {
+                offset = cluster.client.rpc("n0", new Send("k", TEXT)).offset();
+                if (i % 1000 == 0) cluster.commit("n1", offset);
+            }
             for (var id : cluster.ids) {
                 cluster.client.sleep(Duration.ofSeconds(3));
                 cluster.beginAnew(id);
             }
             cluster.client.sleep(Duration.ofSeconds(3));
             for (var id : cluster.ids) assertEquals(MESSAGES, count(cluster, id), id);
+            for (var id : cluster.ids) assertEquals(offset, cluster.committed(id), id);
         });
         assertEquals(List.of(), List.copyOf(cluster.lab.world.failures()));
     }

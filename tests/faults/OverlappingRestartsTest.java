@@ -1,6 +1,7 @@
 package faults;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import bench.source.SourceProblem;
@@ -11,6 +12,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import node.RpcError;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -212,6 +214,37 @@ final class OverlappingRestartsTest {
             world.end(cut);
             pass(cluster, 10_000);
             for (var id : cluster.ids) assertEquals(sent, cluster.poll(id, 0), id);
+        });
+    }
+
+    /** Of five, n1 has a commit and forgets it, and then n2 has it: with n0 that is two. */
+    @ParameterizedTest
+    @ValueSource(strings = {"a", "a b"})
+    void whoHasForgottenACommitCountsForNoMajority(String keys) throws SourceProblem {
+        var cluster = cluster(MAJORITY, 5);
+        var offsets = new TreeMap<String, Long>();
+        for (var key : keys.split(" ")) offsets.put(key, 7L);
+        var isAcknowledged = new AtomicBoolean();
+        cluster.lab.run(() -> {
+            cluster.beginAll();
+            pass(cluster, 1_000);
+            var toTheRest = silence(cluster, "n0", "n3", "n4");
+            var toN2 = silence(cluster, "n0", "n2");
+            cluster.client.go(() -> {
+                cluster.commit("n0", offsets, Duration.ofMinutes(1));
+                isAcknowledged.set(true);
+            });
+            pass(cluster, 300);
+            silence(cluster, "n0", "n1");
+            silence(cluster, "n2", "n1");
+            cluster.beginAnew("n1");
+            pass(cluster, 300);
+            cluster.lab.world.end(toN2);
+            pass(cluster, 2_000);
+            assertFalse(isAcknowledged.get());
+            cluster.lab.world.end(toTheRest);
+            pass(cluster, 2_200);
+            assertTrue(isAcknowledged.get());
         });
     }
 }

@@ -1,3 +1,4 @@
+import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.Set;
 
@@ -10,6 +11,12 @@ final class Peer {
     private long epoch = -1; // in which it last told this life a page of all it had; in the next it may be another life
     private int recalled; // how many events these pages had
     private boolean hasToldAll;
+
+    /** It lacks all until it says otherwise; what its earlier life has acknowledged counts for no majority any more. */
+    void hasForgotten(Collection<LamportNode.Event> kept, Collection<LamportNode.Event> waitingForAMajority) {
+        lacks.addAll(kept);
+        lacks.addAll(waitingForAMajority); // a commit is kept in another form than it came in
+    }
 
     int recalledIn(long epoch) {
         return epoch == this.epoch ? recalled : 0;
