@@ -17,6 +17,7 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What we ask of our answers, which is far more than the course does. */
 final class TargetsTest {
@@ -68,6 +69,20 @@ final class TargetsTest {
         if (maxMillis != null)
             assertAtMost(maxMillis, findings.stableLatencyMillis().max());
         if (lagMillis != null) assertAtMost(lagMillis, findings.worstLagMillis());
+    }
+
+    /** With two nodes no answer can come before its question, so there are three. variants/6c-first-hand.java fails this. */
+    @ParameterizedTest
+    @ValueSource(strings = {"6b", "6c"})
+    void isStrongerThanAskedUnderPartitions(String answer) throws SourceProblem {
+        var trial = trial(
+                answer,
+                "--node-count 3 --rate 50 --time-limit 8 --nemesis partition --nemesis-interval 2 --consistency-models"
+                        + " monotonic-atomic-view,strong-session-causal");
+        for (long seed = 10; seed <= 15; seed++) {
+            var outcome = Simulation.run(nodes(answer), Workloads.named("txn-rw-register"), trial, seed);
+            assertEquals(Verdict.PASS, outcome.verdict(), outcome.opinion()::toString);
+        }
     }
 
     private static void assertAtMost(double limit, double measured) {
