@@ -95,6 +95,13 @@ class MaelstromTest {
     }
 
     @Test
+    void anEmptyNemesisTakesBackTheOneBefore() throws IOException {
+        var arguments = List.of("--nemesis", "partition", "-w", "echo", "--nemesis", "");
+        new Maelstrom(program).run(program, arguments, folder, folder.resolve("output"));
+        assertEquals("test --bin " + program.toRealPath() + " -w echo", Files.readString(folder.resolve("arguments")));
+    }
+
+    @Test
     void resultsOfAnOlderRunAreNotTaken() throws IOException {
         run();
         play("echo 'no such workload' >&2; exit 255\n");

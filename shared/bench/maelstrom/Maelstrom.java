@@ -48,6 +48,16 @@ public record Maelstrom(Path program) {
                         + GET_IT));
     }
 
+    /** To us an empty {@code --nemesis} takes back the stage's own. Maelstrom refuses it, and has none where none is named. */
+    private static List<String> withoutAnEmptyNemesis(List<String> arguments) {
+        int last = arguments.lastIndexOf("--nemesis");
+        if (last < 0 || !arguments.get(last + 1).isEmpty()) return arguments;
+        var rest = new ArrayList<>(arguments);
+        for (int at; (at = rest.indexOf("--nemesis")) >= 0; )
+            rest.subList(at, at + 2).clear();
+        return rest;
+    }
+
     /**
      * Runs a test to its end.
      *
@@ -63,7 +73,7 @@ public record Maelstrom(Path program) {
         Files.deleteIfExists(latest); // a link, which must not lead to an older run's results
         var command = new ArrayList<>(
                 List.of(program.toString(), "test", "--bin", node.toRealPath().toString()));
-        command.addAll(arguments);
+        command.addAll(withoutAnEmptyNemesis(arguments));
         var process = Children.start(new ProcessBuilder(command)
                 .directory(folder.toFile())
                 .redirectInput(ProcessBuilder.Redirect.from(new File("/dev/null")))
