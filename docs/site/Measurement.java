@@ -29,9 +29,9 @@ public final class Measurement {
             "score 3d --sweep nodes=5..200,latency=10..1000 --keep",
             "score 3e --sweep nodes=5..50,latency=10..1000 --keep",
             "score 4 --sweep rate=10..1000,nodes=2..20 --keep",
-            "score 5c --sweep rate=10..10000,nodes=2..9 --keep",
+            "score 5c --sweep rate=10..100000,nodes=2..9 --keep",
             "score 6b --sweep rate=10..1000 --keep",
-            "score 6c --sweep rate=10..10000,nodes=2..9 --keep",
+            "score 6c --sweep rate=10..100000,nodes=2..9 --keep",
             "score --keep");
 
     private static final Pattern REPLAY =
