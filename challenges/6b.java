@@ -124,7 +124,7 @@ final class TransactionNode extends Node {
 
     private void keepTelling(String peer) {
         for (long told = 0; ; pause()) {
-            while (told == changes) sleep(PERIOD);
+            while (told == changes) sleep(PERIOD.multipliedBy(peers().size()));
             told = retry(() -> tell(peer));
         }
     }

@@ -47,16 +47,32 @@ final class PaceTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"6b", "6c"})
-    void aWriteAfterASilenceWaitsForNoOther(String answer) throws SourceProblem {
+    void aWriteAfterASilenceWaitsAPeriodForEachPeer(String answer) throws SourceProblem {
         var cluster = new Cluster(answer, "--node-count 5", 1);
         cluster.lab.run(() -> {
             cluster.beginAll();
             for (int key = 1; key <= 5; key++) {
                 cluster.client.sleep(Duration.ofMillis(5_030));
                 cluster.write("n0", key, 1);
-                cluster.client.sleep(Duration.ofMillis(110));
+                cluster.client.sleep(Duration.ofMillis(410));
                 for (var id : cluster.ids) assertEquals(1, cluster.read(id, key), id);
             }
+        });
+    }
+
+    /** As processes on two cores, forty-nine nodes that all told each other at once answered their clients no more. */
+    @ParameterizedTest
+    @ValueSource(strings = {"6b", "6c"})
+    void manyNodesThatHaveJustBegunDoNotAllTellEachOtherAtOnce(String answer) throws SourceProblem {
+        var cluster = new Cluster(answer, "--node-count 21", 1);
+        cluster.lab.run(() -> {
+            cluster.beginAll();
+            cluster.client.sleep(Duration.ofMillis(200));
+            long before = cluster.lab.world.network().traffic().servers();
+            cluster.write("n0", 1, 1);
+            cluster.client.sleep(Duration.ofSeconds(1));
+            long sent = cluster.lab.world.network().traffic().servers() - before;
+            assertTrue(sent <= 2 * 10 * 21, sent + " messages: more than one a period and node, and its answer");
         });
     }
 }
