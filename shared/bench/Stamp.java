@@ -6,7 +6,6 @@ import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Pattern;
 import picocli.CommandLine.Model.CommandSpec;
 
 /**
@@ -27,7 +26,9 @@ public record Stamp(String commit, String command) {
      * @param verb as it was typed
      */
     static Stamp of(Path root, CommandSpec verb) {
-        var words = verb.commandLine().getParseResult().originalArgs();
+        var words = verb.commandLine().getParseResult().originalArgs().stream()
+                .map(Repository::quoted)
+                .toList();
         return new Stamp(commit(root), "./jbang " + String.join(" ", words));
     }
 
@@ -59,7 +60,8 @@ public record Stamp(String commit, String command) {
      * @param text the file that {@code --text} names: a reader wants to see the lines, and not to keep them
      */
     String prompt(Path text) {
-        var typed = command.replaceFirst(" --text[ =]" + Pattern.quote(text.toString()), "");
+        var typed = command.replace(" --text " + Repository.quoted(text.toString()), "")
+                .replace(" " + Repository.quoted("--text=" + text), "");
         return "$ " + typed + (commit == null ? "" : "  # at commit " + commit) + "\n";
     }
 
