@@ -70,7 +70,8 @@ final class SweepTest {
         for (var step : sweep("rate=10..1000000").steps(stage("5c"))) {
             var options = step.trial().options();
             double seconds = options.timeLimit().toNanos() / 1e9;
-            assertTrue(options.rate() * seconds <= 20_001, step::toString);
+            assertTrue(Math.min(options.rate(), 4_000) * seconds <= 20_001, step::toString); // four clients do no more
+            assertTrue(seconds >= 5, step::toString); // or its first and last messages would be most of the cost
             assertEquals(options.rate() > 1000, step.arguments().contains("--time-limit"), step::toString);
         }
     }

@@ -40,6 +40,9 @@ public record Sweep(Dimension dimension, List<Integer> values) {
     /** Where there are so many operations the run is shorter: a sweep ends, however far it reaches. */
     private static final int MOST_OPERATIONS = 20_000;
 
+    /** A client waits for each answer, which in simulation takes more than a millisecond, whatever rate is asked for. */
+    private static final int MOST_A_CLIENT_AND_SECOND = 1_000;
+
     private static final Pattern RANGE = Pattern.compile("(\\w+)=(\\d{1,7})(?:\\.\\.(\\d{1,7}))?");
 
     /**
@@ -110,8 +113,9 @@ public record Sweep(Dimension dimension, List<Integer> values) {
                     var arguments = new ArrayList<>(List.of(dimension.option, String.valueOf(value)));
                     var options = stage.runs().getFirst().with(arguments).options();
                     long seconds = options.timeLimit().toSeconds();
-                    if (options.rate() * seconds > MOST_OPERATIONS) {
-                        arguments.addAll(List.of("--time-limit", String.valueOf(MOST_OPERATIONS / options.rate())));
+                    double rate = Math.min(options.rate(), MOST_A_CLIENT_AND_SECOND * options.concurrency());
+                    if (rate * seconds > MOST_OPERATIONS) {
+                        arguments.addAll(List.of("--time-limit", String.valueOf(MOST_OPERATIONS / rate)));
                         options = stage.runs().getFirst().with(arguments).options();
                     }
                     double hops = official.options().latencyMillis() == 0

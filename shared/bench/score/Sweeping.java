@@ -3,6 +3,7 @@ package bench.score;
 import bench.run.Stage;
 import bench.source.NodeSource;
 import bench.source.SourceProblem;
+import bench.workload.Options;
 import java.time.Duration;
 import java.util.ArrayList;
 
@@ -27,17 +28,25 @@ public record Sweeping(int seeds, Runnable whenOneIsDone) {
             var cpuBefore = cpu();
             var outcomes = new Sampling(whenOneIsDone).run(nodes, step.trial(), seeds);
             double cpuSeconds = cpu().minus(cpuBefore).toNanos() / 1e9;
+            var cost = Cost.of(outcomes);
             rows.add(new Sweeps.Row(
                     step.value(),
                     String.join(" ", step.arguments()),
                     Sampling.word(Sampling.verdict(outcomes)),
                     Sampling.problem(outcomes),
-                    Cost.of(outcomes),
+                    cost,
                     Bound.serverMessagesPerOp(
-                            step.trial().options(), step.trial().limits()),
+                            asServed(step.trial().options(), cost), step.trial().limits()),
                     cpuSeconds));
         }
         return new Sweeps.OfAnswer(stage.id(), entrant.name(), sweep.dimension().word(), rows);
+    }
+
+    /** Where clients got less done than was asked for, what cannot be saved is shared by fewer operations. */
+    private static Options asServed(Options asked, Cost cost) {
+        double rate = Math.min(
+                asked.rate(), Math.max(1, cost.okOps()) / (asked.timeLimit().toNanos() / 1e9));
+        return asked.scaledTo(asked.nodeCount(), asked.concurrency(), rate, asked.timeLimit());
     }
 
     /** Of all threads: on a machine that has other things to do it says more than the time that passed. */

@@ -95,7 +95,8 @@ public record Sweeps(int seeds, List<OfAnswer> sweeps) implements Paper {
         return """
             Seeds 1 to %d of each stage's first run, of which one option is another in each row.
             Limits on latency are those of the stage; where a hop takes longer than there, they grow in proportion.
-            Where 20000 operations take less time than the stage asks for, the run is so much shorter.\
+            Where 20000 operations take less time than the stage asks for, the run is so much shorter.
+            Clients wait for their answers, so they may get less done than is asked for: the bound is for what they did.\
             """.formatted(seeds);
     }
 }
