@@ -91,10 +91,10 @@ class ChapterTest {
         assertTrue(repairs > 0 && repairs * 10 <= news.size(), repairs + " of " + news.size());
     }
 
-    /** 3c tells and repairs by the same messages. So it is held against 3b, for the same values where nothing needs repair. */
+    /** 3c tells and repairs by the same messages. So it is held against 3b, which acknowledges each value, in a sound network. */
     @ParameterizedTest
     @ValueSource(strings = {"", "partition"})
-    void repairMakes3cATenthDearerAtMost(String nemesis) throws SourceProblem {
+    void antiEntropyIsATenthDearerThanAcknowledgementsAtMost(String nemesis) throws SourceProblem {
         long sound = 0, repairing = 0;
         for (long seed = 1; seed <= 10; seed++) {
             sound += serverMessages("3b", "", seed);
