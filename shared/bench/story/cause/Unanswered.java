@@ -62,7 +62,25 @@ final class Unanswered {
         var handlers = account.handlers(deed);
         if (handlers.isEmpty()) return Optional.empty();
         var handler = handlers.getLast();
-        return account.answerTo(request).map(answer -> refused(handler, answer)).orElseGet(() -> silent(handler));
+        var answer = account.answerTo(request);
+        if (answer.isEmpty()) return silent(handler);
+        boolean isLate =
+                !Words.isError(answer.get().body()) && !account.arrivedBefore(answer.get(), deed.endPosition());
+        return isLate ? Optional.of(late(handler, answer.get())) : refused(handler, answer.get());
+    }
+
+    /** It answered well, to a client that had gone. */
+    private Diagnosis late(Task handler, Letter answer) {
+        long onItsWayNanos = handler.nanos() - deed.nanos();
+        return lastAwait(handler, deed)
+                .filter(await -> answer.nanos() - handler.nanos() > onItsWayNanos)
+                .map(await -> waiting(await, "the client had gone when it answered"))
+                .orElseGet(() -> new Diagnosis(
+                        "came late",
+                        server + " got the request only after " + Words.time(onItsWayNanos)
+                                + ", and the client had gone when its answer came.",
+                        "A request waits behind the messages that are on their way to its node, and while that"
+                                + " is held up."));
     }
 
     private Optional<Diagnosis> refused(Task handler, Letter answer) {
