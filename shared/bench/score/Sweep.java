@@ -70,12 +70,15 @@ public record Sweep(Dimension dimension, List<Integer> values) {
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException("\"" + word
                         + "\" is no range to sweep; it must be one of " + String.join(", ", words)
-                        + " and whole numbers from least to most: rate=10..1000"));
+                        + " and whole numbers of up to seven digits, from least to most: rate=10..1000"));
         int least = Integer.parseInt(range.group(2));
         int most = range.group(3) == null ? least : Integer.parseInt(range.group(3));
         if (least > most)
             throw new IllegalArgumentException(
                     "\"" + word + "\" ends before it begins: " + least + " is more than " + most);
+        if (least == 0 && dimension != Dimension.LATENCY)
+            throw new IllegalArgumentException(
+                    "\"" + word + "\" begins at 0, where nothing happens: begin at 1 or more");
         return new Sweep(dimension, steps(least, most));
     }
 
