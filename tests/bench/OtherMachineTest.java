@@ -15,6 +15,8 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -111,12 +113,16 @@ final class OtherMachineTest {
         assertTrue(out.matches("(?s).*1-test\\.java +fail .*: the memory is full, .*\\n1 +pass .*"), out);
     }
 
-    /** There is always a little room left: Java would go on looking for it, and end nobody. */
-    @Test
-    void whoNearlyFillsTheMemoryFailsToo() throws IOException, InterruptedException {
+    /**
+     * There is always a little room left: Java would go on looking for it, and end nobody. At the high rate the reads of the node's
+     * run, which is longer than 3b's, fill it slowly; with latency the node's pulls overlap, and it keeps their values twice.
+     */
+    @ParameterizedTest
+    @CsvSource({"250, 0", "10, 100"})
+    void whoNearlyFillsTheMemoryFailsToo(String rate, String latency) throws IOException, InterruptedException {
         var node = "tests/story/nodes/broadcast-grows-for-ever.java";
         var small = List.of("-Xmx90m", "-XX:+UseParallelGC");
-        var run = start(small, node, "3b", "-w", "broadcast", "--rate", "100", "--seed", "1");
+        var run = start(small, node, "3b", "-w", "broadcast", "--rate", rate, "--latency", latency, "--seed", "1");
         assertEquals(Bench.FAIL, exitOf(run));
         var out = Files.readString(folder.resolve("stdout"));
         assertTrue(out.matches("(?s).* fail .*: the memory is full, .*\\n3b +pass .*"), out);
