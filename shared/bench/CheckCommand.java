@@ -349,7 +349,7 @@ final class CheckCommand implements Callable<Integer> {
         var missing = Explainer.NO_STORY + "of processes we see what clients see, not what passes between nodes";
         if (program != null) return missing;
         var simulated = new StringBuilder(command(target));
-        for (var word : given) simulated.append(' ').append(Repository.quoted(word));
+        for (var word : given) simulated.append(' ').append(Shell.quoted(word));
         return missing + "; in simulation we see all: " + simulated;
     }
 
@@ -405,9 +405,9 @@ final class CheckCommand implements Callable<Integer> {
         var command = new StringBuilder(command(target));
         if (strict) command.append(" --strict");
         if (processes) command.append(" --processes");
-        if (program != null) command.append(" --bin ").append(Repository.quoted(program.toString()));
-        for (var word : given) command.append(' ').append(Repository.quoted(word));
-        if (schedule != null) command.append(" --schedule ").append(Repository.quoted(schedule));
+        if (program != null) command.append(" --bin ").append(Shell.quoted(program.toString()));
+        for (var word : given) command.append(' ').append(Shell.quoted(word));
+        if (schedule != null) command.append(" --schedule ").append(Shell.quoted(schedule));
         return command.append(" --seed ").toString();
     }
 
@@ -416,6 +416,6 @@ final class CheckCommand implements Callable<Integer> {
         return Repository.launcher() + " check "
                 + (target.isAnswer()
                         ? target.name()
-                        : Repository.quoted(target.file().toString()));
+                        : Shell.quoted(target.file().toString()));
     }
 }

@@ -33,12 +33,7 @@ final class Repository {
     /** The launcher, as a shell in the working directory has to be given it. */
     static String launcher() {
         var launcher = root().resolve("jbang").toString();
-        return launcher.equals("jbang") ? "./jbang" : quoted(launcher);
-    }
-
-    /** {@code word} as a shell has to be given it. */
-    static String quoted(String word) {
-        return word.matches("[\\w./:=,+-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
+        return launcher.equals("jbang") ? "./jbang" : Shell.quoted(launcher);
     }
 
     /** The verbs and stages that can be run here, by their names. */

@@ -27,7 +27,7 @@ public record Stamp(String commit, String command) {
      */
     static Stamp of(Path root, CommandSpec verb) {
         var words = verb.commandLine().getParseResult().originalArgs().stream()
-                .map(Repository::quoted)
+                .map(Shell::quoted)
                 .toList();
         return new Stamp(commit(root), "./jbang " + String.join(" ", words));
     }
@@ -60,8 +60,8 @@ public record Stamp(String commit, String command) {
      * @param text the file that {@code --text} names: a reader wants to see the lines, and not to keep them
      */
     String prompt(Path text) {
-        var typed = command.replace(" --text " + Repository.quoted(text.toString()), "")
-                .replace(" " + Repository.quoted("--text=" + text), "");
+        var typed = command.replace(" --text " + Shell.quoted(text.toString()), "")
+                .replace(" " + Shell.quoted("--text=" + text), "");
         return "$ " + typed + (commit == null ? "" : "  # at commit " + commit) + "\n";
     }
 

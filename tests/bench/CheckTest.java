@@ -59,6 +59,15 @@ final class CheckTest {
             assertTrue(line.substring(0, end).matches(".*\\d") && line.charAt(end) == ' ', line);
     }
 
+    @Test
+    void aKeptCommandHasItsWordsAsAShellNeedsThem() throws IOException {
+        var file = folder.resolve("a table.txt");
+        Check.run("check", "3c", "--seeds", "1", "--nemesis", "", "--text=" + file)
+                .passes();
+        var command = Files.readAllLines(file).getFirst().replaceFirst("  # at commit .*", "");
+        assertEquals("$ ./jbang check 3c --seeds 1 --nemesis ''", command);
+    }
+
     /** So a page can show it, and whoever runs it again gets the same bytes. */
     @Test
     void aTableThatIsKeptHasItsCommandAndCommitAndNoTimeOfThisMachine() throws IOException {
