@@ -8,6 +8,7 @@ import bench.story.facts.Facts.Deed;
 import bench.story.facts.Facts.Letter;
 import bench.story.facts.Facts.Task;
 import bench.story.facts.Words;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -16,6 +17,7 @@ import node.RpcError;
 /** Why was an operation refused, or not answered at all? */
 final class Unanswered {
     private static final List<String> TYPES = List.of("unavailable", "never ok", "unanswered", "mostly unanswered");
+    private static final Duration HALF_A_CLIENTS_PATIENCE = Duration.ofMillis(2_500);
     private static final String DO_NOT_WAIT =
             "Who must always answer cannot wait for others: answer from what is there, and tell the others afterwards.";
 
@@ -62,25 +64,23 @@ final class Unanswered {
         var handlers = account.handlers(deed);
         if (handlers.isEmpty()) return Optional.empty();
         var handler = handlers.getLast();
-        var answer = account.answerTo(request);
-        if (answer.isEmpty()) return silent(handler);
-        boolean isLate =
-                !Words.isError(answer.get().body()) && !account.arrivedBefore(answer.get(), deed.endPosition());
-        return isLate ? Optional.of(late(handler, answer.get())) : refused(handler, answer.get());
+        return account.answerTo(request)
+                .map(answer -> answered(handler, answer))
+                .orElseGet(() -> silent(handler));
     }
 
-    /** It answered well, to a client that had gone. */
-    private Diagnosis late(Task handler, Letter answer) {
+    private Optional<Diagnosis> answered(Task handler, Letter answer) {
+        if (account.arrivedBefore(answer, deed.endPosition())) return refused(handler, answer);
         long onItsWayNanos = handler.nanos() - deed.nanos();
-        return lastAwait(handler, deed)
-                .filter(await -> answer.nanos() - handler.nanos() > onItsWayNanos)
-                .map(await -> waiting(await, "the client had gone when it answered"))
-                .orElseGet(() -> new Diagnosis(
-                        "came late",
-                        server + " got the request only after " + Words.time(onItsWayNanos)
-                                + ", and the client had gone when its answer came.",
-                        "A request waits behind the messages that are on their way to its node, and while that"
-                                + " is held up."));
+        if (onItsWayNanos > HALF_A_CLIENTS_PATIENCE.toNanos())
+            return Optional.of(new Diagnosis(
+                    "came late",
+                    server + " got the request only after " + Words.time(onItsWayNanos)
+                            + ", and the client had gone when its answer came.",
+                    "A request waits behind the messages that are on their way to its node, and while that is"
+                            + " held up."));
+        if (Words.isError(answer.body())) return refused(handler, answer);
+        return lastAwait(handler, deed).map(await -> waiting(await, "the client had gone when it answered"));
     }
 
     private Optional<Diagnosis> refused(Task handler, Letter answer) {
