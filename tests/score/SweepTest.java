@@ -14,6 +14,7 @@ import bench.source.SourceProblem;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -97,6 +98,21 @@ final class SweepTest {
         assertThrows(IllegalArgumentException.class, () -> tooMany.steps(stage("3d")));
         var several = sweep("nodes=1..5");
         assertThrows(IllegalArgumentException.class, () -> several.steps(stage("5a")));
+    }
+
+    /** Neither a slow network, nor a rate that clients never come to, may put the answer below the bound or far above it. */
+    @Tag("long")
+    @ParameterizedTest
+    @CsvSource({"latency=700", "rate=100000"})
+    void theBoundIsForTheRunThatTookPlace(String range) throws SourceProblem {
+        var stage = stage("5c");
+        var answer = Entrant.of(stage, Path.of("")).getFirst();
+        var row = new Sweeping(1, () -> {})
+                .measure(stage, answer, sweep(range))
+                .rows()
+                .getFirst();
+        double times = row.cost().serverMsgsPerOp().mean() / row.boundPerOp();
+        assertTrue(times >= 1 && times <= 6, times + " times the bound");
     }
 
     @Test

@@ -26,7 +26,7 @@ import bench.workload.Options;
  * messages are no answer's to save: two an operation, and for logs those of the commits.
  */
 public final class Bound {
-    /** The worst lag that we allow a log, where messages take no time. */
+    /** The worst lag that we allow a log, where messages take no time; else news goes there and a promise back besides. */
     private static final double LAG_MILLIS = 300;
 
     /** The part of all operations that broadcast a value, or send one to a log. */
@@ -38,7 +38,7 @@ public final class Bound {
     public static double serverMessagesPerOp(Options options, Limits limits) {
         boolean isSharedLog = options.workload().equals("kafka") && options.nodeCount() > 1;
         if (limits.maxMillis() == null && !isSharedLog) return 0;
-        double maxMillis = isSharedLog ? LAG_MILLIS : limits.maxMillis();
+        double maxMillis = isSharedLog ? LAG_MILLIS + 2 * options.latencyMillis() : limits.maxMillis();
         double nodes = options.nodeCount();
         double gapSeconds = nodes / (nodes - 1) / (WRITES * options.rate());
         return nodes / (maxMillis / 1000 + gapSeconds) / options.rate();
