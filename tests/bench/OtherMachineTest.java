@@ -114,8 +114,8 @@ final class OtherMachineTest {
     }
 
     /**
-     * There is always a little room left: Java would go on looking for it, and end nobody. At the high rate the reads of the node's
-     * run, which is longer than 3b's, fill it slowly; with latency the node's pulls overlap, and it keeps their values twice.
+     * There is always a little room left: Java would go on looking for it, and end nobody. At the high rate the reads of the
+     * node's run, which is longer than 3b's, fill it slowly; with latency its pulls overlap, and it keeps their values twice.
      */
     @ParameterizedTest
     @CsvSource({"250, 0", "10, 100"})
