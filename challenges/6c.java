@@ -123,7 +123,7 @@ class TransactionNode extends Node {
 
     // tag::pay[]
     private void pay(String peer, Map<JsonNode, Write> debt) {
-        sleep(PERIOD.multipliedBy(peers().size())); // at once, each that hears of it would tell all others at once
+        sleep(PERIOD.multipliedBy(peers().size())); // or all who hear it would tell all others at one moment
         while (!debt.isEmpty()) {
             var paid = retry(() -> {
                 var writes = List.copyOf(debt.values());

@@ -80,6 +80,11 @@ final class Cluster {
                 Fault.SPIKE, 0, new Effect.Spike(Duration.ofMillis(millis).toNanos()));
     }
 
+    /** How many have been sent so far. */
+    long serverMessages() {
+        return lab.world.network().traffic().servers();
+    }
+
     /** As in a run, all are there before the first is told its name. */
     void beginAll() {
         ids.forEach(this::settle);

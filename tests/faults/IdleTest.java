@@ -12,16 +12,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class IdleTest {
     private static final String OPTIONS = "--node-count 5 --latency 100";
 
-    private static long serverMessages(Cluster cluster) {
-        return cluster.lab.world.network().traffic().servers();
-    }
-
     /** One value a node, and then a minute in which they spread. */
     private static void begin(Cluster cluster) {
         cluster.beginAll();
         for (int i = 0; i < cluster.ids.size(); i++) cluster.tell(cluster.ids.get(i), i + 1);
         cluster.client.sleep(Duration.ofMinutes(1));
-        assertTrue(serverMessages(cluster) > 0);
+        assertTrue(cluster.serverMessages() > 0);
     }
 
     @ParameterizedTest
@@ -30,9 +26,9 @@ final class IdleTest {
         var cluster = new Cluster(stage, OPTIONS, 1);
         cluster.lab.run(() -> {
             begin(cluster);
-            long before = serverMessages(cluster);
+            long before = cluster.serverMessages();
             cluster.client.sleep(Duration.ofMinutes(10));
-            assertEquals(before, serverMessages(cluster));
+            assertEquals(before, cluster.serverMessages());
         });
     }
 
@@ -43,12 +39,12 @@ final class IdleTest {
         var cluster = new Cluster(answer, OPTIONS, 1);
         cluster.lab.run(() -> {
             begin(cluster);
-            long before = serverMessages(cluster);
+            long before = cluster.serverMessages();
             for (int i = 0; i < 100; i++) {
                 cluster.commit("n1", 1);
                 cluster.client.sleep(Duration.ofMillis(100));
             }
-            assertEquals(before, serverMessages(cluster));
+            assertEquals(before, cluster.serverMessages());
         });
     }
 }

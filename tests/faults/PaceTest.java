@@ -68,10 +68,10 @@ final class PaceTest {
         cluster.lab.run(() -> {
             cluster.beginAll();
             cluster.client.sleep(Duration.ofMillis(200));
-            long before = cluster.lab.world.network().traffic().servers();
+            long before = cluster.serverMessages();
             cluster.write("n0", 1, 1);
             cluster.client.sleep(Duration.ofSeconds(1));
-            long sent = cluster.lab.world.network().traffic().servers() - before;
+            long sent = cluster.serverMessages() - before;
             assertTrue(sent <= 2 * 10 * 21, sent + " messages: more than one a period and node, and its answer");
         });
     }

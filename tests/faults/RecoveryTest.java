@@ -262,8 +262,7 @@ class RecoveryTest {
                 int value = i;
                 cluster.client.go(() -> cluster.tell("n" + value % 9, value));
                 cluster.client.sleep(Duration.ofMillis(50));
-                if (i % 600 == 0)
-                    messages.add(cluster.lab.world.network().traffic().servers());
+                if (i % 600 == 0) messages.add(cluster.serverMessages());
             }
         });
         return List.of(messages.getFirst(), messages.getLast() - messages.getFirst());

@@ -1,5 +1,6 @@
 package bench.checker.set;
 
+import bench.checker.PlainJson;
 import java.util.AbstractList;
 import java.util.List;
 import java.util.RandomAccess;
@@ -16,13 +17,14 @@ final class PackedIntegers extends AbstractList<Long> implements RandomAccess {
         this.integers = integers;
     }
 
-    /** A list that is equal to {@code values}: that one itself, unless each is a {@link Long} of 32 bits at most. */
+    /** What {@link PlainJson#of} makes of {@code values}, but packed where each is an integer of 32 bits at most. */
     static List<?> whereTheyFit(List<?> values) {
         var integers = new int[values.size()];
         int i = 0;
         for (var value : values) {
-            if (!(value instanceof Long number) || number != number.intValue()) return values;
-            integers[i++] = number.intValue();
+            boolean fits = value instanceof Integer || value instanceof Long number && number == number.intValue();
+            if (!fits) return (List<?>) PlainJson.of(values);
+            integers[i++] = ((Number) value).intValue();
         }
         return new PackedIntegers(integers);
     }

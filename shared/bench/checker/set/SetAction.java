@@ -22,7 +22,7 @@ public sealed interface SetAction {
     /** @param value what a node has, in its order; null as long as that is not known */
     record Read(List<?> value) implements SetAction {
         public Read {
-            if (value != null) value = PackedIntegers.whereTheyFit((List<?>) PlainJson.of(value));
+            if (value != null) value = PackedIntegers.whereTheyFit(value);
         }
     }
 }
