@@ -2,7 +2,7 @@
 //JAVA 25+
 //DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../shared/node/*.java
-//SOURCES ../3d.java
+//SOURCES 3d-hardened.java
 //MAIN PatientNode
 
 // idea: the answer with a period that leaves hardly a margin

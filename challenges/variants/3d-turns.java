@@ -2,7 +2,7 @@
 //JAVA 25+
 //DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../shared/node/*.java
-//SOURCES ../3e.java
+//SOURCES 3e-hardened.java
 //MAIN TurnsNode
 
 // idea: the answer, with leaves that wait as well, each until shortly before the hub's turn

@@ -2,7 +2,7 @@
 //JAVA 25+
 //DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../shared/node/*.java
-//SOURCES ../3d.java
+//SOURCES 3d-hardened.java
 //MAIN ToldAtOnceNode
 
 // idea: leaves tell a hub at once, and only the hub waits

@@ -3,7 +3,7 @@
 //DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../shared/node/*.java
 //SOURCES ../../shared/kv/*.java
-//SOURCES ../4.java
+//SOURCES 4-hardened.java
 //MAIN WriteThenReadNode
 
 // idea: a sum a node in seq-kv; who wants to read the others' writes first

@@ -2,7 +2,7 @@
 //JAVA 25+
 //DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../shared/node/*.java
-//SOURCES ../6c.java
+//SOURCES 6c-hardened.java
 //MAIN FirstHandNode
 
 // idea: each node tells the others what its own clients wrote, until they acknowledge it, and passes nothing on

@@ -37,13 +37,14 @@ final class AnswersTest {
         passes("check", stage, "--strict", "--seeds", "2", "--time-limit", "6", "--nemesis-interval", "1");
     }
 
-    /** 4's PERIOD: what was acknowledged a second and a moment before a client asked, it reads, unless messages are lost. */
+    /** 4-hardened's gossip interval: what was acknowledged a second and a moment before a client asked, it reads, unless messages are lost. */
     @Test
     void readsOfTheCounterLackASecondAtMost() throws SourceProblem {
         var official = Stage.find("4").orElseThrow().runs().getFirst();
         var faults = Set.of(Fault.DUPLICATION, Fault.SERVICE_TIMEOUT);
         var trial = new Trial(official.with(List.of()).options().struckBy(false, faults), Limits.NONE);
-        var nodes = NodeSource.read(Path.of("challenges/4.java")).load();
+        var nodes =
+                NodeSource.read(Path.of("challenges/variants/4-hardened.java")).load();
         var history =
                 Simulation.run(nodes, Workloads.named("g-counter"), trial, 1).history();
         var answered = history.operations().stream().filter(Operation::isOk).toList();

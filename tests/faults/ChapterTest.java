@@ -17,7 +17,6 @@ import bench.trace.Event;
 import bench.trace.Trace;
 import bench.workload.Workloads;
 import bench.world.faults.Fault;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -30,7 +29,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** What the answers survive, and that the faults they survive did strike. */
 class ChapterTest {
     static Stream<String> stages() {
-        return Stage.ALL.stream().map(Stage::id);
+        var hardened = Stream.of("3c", "3d", "3e", "4", "5c", "6b", "6c").map(stage -> stage + "-hardened");
+        return Stream.concat(Stage.ALL.stream().map(Stage::id), hardened);
+    }
+
+    private static Stage stageOf(String solution) {
+        return Stage.find(solution.split("-")[0]).orElseThrow();
     }
 
     private static Outcome run(String stage, String faults, long seed, String... more) throws SourceProblem {
@@ -39,17 +43,17 @@ class ChapterTest {
 
     private static Outcome run(String stage, String faults, long seed, boolean strict, String... more)
             throws SourceProblem {
-        var official = Stage.find(stage).orElseThrow().runs().getLast().arguments();
+        var official = stageOf(stage).runs().getLast().arguments();
         var words =
                 Stream.concat(Stream.of("--faults", faults), Stream.of(more)).toList();
         var options = Arguments.parse(official, words);
-        var nodes = NodeSource.read(Path.of("challenges", stage + ".java")).load();
+        var nodes = NodeSource.read(Cluster.fileOf(stage)).load();
         var trial = new Trial(options, Limits.NONE);
         return Simulation.run(nodes, Workloads.named(options.workload()), strict ? trial.strict() : trial, seed);
     }
 
     private static String chapter(String stage) {
-        var faults = Stage.find(stage).orElseThrow().chapter();
+        var faults = stageOf(stage).chapter();
         return faults.stream().map(Fault::word).collect(Collectors.joining(","));
     }
 
@@ -69,16 +73,16 @@ class ChapterTest {
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3})
     void aCrashAloneLosesNothingOf3d(int seed) throws SourceProblem {
-        var outcome = run("3d", "crash", seed, false, "--nemesis", "");
+        var outcome = run("3d-hardened", "crash", seed, false, "--nemesis", "");
         assertEquals(Verdict.PASS, outcome.verdict(), outcome.anomalies().toString());
     }
 
     /** To ask a peer, and to be answered: that is repair, and in a sound network there is hardly a reason for it. */
     @ParameterizedTest
-    @ValueSource(strings = {"3d", "3e"})
+    @ValueSource(strings = {"3d-hardened", "3e-hardened"})
     void repairIsATenthOfTheMessagesAtMost(String stage) throws SourceProblem {
-        var nodes = NodeSource.read(Path.of("challenges", stage + ".java")).load();
-        var official = Stage.find(stage).orElseThrow().runs().getFirst().with(List.of());
+        var nodes = NodeSource.read(Cluster.fileOf(stage)).load();
+        var official = stageOf(stage).runs().getFirst().with(List.of());
         var trace = Trace.withoutStates();
         Simulation.run(nodes, Workloads.named("broadcast"), official, 1, trace);
         var news = trace.events().stream()
@@ -98,14 +102,14 @@ class ChapterTest {
         long sound = 0, repairing = 0;
         for (long seed = 1; seed <= 10; seed++) {
             sound += serverMessages("3b", "", seed);
-            repairing += serverMessages("3c", nemesis, seed);
+            repairing += serverMessages("3c-hardened", nemesis, seed);
         }
         assertTrue(repairing * 10 <= sound * 11, repairing + " against " + sound);
     }
 
     private static long serverMessages(String stage, String nemesis, long seed) throws SourceProblem {
-        var nodes = NodeSource.read(Path.of("challenges", stage + ".java")).load();
-        var trial = Stage.find(stage).orElseThrow().runs().getFirst().with(List.of("--nemesis", nemesis));
+        var nodes = NodeSource.read(Cluster.fileOf(stage)).load();
+        var trial = stageOf(stage).runs().getFirst().with(List.of("--nemesis", nemesis));
         var outcome = Simulation.run(nodes, Workloads.named("broadcast"), trial, seed);
         return outcome.stats().serverMessages();
     }
@@ -114,8 +118,8 @@ class ChapterTest {
     @EnumSource
     void eachFaultStrikesOnItsOwnAndTheSameTwice(Fault fault) throws SourceProblem {
         var stage = switch (fault) {
-            case SERVICE_TIMEOUT, CRASH -> "4";
-            default -> "3c";
+            case SERVICE_TIMEOUT, CRASH -> "4-hardened";
+            default -> "3c-hardened";
         };
         var once = run(stage, fault.word(), 7, "--nemesis", "");
         assertEquals(

@@ -66,12 +66,17 @@ final class Cluster {
      * @param options Maelstrom's, such as {@code --latency 100}
      */
     Cluster(String answer, String options, int seed) throws SourceProblem {
-        var file = Path.of("challenges", answer + ".java");
+        var file = fileOf(answer);
         challenge = file.getFileName().toString().charAt(0);
         nodes = NodeSource.read(file).load();
         lab = new Lab(options, seed);
         ids = lab.world.nodeIds();
         client = lab.settle("c1");
+    }
+
+    /** The source file of a stage's solution, such as {@code 3d}, or of a variant, such as {@code 3d-hardened}. */
+    static Path fileOf(String solution) {
+        return Path.of("challenges", solution.contains("-") ? "variants" : "", solution + ".java");
     }
 
     /** A fault that makes every message later, by so much. */

@@ -21,7 +21,17 @@ final class IdleTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"3b", "4", "variants/4-in-memory", "5b", "5c", "variants/5c-majority", "6b", "6c"})
+    @ValueSource(
+            strings = {
+                "3b",
+                "4-hardened",
+                "4-in-memory",
+                "5b",
+                "5c-hardened",
+                "5c-majority",
+                "6b-hardened",
+                "6c-hardened"
+            })
     void nodesAreSilent(String stage) throws SourceProblem {
         var cluster = new Cluster(stage, OPTIONS, 1);
         cluster.lab.run(() -> {
@@ -34,7 +44,7 @@ final class IdleTest {
 
     /** As one does that polls an empty log, and commits how far it is. */
     @ParameterizedTest
-    @ValueSource(strings = {"5c", "variants/5c-majority"})
+    @ValueSource(strings = {"5c-hardened", "5c-majority"})
     void whoCommitsTheSameOffsetAgainTellsNothingNew(String answer) throws SourceProblem {
         var cluster = new Cluster(answer, OPTIONS, 1);
         cluster.lab.run(() -> {

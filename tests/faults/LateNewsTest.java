@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 final class LateNewsTest {
     @ParameterizedTest
-    @CsvSource({"3c, 10", "3d, 10", "3e, 1210", "6b, 210", "6c, 210"})
+    @CsvSource({"3c-hardened, 10", "3d-hardened, 10", "3e-hardened, 1210", "6b-hardened, 210", "6c-hardened, 210"})
     void arrivesWhenTheNextLifeHasAsked(String stage, int toldAfterMillis) throws SourceProblem {
         var cluster = new Cluster(stage, "--node-count 3 --latency 10", 1);
         cluster.lab.run(() -> {
@@ -40,7 +40,7 @@ final class LateNewsTest {
 
     /** What an ended life had is no sign of what the next one has, also where it is an answer that comes so late. */
     @ParameterizedTest
-    @ValueSource(strings = {"3c", "3d", "3e"})
+    @ValueSource(strings = {"3c-hardened", "3d-hardened", "3e-hardened"})
     void mayBeAnAnswer(String stage) throws SourceProblem {
         var cluster = new Cluster(stage, "--node-count 3 --latency 10", 1);
         var client = cluster.client;
@@ -72,7 +72,18 @@ final class LateNewsTest {
 
     /** Nodes end and begin anew while links are cut and messages late, several at a time. */
     @ParameterizedTest
-    @CsvSource({"3c, 1", "3c, 2", "3d, 1", "3d, 2", "3e, 1", "3e, 2", "6b, 1", "6b, 2", "6c, 1", "6c, 2"})
+    @CsvSource({
+        "3c-hardened, 1",
+        "3c-hardened, 2",
+        "3d-hardened, 1",
+        "3d-hardened, 2",
+        "3e-hardened, 1",
+        "3e-hardened, 2",
+        "6b-hardened, 1",
+        "6b-hardened, 2",
+        "6c-hardened, 1",
+        "6c-hardened, 2"
+    })
     void leavesAllWithTheSame(String stage, int seed) throws SourceProblem {
         var random = new Random(seed);
         var cluster = new Cluster(stage, "--node-count 4 --latency 30 --latency-dist exponential", seed);

@@ -37,7 +37,7 @@ final class LongLogRestartTest {
 
     @Tag("long")
     @ParameterizedTest
-    @ValueSource(strings = {"5c", "variants/5c-majority"})
+    @ValueSource(strings = {"5c-hardened", "5c-majority"})
     void outlivesAllNodesOneAfterTheOther(String answer) throws SourceProblem {
         var cluster = new Cluster(answer, "--node-count 3", 1);
         cluster.lab.run(() -> {

@@ -22,7 +22,7 @@ final class MemoryTest {
     private static final int MESSAGES = 200;
 
     @ParameterizedTest
-    @ValueSource(strings = {"5b", "5c", "variants/5c-majority"})
+    @ValueSource(strings = {"5b", "5c-hardened", "5c-majority"})
     void toReadAndCommitEachMessageLeavesNothingBehind(String answer) throws SourceProblem {
         var cluster = new Cluster(answer, "--node-count 3", 1);
         cluster.lab.run(() -> {

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Nodes with logs that begin anew while others do, and do not hear each other at the wrong moments. */
 final class OverlappingRestartsTest {
-    private static final String MAJORITY = "variants/5c-majority";
+    private static final String MAJORITY = "5c-majority";
 
     private static Cluster cluster(String answer, int nodes) throws SourceProblem {
         return new Cluster(answer, "--latency 10 --node-count " + nodes, 1);
@@ -153,7 +153,7 @@ final class OverlappingRestartsTest {
     @ParameterizedTest
     @CsvSource({"n0, n1, n2", "n0, n2, n1", "n1, n0, n2", "n1, n2, n0", "n2, n0, n1", "n2, n1, n0"})
     void keepNoPromiseOfAnEarlierEpoch(String a, String b, String c) throws SourceProblem {
-        var cluster = cluster("5c", 3);
+        var cluster = cluster("5c-hardened", 3);
         var world = cluster.lab.world;
         cluster.lab.run(() -> {
             cluster.beginAll();
@@ -187,7 +187,7 @@ final class OverlappingRestartsTest {
     @ParameterizedTest
     @CsvSource({"n1, n0, n2, n3", "n1, n0, n3, n2", "n2, n0, n3, n1", "n3, n0, n1, n2"})
     void missNothingThatGoesRound(String a, String b, String c, String d) throws SourceProblem {
-        var cluster = cluster("5c", 4);
+        var cluster = cluster("5c-hardened", 4);
         var world = cluster.lab.world;
         cluster.lab.run(() -> {
             cluster.beginAll();

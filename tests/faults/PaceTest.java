@@ -16,13 +16,13 @@ final class PaceTest {
 
     @ParameterizedTest(name = "{0}: {1} writes, and {2} ms of rest")
     @CsvSource(delimiter = '|', textBlock = """
-        # answer | writes | rest | least | most
-        6b       | 10     | 0    | 50    | 120
-        6b       | 1      | 10   | 400   | 600
-        6b       | 1      | 200  | 1700  | 2010
-        6c       | 10     | 0    | 50    | 120
-        6c       | 1      | 10   | 400   | 600
-        6c       | 1      | 200  | 1700  | 2010
+        # answer    | writes | rest | least | most
+        6b-hardened | 10     | 0    | 50    | 120
+        6b-hardened | 1      | 10   | 400   | 600
+        6b-hardened | 1      | 200  | 1700  | 2010
+        6c-hardened | 10     | 0    | 50    | 120
+        6c-hardened | 1      | 10   | 400   | 600
+        6c-hardened | 1      | 200  | 1700  | 2010
         """)
     void theOldestWriteThatAPeerLacksFollowsTheLoad(
             String answer, int writes, int restMillis, int leastMillis, int mostMillis) throws SourceProblem {
@@ -46,7 +46,7 @@ final class PaceTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"6b", "6c"})
+    @ValueSource(strings = {"6b-hardened", "6c-hardened"})
     void aWriteAfterASilenceWaitsAPeriodForEachPeer(String answer) throws SourceProblem {
         var cluster = new Cluster(answer, "--node-count 5", 1);
         cluster.lab.run(() -> {
@@ -62,7 +62,7 @@ final class PaceTest {
 
     /** As processes on two cores, forty-nine nodes that all told each other at once answered their clients no more. */
     @ParameterizedTest
-    @ValueSource(strings = {"6b", "6c"})
+    @ValueSource(strings = {"6b-hardened", "6c-hardened"})
     void manyNodesThatHaveJustBegunDoNotAllTellEachOtherAtOnce(String answer) throws SourceProblem {
         var cluster = new Cluster(answer, "--node-count 21", 1);
         cluster.lab.run(() -> {

@@ -49,7 +49,14 @@ class RecoveryTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"3c, n0", "3c, n3", "3d, n0", "3d, n3", "3e, n0", "3e, n3"})
+    @CsvSource({
+        "3c-hardened, n0",
+        "3c-hardened, n3",
+        "3d-hardened, n0",
+        "3d-hardened, n3",
+        "3e-hardened, n0",
+        "3e-hardened, n3"
+    })
     void aNodeThatBeginsAnewLearnsAllAgain(String stage, String victim) throws SourceProblem {
         var cluster = new Cluster(stage, "--node-count 5 --latency 100", 1);
         var world = cluster.lab.world;
@@ -71,7 +78,7 @@ class RecoveryTest {
 
     /** One that ended when one other had been told and the rest had not. */
     @ParameterizedTest
-    @ValueSource(strings = {"3c"})
+    @ValueSource(strings = {"3c-hardened"})
     void aNodeThatBeginsAnewTellsWhatItHadNotToldAll(String stage) throws SourceProblem {
         var cluster = new Cluster(stage, "--node-count 5 --latency 100", 1);
         var world = cluster.lab.world;
@@ -97,7 +104,7 @@ class RecoveryTest {
 
     /** It still speaks, but what others tell it is lost. */
     @ParameterizedTest
-    @ValueSource(strings = {"3d", "3e"})
+    @ValueSource(strings = {"3d-hardened", "3e-hardened"})
     void aHubThatHearsNothingIsReplaced(String stage) throws SourceProblem {
         var cluster = new Cluster(stage, "--node-count 5 --latency 100", 1);
         var client = cluster.client;
@@ -122,7 +129,7 @@ class RecoveryTest {
 
     /** All values together are more than a message may have. */
     @ParameterizedTest
-    @ValueSource(strings = {"3d", "3e"})
+    @ValueSource(strings = {"3d-hardened", "3e-hardened"})
     void leavesThatAgreeSendEachOtherNoValues(String stage) throws SourceProblem {
         var cluster = new Cluster(stage, "--node-count 4", 1);
         cluster.lab.run(() -> {
@@ -139,7 +146,7 @@ class RecoveryTest {
 
     /** It has told one other node, and no client asks for anything any more. */
     @ParameterizedTest
-    @CsvSource({"3c, n1", "3d, n1", "3d, n4", "3e, n1", "3e, n3"})
+    @CsvSource({"3c-hardened, n1", "3d-hardened, n1", "3d-hardened, n4", "3e-hardened, n1", "3e-hardened, n3"})
     void whatADeadNodeHasToldSomeComesToAll(String stage, String told) throws SourceProblem {
         var cluster = new Cluster(stage, "--node-count 5 --latency 100", 1);
         var leaves = cluster.ids.subList(1, 5);
@@ -161,7 +168,7 @@ class RecoveryTest {
 
     /** It answers, but ever later: more comes than it can handle. Relieved of that it is quick again, and must not come back. */
     @ParameterizedTest
-    @CsvSource({"3d, 20, 600", "3d, 50, 600", "3e, 100, 2000"})
+    @CsvSource({"3d-hardened, 20, 600", "3d-hardened, 50, 600", "3e-hardened, 100, 2000"})
     void aSlowHubIsReplacedForGood(String stage, long paceMillis, int limitMillis) throws SourceProblem {
         var cluster = new Cluster(stage, "--node-count 25 --latency 100", 1);
         var client = cluster.client;
@@ -194,7 +201,7 @@ class RecoveryTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"3d, 600", "3e, 2000"})
+    @CsvSource({"3d-hardened, 600", "3e-hardened, 2000"})
     void aLeafThatHearsNothingDeposesNoHub(String stage, int limitMillis) throws SourceProblem {
         var cluster = new Cluster(stage, "--node-count 25 --latency 100", 1);
         cluster.lab.run(() -> {
@@ -205,7 +212,7 @@ class RecoveryTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"3d, 600", "3e, 2000"})
+    @CsvSource({"3d-hardened, 600", "3e-hardened, 2000"})
     void theNextHubIsFoundWithoutTryingAllWhoAreAway(String stage, int limitMillis) throws SourceProblem {
         var cluster = new Cluster(stage, "--node-count 25 --latency 100", 1);
         cluster.lab.run(() -> {
@@ -219,7 +226,7 @@ class RecoveryTest {
 
     /** To a leaf that has nothing to tell, and so does not notice; and from it. */
     @ParameterizedTest
-    @ValueSource(strings = {"3d", "3e"})
+    @ValueSource(strings = {"3d-hardened", "3e-hardened"})
     void newsGoesRoundACutLinkToTheHub(String stage) throws SourceProblem {
         var cluster = new Cluster(stage, "--node-count 5 --latency 100", 1);
         cluster.lab.run(() -> {
@@ -237,7 +244,7 @@ class RecoveryTest {
 
     /** The hub does not reach n2, and does not hear n1, which it asks for help. Its clients never rest. */
     @ParameterizedTest
-    @ValueSource(strings = {"3d", "3e"})
+    @ValueSource(strings = {"3d-hardened", "3e-hardened"})
     void whoIsAskedForHelpGivesItThoughTheAskerDoesNotHearIt(String stage) throws SourceProblem {
         var cluster = new Cluster(stage, "--node-count 3 --latency 100", 1);
         cluster.lab.run(() -> {
@@ -270,7 +277,12 @@ class RecoveryTest {
 
     /** No answer comes within the first timeout. Until that is learned nodes ask each other; to give up hubs costs more. */
     @ParameterizedTest
-    @CsvSource({"3d, 1000, 1.4, 0.02", "3d, 1500, 1.4, 0.02", "3e, 1500, 1.4, 0.02", "3e, 1800, 1.7, 0.05"})
+    @CsvSource({
+        "3d-hardened, 1000, 1.4, 0.02",
+        "3d-hardened, 1500, 1.4, 0.02",
+        "3e-hardened, 1500, 1.4, 0.02",
+        "3e-hardened, 1800, 1.7, 0.05"
+    })
     void aSlowNetworkCostsMoreOnlyUntilItIsMeasured(
             String stage, int latencyMillis, double timesAtFirst, double partLater) throws SourceProblem {
         long usual = messagesByHalfMinutes(stage, 100).getLast();
@@ -281,7 +293,7 @@ class RecoveryTest {
 
     /** Whenever in the round of checks it is lost, and however long the nodes have learned to wait for an answer. */
     @ParameterizedTest
-    @CsvSource({"3d, n0", "3d, n1", "3e, n0", "3e, n1"})
+    @CsvSource({"3d-hardened, n0", "3d-hardened, n1", "3e-hardened, n0", "3e-hardened, n1"})
     void onASlowNetworkWhatWasLostIsSentAgainWithinTenSeconds(String stage, String origin) throws SourceProblem {
         var cluster = new Cluster(stage, "--node-count 2 --latency 2400", 1);
         var cut = new Cut(Map.of("n0", Set.of("n1"), "n1", Set.of("n0")));
@@ -302,7 +314,15 @@ class RecoveryTest {
 
     /** However long a message takes: here longer than any period. */
     @ParameterizedTest
-    @CsvSource({"3c, 5", "3d, 5", "3e, 5", "3d, 2", "3e, 2", "3d, 3", "3e, 3"})
+    @CsvSource({
+        "3c-hardened, 5",
+        "3d-hardened, 5",
+        "3e-hardened, 5",
+        "3d-hardened, 2",
+        "3e-hardened, 2",
+        "3d-hardened, 3",
+        "3e-hardened, 3"
+    })
     void aSlowNetworkFallsSilentToo(String stage, int nodes) throws SourceProblem {
         var cluster = new Cluster(stage, "--latency 2500 --node-count " + nodes, 1);
         var client = cluster.client;
@@ -321,7 +341,7 @@ class RecoveryTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"3c", "3d", "3e"})
+    @ValueSource(strings = {"3c-hardened", "3d-hardened", "3e-hardened"})
     void anIdleNetworkIsSilentWhateverHappenedBefore(String stage) throws SourceProblem {
         var cluster = new Cluster(stage, "--node-count 5 --latency 100", 1);
         var client = cluster.client;

@@ -25,14 +25,14 @@ import tools.jackson.databind.JsonNode;
 /** A node that begins anew, with nothing in its memory, among others that go on. */
 final class RestartTest {
     private static final Duration SECOND = Duration.ofSeconds(1);
-    private static final String MAJORITY = "variants/5c-majority";
+    private static final String MAJORITY = "5c-majority";
 
     private static Cluster cluster(String stage) throws SourceProblem {
         return new Cluster(stage, "--node-count 3 --latency 10", 1);
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"6b", "6c"})
+    @ValueSource(strings = {"6b-hardened", "6c-hardened"})
     void ofTransactionsReadsWhatWasWrittenAndWritesWhatCounts(String stage) throws SourceProblem {
         var cluster = cluster(stage);
         cluster.lab.run(() -> {
@@ -50,7 +50,7 @@ final class RestartTest {
 
     /** An earlier life may have written more often than a clock's milliseconds pass. */
     @ParameterizedTest
-    @ValueSource(strings = {"6b", "6c"})
+    @ValueSource(strings = {"6b-hardened", "6c-hardened"})
     void ofTransactionsWritesWhatCountsAfterAnyNumberOfWrites(String stage) throws SourceProblem {
         var cluster = cluster(stage);
         cluster.lab.run(() -> {
@@ -69,7 +69,7 @@ final class RestartTest {
 
     @Test
     void ofLogsGoesOnBehindWhatItToldInItsEarlierLife() throws SourceProblem {
-        var cluster = cluster("5c");
+        var cluster = cluster("5c-hardened");
         cluster.lab.run(() -> {
             cluster.beginAll();
             cluster.client.sleep(Duration.ofSeconds(3)); // the first could not ask those that did not run yet
@@ -89,7 +89,7 @@ final class RestartTest {
     @ParameterizedTest
     @ValueSource(ints = {400, 500, 600, 700, 800, 900, 1000, 1100})
     void ofLogsIsHeardThoughAnAnswerOfItsEarlierLifeIsLate(int lifeMillis) throws SourceProblem {
-        var cluster = cluster("5c");
+        var cluster = cluster("5c-hardened");
         cluster.lab.run(() -> {
             cluster.beginAll();
             cluster.client.sleep(Duration.ofSeconds(3));
@@ -119,7 +119,7 @@ final class RestartTest {
 
     /** Whoever serves clients again has all that the next one to go has. */
     @ParameterizedTest
-    @ValueSource(strings = {"5c", MAJORITY})
+    @ValueSource(strings = {"5c-hardened", MAJORITY})
     void ofLogsLosesNothingWhenAllDoSoOneAfterTheOther(String answer) throws SourceProblem {
         var cluster = cluster(answer);
         cluster.lab.run(() -> {
@@ -188,7 +188,7 @@ final class RestartTest {
 
     @Test
     void ofLogsLeavesInTheStoreWhatAnEarlierLifeWrote() throws SourceProblem {
-        var cluster = cluster("variants/5c-leader-batches");
+        var cluster = cluster("5c-leader-batches");
         cluster.lab.run(() -> {
             cluster.beginAll();
             var store = new Kv<>(cluster.client, Kv.LIN, JsonNode.class);
@@ -207,7 +207,7 @@ final class RestartTest {
     @ParameterizedTest
     @ValueSource(ints = {1, 2_000})
     void ofLogsGivesNoOffsetAgainThatAnyLifeGave(int messages) throws SourceProblem {
-        var cluster = cluster("5c");
+        var cluster = cluster("5c-hardened");
         cluster.lab.run(() -> {
             cluster.beginAll();
             cluster.client.sleep(Duration.ofSeconds(3));
@@ -227,7 +227,7 @@ final class RestartTest {
     @ParameterizedTest
     @ValueSource(ints = {580, 600, 620, 640})
     void ofLogsGivesNoOffsetAgainWhenAllMemoriesAreLost(int cutAfterMillis) throws SourceProblem {
-        var cluster = cluster("5c");
+        var cluster = cluster("5c-hardened");
         cluster.lab.run(() -> {
             cluster.beginAll();
             cluster.client.sleep(SECOND);
@@ -248,7 +248,7 @@ final class RestartTest {
     @ParameterizedTest
     @ValueSource(ints = {150, 160, 170, 180, 190, 200, 210, 220})
     void ofLogsBelievesNoEndedLifeWhenItBeginsEither(int afterMillis) throws SourceProblem {
-        var cluster = cluster("5c");
+        var cluster = cluster("5c-hardened");
         cluster.lab.run(() -> {
             cluster.beginAll();
             cluster.client.sleep(SECOND);
@@ -271,7 +271,7 @@ final class RestartTest {
     /** A question that is asked again, since its answer was slow, is not another life. */
     @Test
     void ofLogsCountsNoLifeTwice() throws SourceProblem {
-        var cluster = cluster("5c");
+        var cluster = cluster("5c-hardened");
         cluster.lab.run(() -> {
             var spike = Cluster.spike(3_000);
             cluster.lab.world.begin(spike);
@@ -288,7 +288,7 @@ final class RestartTest {
 
     @Test
     void ofLogsTellsWhatFillsAMessageToTheLast() throws SourceProblem {
-        var cluster = cluster("5c");
+        var cluster = cluster("5c-hardened");
         cluster.lab.run(() -> {
             cluster.beginAll();
             cluster.client.sleep(Duration.ofSeconds(3));

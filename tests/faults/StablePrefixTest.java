@@ -16,7 +16,7 @@ final class StablePrefixTest {
     @ParameterizedTest
     @CsvSource({"1, 145", "50, 255"})
     void nineOfTenMessagesAreShownAfterTwoExchanges(int latencyMillis, int afterMillis) throws SourceProblem {
-        var cluster = new Cluster("5c", "--node-count 9 --latency " + latencyMillis, 1);
+        var cluster = new Cluster("5c-hardened", "--node-count 9 --latency " + latencyMillis, 1);
         var shown = new ArrayList<Long>();
         cluster.lab.run(() -> {
             cluster.beginAll();

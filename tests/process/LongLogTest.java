@@ -25,7 +25,7 @@ class LongLogTest {
 
     @BeforeAll
     static void make() throws IOException, SourceProblem {
-        command = command(Path.of("challenges", "5c.java"));
+        command = command(Path.of("challenges", "variants", "5c-hardened.java"));
     }
 
     private static List<String> command(Path node) throws IOException, SourceProblem {

@@ -36,22 +36,22 @@ final class TargetsTest {
     @ParameterizedTest(name = "{0} {1}")
     @CsvSource(delimiter = '|', textBlock = """
         # answer       | options                  | servers | median | max  | lag
-        3d             |                          | 1.3     | 400    | 600  |
+        3d-hardened    |                          | 1.3     | 400    | 600  |
         3d-half-period |                          | 2.3     | 200    | 300  |
-        3e             |                          | 0.5     | 1000   | 2000 |
-        4              |                          | 1.3     |        |      |
+        3e-hardened    |                          | 0.5     | 1000   | 2000 |
+        4-hardened     |                          | 1.3     |        |      |
         4-in-memory    |                          | 0.3     |        |      |
-        5c             |                          | 0.06    |        |      | 300
-        5c             | --node-count 9           | 0.27    |        |      | 300
+        5c-hardened    |                          | 0.06    |        |      | 300
+        5c-hardened    | --node-count 9           | 0.27    |        |      | 300
         5c-majority    |                          | 1.05    |        |      | 300
-        6b             |                          | 0.1     |        |      |
-        6b             | --rate 10                | 0.3     |        |      |
-        6b             | --rate 100               | 0.1     |        |      |
-        6b             | --node-count 9           | 0.1     |        |      |
-        6c             |                          | 0.1     |        |      |
-        6c             | --rate 10                | 0.3     |        |      |
-        6c             | --rate 100               | 0.1     |        |      |
-        6c             | --node-count 9           | 0.1     |        |      |
+        6b-hardened    |                          | 0.1     |        |      |
+        6b-hardened    | --rate 10                | 0.3     |        |      |
+        6b-hardened    | --rate 100               | 0.1     |        |      |
+        6b-hardened    | --node-count 9           | 0.1     |        |      |
+        6c-hardened    |                          | 0.1     |        |      |
+        6c-hardened    | --rate 10                | 0.3     |        |      |
+        6c-hardened    | --rate 100               | 0.1     |        |      |
+        6c-hardened    | --node-count 9           | 0.1     |        |      |
         """)
     void costsNoMoreThan(
             String answer, String options, double servers, Double medianMillis, Double maxMillis, Double lagMillis)
@@ -73,7 +73,7 @@ final class TargetsTest {
 
     /** With two nodes no answer can come before its question, so there are three. variants/6c-first-hand.java fails this. */
     @ParameterizedTest
-    @ValueSource(strings = {"6b", "6c"})
+    @ValueSource(strings = {"6b-hardened", "6c-hardened"})
     void isStrongerThanAskedUnderPartitions(String answer) throws SourceProblem {
         var trial = trial(
                 answer,
@@ -93,16 +93,16 @@ final class TargetsTest {
     @CsvSource({
         "2,",
         "3a-stateless, ALL_CRASH",
-        "3c, NONE",
-        "4, ALL_CRASH",
+        "3c-hardened, NONE",
+        "4-hardened, ALL_CRASH",
         "4-in-memory, NONE",
         "4-late-flush, NONE",
         "5b, NONE",
         "5b-list-cas, ALL_CRASH",
-        "5c, NONE",
+        "5c-hardened, NONE",
         "5c-owner-list, NONE",
         "5c-majority, ONE_CRASH",
-        "6c, NONE",
+        "6c-hardened, NONE",
         "6c-lin-kv-root, ALL_CRASH"
     })
     void anAcknowledgedWriteOutlives(String answer, Durability crash) throws SourceProblem {

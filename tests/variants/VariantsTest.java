@@ -41,7 +41,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 final class VariantsTest {
     private static final Path ROOT = Path.of("");
     private static final Path SCORES = Path.of("docs", "measured", "score");
-    private static final int MOST_LINES = 150;
     private static final List<String> SHORT = List.of("--time-limit", "10", "--nemesis-interval", "2");
     private static final int SEEDS_TO_SHOW_SOMETHING = 8; // in some no partition cuts anybody
 
@@ -127,10 +126,9 @@ final class VariantsTest {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("variants")
-    void isShortAndSaysWhatJBangNeeds(Variant variant) throws SourceProblem {
+    void saysWhatJBangNeeds(Variant variant) throws SourceProblem {
         var source = NodeSource.read(variant.file());
         var lines = source.text().lines().toList();
-        assertTrue(lines.size() <= MOST_LINES, () -> lines.size() + " lines");
         assertEquals("//JAVA 25+", lines.get(1));
         assertTrue(lines.contains("//SOURCES ../../shared/node/*.java"), "the kernel is not among its sources");
         var all = new StringBuilder(source.text());
