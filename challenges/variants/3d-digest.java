@@ -1,4 +1,4 @@
-///usr/bin/env jbang "$0" "$@" ; exit $?
+///usr/bin/env true; exec "$(dirname "$0")/../../jbang" run "$0" "$@"
 //JAVA 25+
 //DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../shared/node/*.java
