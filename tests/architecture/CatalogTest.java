@@ -30,6 +30,7 @@ class CatalogTest {
             "format",
             "gallery",
             "judge",
+            "lint",
             "list",
             "maelstrom",
             "read",

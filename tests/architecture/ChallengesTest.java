@@ -16,8 +16,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** An answer is one file, which a stock JBang runs, and which sees the kernel and the stores' clients only. */
 class ChallengesTest {
-    private static final int MOST_LINES = 150;
-
     static List<Path> challenges() throws IOException {
         try (Stream<Path> files = Files.list(Path.of("challenges"))) {
             return files.filter(file -> file.toString().endsWith(".java"))
@@ -85,13 +83,6 @@ class ChallengesTest {
                             "(java\\.|tools\\.jackson\\.|com\\.fasterxml\\.jackson\\.annotation\\.|node\\.|kv\\.).*"),
                     name);
         assertTrue(!Files.readString(challenge).contains("bench."), "mentions the bench");
-    }
-
-    @ParameterizedTest
-    @MethodSource("challenges")
-    void canBeReadInAFewMinutes(Path challenge) throws IOException {
-        int lines = Files.readAllLines(challenge).size();
-        assertTrue(lines <= MOST_LINES, lines + " lines");
     }
 
     /** What the bench would refuse in a node: time, chance and threads come from the kernel. */

@@ -30,6 +30,8 @@ class LandingTest {
 
     private static final String JBANG = """
         #!/bin/sh
+        [ "$1" != lint ] || exit 0
+        [ "$1" != jdk ] || { printf '/a new/jdk'; exit; }
         [ "$1" != test-book ] || { command -v chromium >/dev/null || exit 69; echo '5 passed, 0 failed'; exit; }
         [ "$1" != test-long ] || { echo '1 passed, 0 failed'; exit; }
         [ "$1" != gallery ] || { echo '1 wrong node, 1 anomaly, 1 of 1 caught; 1 of 1 look-alikes clean'; exit; }
@@ -43,6 +45,11 @@ class LandingTest {
 
     private String jbang = JBANG;
 
+    /** A stand-in for Maven that succeeds only with the launcher's JDK. */
+    private String maven = "#!/bin/sh\n[ \"$JAVA_HOME\" = '/a new/jdk' ]\n";
+
+    private String mavenPath = "bin/mvn";
+
     private record Ran(int code, List<String> lines) {
         void is(int code, String lastLine) {
             assertEquals(List.of(code, lastLine), List.of(this.code, lines.getLast()), lines::toString);
@@ -54,6 +61,7 @@ class LandingTest {
         Files.copy(Path.of(".ci/run"), script);
         Files.writeString(folder.resolve("jbang-catalog.json"), STAGES);
         Script.executable(folder.resolve("jbang"), jbang.formatted(counts, test, verdicts, check));
+        Script.executable(folder.resolve(mavenPath), maven);
         var builder = new ProcessBuilder("bash", script.toString()).redirectErrorStream(true);
         builder.environment().put("PATH", folder.resolve("bin") + ":" + TOOLS);
         var process = builder.start();
@@ -69,7 +77,7 @@ class LandingTest {
 
     @Test
     void allStagesAndTestsPass() throws Exception {
-        runWithChromium("pass pass", 0, "7 passed, 0 failed, 1 skipped", 0).is(0, "17 passed, 0 failed, 1 skipped");
+        runWithChromium("pass pass", 0, "7 passed, 0 failed, 1 skipped", 0).is(0, "19 passed, 0 failed, 1 skipped");
     }
 
     @ParameterizedTest
@@ -82,14 +90,14 @@ class LandingTest {
         "pass pass,  74, 1"
     })
     void withoutAPassForEachStageNothingLands(String verdicts, int check, int failed) throws Exception {
-        long passed = 15
+        long passed = 17
                 + List.of(verdicts.split(" ")).stream().filter("pass"::equals).count();
         runWithChromium(verdicts, check, "7 passed, 0 failed", 0)
                 .is(1, passed + " passed, " + failed + " failed, 0 skipped");
     }
 
     @ParameterizedTest
-    @CsvSource({"'6 passed, 1 failed', 1, 16", "'7 passed, 0 failed', 143, 17", "no count, 1, 10"})
+    @CsvSource({"'6 passed, 1 failed', 1, 18", "'7 passed, 0 failed', 143, 19", "no count, 1, 12"})
     void aTestThatFailsLetsNothingLand(String counts, int test, int passed) throws Exception {
         runWithChromium("pass pass", 0, counts, test).is(1, passed + " passed, 1 failed, 0 skipped");
     }
@@ -97,27 +105,57 @@ class LandingTest {
     @Test
     void norDoesOneThatTakesLong() throws Exception {
         jbang = JBANG.replace("1 passed, 0 failed'; exit", "0 passed, 1 failed'; exit 1");
-        runWithChromium("pass pass", 0, "7 passed, 0 failed", 0).is(1, "16 passed, 1 failed, 0 skipped");
+        runWithChromium("pass pass", 0, "7 passed, 0 failed", 0).is(1, "18 passed, 1 failed, 0 skipped");
     }
 
     @ParameterizedTest
-    @CsvSource({"0 of 1 caught; 1 of 1, 16", "1 of 1 caught; 0 of 1, 16", "no count, 15"})
+    @CsvSource({"0 of 1 caught; 1 of 1, 18", "1 of 1 caught; 0 of 1, 18", "no count, 17"})
     void norDoesAWrongJudge(String counts, int passed) throws Exception {
         jbang = JBANG.replace("1 of 1 caught; 1 of 1 look-alikes clean'; exit", counts + " look-alikes clean'; exit 1");
         runWithChromium("pass pass", 0, "7 passed, 0 failed", 0).is(1, passed + " passed, 1 failed, 0 skipped");
     }
 
     @Test
+    void aLintProblemFailsTheRun() throws Exception {
+        jbang = JBANG.replace("!= lint ] || exit 0", "!= lint ] || exit 1");
+        runWithChromium("pass pass", 0, "7 passed, 0 failed", 0).is(1, "18 passed, 1 failed, 0 skipped");
+    }
+
+    @Test
+    void aFailedMavenBuildFailsTheRun() throws Exception {
+        maven = "#!/bin/sh\nexit 1\n";
+        runWithChromium("pass pass", 0, "7 passed, 0 failed", 0).is(1, "18 passed, 1 failed, 0 skipped");
+    }
+
+    @Test
+    void aMissingMavenIsInstalled() throws Exception {
+        mavenPath = "bin/mvn-package";
+        aptGet("[ \"$*\" = update ] || cp \"${0%/*}/mvn-package\" \"${0%/*}/mvn\"");
+        runWithChromium("pass pass", 0, "7 passed, 0 failed", 0).is(0, "19 passed, 0 failed, 0 skipped");
+    }
+
+    @Test
+    void aMavenThatCannotBeInstalledFailsTheRun() throws Exception {
+        mavenPath = "bin/mvn-package";
+        aptGet("echo 'E: no route' >&2; exit 100");
+        var ran = runWithChromium("pass pass", 0, "7 passed, 0 failed", 0);
+        ran.is(1, "18 passed, 1 failed, 0 skipped");
+        assertTrue(
+                ran.lines.contains("Maven is not installed, and apt-get cannot install it: E: no route"),
+                ran.lines::toString);
+    }
+
+    @Test
     void aMissingBrowserIsInstalled() throws Exception {
         aptGet("[ \"$*\" = update ] || cp \"$0\" \"${0%/*}/chromium\"");
-        run("pass pass", 0, "7 passed, 0 failed", 0).is(0, "17 passed, 0 failed, 0 skipped");
+        run("pass pass", 0, "7 passed, 0 failed", 0).is(0, "19 passed, 0 failed, 0 skipped");
     }
 
     @Test
     void withoutABrowserNothingLands() throws Exception {
         aptGet("echo 'E: no route' >&2; exit 100");
         var ran = run("pass pass", 0, "7 passed, 0 failed", 0);
-        ran.is(1, "12 passed, 1 failed, 0 skipped");
+        ran.is(1, "14 passed, 1 failed, 0 skipped");
         assertTrue(
                 ran.lines.contains("there is no Chromium, and apt-get cannot install it: E: no route"),
                 ran.lines::toString);
@@ -126,7 +164,7 @@ class LandingTest {
     @Test
     void withoutAPackageManagerTheBrowserIsAskedFor() throws Exception {
         var ran = run("pass pass", 0, "7 passed, 0 failed", 0);
-        ran.is(1, "12 passed, 1 failed, 0 skipped");
+        ran.is(1, "14 passed, 1 failed, 0 skipped");
         assertTrue(
                 ran.lines.contains(
                         "there is no Chromium, and no apt-get to install it: the browser tests need one on the PATH"),
