@@ -33,6 +33,8 @@ class VerbsTest {
     private static final List<String> OPTIONS = List.of(
             "-XX:TieredStopAtLevel=1",
             "-Djruby.compile.mode=OFF",
+            "-Dslf4j.provider=org.slf4j.nop.NOPServiceProvider", // the tests' class path has two
+            "-Dslf4j.internal.verbosity=WARN",
             "--enable-native-access=ALL-UNNAMED",
             "--sun-misc-unsafe-memory-access=allow");
 
