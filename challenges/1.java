@@ -9,9 +9,10 @@ import node.Request;
 import tools.jackson.databind.JsonNode;
 
 /**
- * 1: Echo. A node gives back what it is given, whatever that is.
+ * Stage 1: echo. The node replies to each request with the payload that it received.
  *
- * <p>The payload stays a JSON tree: a number of a hundred digits or a string in any script comes back as it went in.
+ * <p>Each message type is a record: {@code Echo} is {@code "type": "echo"} on the wire, and {@code EchoOk} is
+ * {@code "echo_ok"}. The payload is a {@code JsonNode}, so any JSON value comes back unchanged.
  */
 final class EchoNode extends Node {
     // tag::messages[]
@@ -22,7 +23,7 @@ final class EchoNode extends Node {
 
     // tag::node[]
     EchoNode() {
-        on(Echo.class, m -> new EchoOk(m.echo()));
+        on(Echo.class, request -> new EchoOk(request.echo()));
     }
     // end::node[]
 

@@ -8,40 +8,38 @@ import node.Node;
 import node.Request;
 
 /**
- * 2: Unique ids. 128 bits that sort by time, made without asking anybody:
+ * Stage 2: unique IDs without coordination. An ID such as {@code n1-9f3c07d2a41be655-42} has three parts:
  *
- * <pre>48 bits milliseconds | 16 bits counter | 16 bits node | 48 bits random number of this process</pre>
+ * <ol>
+ *   <li>The node's name, which differs between nodes.
+ *   <li>A random number chosen at start-up, which differs between incarnations (runs) of the same node. Without it, a
+ *       node that restarts would count from 1 again and repeat its IDs.
+ *   <li>A counter, which differs between the IDs of one incarnation.
+ * </ol>
  *
- * The first half never repeats within a process: it is the clock where that has moved on, and otherwise one more than last time,
- * so a clock that stands still or goes back does no harm. Between nodes the node's number differs. Between two lives of one node
- * the random number differs; should it not, once in 2^48 restarts, the clock would have to be set back as well.
+ * <p>A node sends no message to another node, so a network partition cannot stop it.
  */
 final class UniqueIdsNode extends Node {
+    // tag::messages[]
     record Generate() implements Request<GenerateOk> {}
 
     record GenerateOk(String id) {}
-
-    // tag::state[]
-    private final int counterBits = 16;
-    private final int randomBits = 48;
-    private long lastStamp;
-    private long maker;
-    // end::state[]
+    // end::messages[]
 
     // tag::node[]
+    private String incarnation;
+    private long counter;
+
     UniqueIdsNode() {
-        whenInitialised(() -> maker = (long) nodes().indexOf(id()) << randomBits | random().nextLong(1L << randomBits));
-        on(Generate.class, m -> new GenerateOk("%016x%016x".formatted(nextStamp(), maker)));
+        whenInitialised(() -> {
+            incarnation = Long.toHexString(random().nextLong());
+        });
+        on(Generate.class, request -> {
+            counter++;
+            return new GenerateOk(id() + "-" + incarnation + "-" + counter);
+        });
     }
     // end::node[]
-
-    // tag::stamp[]
-    /** A hybrid logical clock: past 2^16 ids in a millisecond the counter runs over into the milliseconds, ahead of the clock. */
-    private long nextStamp() {
-        lastStamp = Math.max(lastStamp + 1, now().toEpochMilli() << counterBits);
-        return lastStamp;
-    }
-    // end::stamp[]
 
     void main() {
         serve();

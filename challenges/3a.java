@@ -10,7 +10,11 @@ import node.Node;
 import node.Request;
 import tools.jackson.databind.JsonNode;
 
-/** 3a: Broadcast on one node. A set: what is broadcast twice is read once. */
+/**
+ * Stage 3a: broadcast on a single node.
+ *
+ * <p>The node keeps the values in a set, so a value that is broadcast twice is read once.
+ */
 final class BroadcastNode extends Node {
     // tag::messages[]
     record Topology() implements Request<TopologyOk> {}
@@ -26,18 +30,18 @@ final class BroadcastNode extends Node {
     record ReadOk(Set<JsonNode> messages) {}
     // end::messages[]
 
-    // tag::node[]
+    // tag::handlers[]
     private final Set<JsonNode> seen = new LinkedHashSet<>();
 
     BroadcastNode() {
-        on(Topology.class, m -> new TopologyOk());
-        on(Read.class, m -> new ReadOk(seen));
-        on(Broadcast.class, m -> {
-            seen.add(m.message());
+        on(Topology.class, request -> new TopologyOk());
+        on(Read.class, request -> new ReadOk(seen));
+        on(Broadcast.class, request -> {
+            seen.add(request.message());
             return new BroadcastOk();
         });
     }
-    // end::node[]
+    // end::handlers[]
 
     void main() {
         serve();

@@ -4,21 +4,29 @@
 //SOURCES ../shared/node/*.java
 //MAIN BroadcastNode
 
+import java.time.Duration;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Set;
 import node.Node;
+import node.Notice;
 import node.Request;
 import tools.jackson.databind.JsonNode;
 
 /**
- * 3b: Broadcast on several nodes. The node that a client tells passes the value to every other one, and repeats that until it
- * is acknowledged. Nobody passes on what a node has told it: every node can reach every other, so one hop is enough and the
- * suggested topology is not needed.
+ * Stage 3b: broadcast on several nodes, by sending to every peer.
  *
- * <p>A broadcast costs n - 1 messages and as many acknowledgements. It survives lost messages, but a link that stays cut costs
- * one repetition after another for each value: 3c repairs that.
+ * <p>The node that receives a value from a client sends it straight to all other nodes. Every node can reach every
+ * other, so one hop is enough and the suggested topology is ignored.
+ *
+ * <p>Peers do not reply, so the sender never learns whether a message arrived. To cover a lost one, it periodically
+ * sends its whole set again. That is wasteful: the messages keep growing and never stop. Stage 3c resends only what was
+ * lost.
  */
 final class BroadcastNode extends Node {
+    private static final Duration RESEND_INTERVAL = Duration.ofSeconds(5);
+
+    // tag::messages[]
     record Topology() implements Request<TopologyOk> {}
 
     record TopologyOk() {}
@@ -30,36 +38,37 @@ final class BroadcastNode extends Node {
     record Read() implements Request<ReadOk> {}
 
     record ReadOk(Set<JsonNode> messages) {}
-
-    // tag::messages[]
-    record Deliver(JsonNode message) implements Request<DeliverOk> {}
-
-    record DeliverOk() {}
     // end::messages[]
 
+    // tag::gossip[]
+    record Gossip(List<JsonNode> values) implements Notice {}
+    // end::gossip[]
+
+    // tag::handlers[]
     private final Set<JsonNode> seen = new LinkedHashSet<>();
 
     BroadcastNode() {
-        on(Topology.class, m -> new TopologyOk());
-        // tag::handlers[]
-        on(Read.class, m -> new ReadOk(seen));
-        on(Broadcast.class, m -> {
-            if (seen.add(m.message())) for (var peer : peers()) deliver(peer, new Deliver(m.message()));
+        on(Topology.class, request -> new TopologyOk());
+        on(Read.class, request -> new ReadOk(seen));
+        on(Broadcast.class, request -> {
+            seen.add(request.message());
+            sendToPeers(new Gossip(List.of(request.message())));
             return new BroadcastOk();
         });
-        on(Deliver.class, m -> {
-            seen.add(m.message());
-            return new DeliverOk();
+        on(Gossip.class, gossip -> {
+            seen.addAll(gossip.values());
         });
-        // end::handlers[]
+        every(RESEND_INTERVAL, () -> sendToPeers(new Gossip(List.copyOf(seen))));
     }
+    // end::handlers[]
 
-    // tag::deliver[]
-    /** Beside the handler, which does not wait for it: the client is answered at once. */
-    private void deliver(String peer, Deliver message) {
-        go(() -> retry(() -> rpc(peer, message)));
+    // tag::send[]
+    private void sendToPeers(Gossip gossip) {
+        for (var peer : peers()) {
+            send(peer, gossip);
+        }
     }
-    // end::deliver[]
+    // end::send[]
 
     void main() {
         serve();

@@ -5,19 +5,33 @@
 //MAIN BroadcastNode
 
 import java.time.Duration;
-import java.util.*;
-import node.*;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import node.Node;
+import node.Request;
 import tools.jackson.databind.JsonNode;
 
 /**
- * 3d: Broadcast with few messages. Each node tells a hub at once what its clients tell it, and the hub tells everybody, at most
- * once a period. Where the hub does not answer two nodes in time, the second takes its place, and all follow who hear of it.
+ * Stage 3d: efficient broadcast with a star topology and batching.
  *
- * <p>Each node logs what its clients tell it, so the lengths of all logs say what a node has (a version vector). Every message
- * carries them, and is an acknowledgement too. A node cares that its hub has all it has, and a hub that everybody has: who does
- * not show it in time is asked, and both give what the other lacks (anti-entropy: Demers et al., 1987).
+ * <p>The first node is the hub, and the others are leaves. A leaf forwards each new value to the hub at once. The hub
+ * collects values and sends each leaf one batch per interval, so its cost depends on time and not on the number of
+ * broadcasts.
+ *
+ * <p>Each batch is retried until it is acknowledged, so a partition delays values but loses none. While the hub is
+ * unreachable, no value spreads.
  */
-class BroadcastNode extends Node {
+final class BroadcastNode extends Node {
+    // tag::intervals[]
+    /** Worst-case latency is two hops (200 ms) plus one interval, and the limit is 600 ms. */
+    private static final Duration HUB_INTERVAL = Duration.ofMillis(330);
+    // end::intervals[]
+
+    // tag::messages[]
     record Topology() implements Request<TopologyOk> {}
 
     record TopologyOk() {}
@@ -29,120 +43,77 @@ class BroadcastNode extends Node {
     record Read() implements Request<ReadOk> {}
 
     record ReadOk(Set<JsonNode> messages) {}
+    // end::messages[]
+
+    // tag::gossip[]
+    record Gossip(List<JsonNode> values) implements Request<GossipOk> {}
+
+    record GossipOk() {}
+    // end::gossip[]
 
     // tag::state[]
-    /** How long the teller's logs are, and the ends that its hearer lacks. Told, or asked for: then the hearer answers alike. */
-    record News(Map<String, Integer> lengths, Map<String, List<JsonNode>> ends) implements Notice, Request<News> {}
-
-    record AskFor(String peer) implements Notice {} // whom one cannot reach, another may
-
     private final Set<JsonNode> seen = new LinkedHashSet<>();
-    private final Map<String, List<JsonNode>> logs = new HashMap<>(); // by node and life
-    private final Map<String, Map<String, Integer>> known = new HashMap<>(); // the lengths that each peer last told
-    private final List<JsonNode> own = new ArrayList<>(); // this node's log in this life
-    private int view; // says who the hub is; the greatest wins
-    private boolean telling; // as the hub it has told all, and its next turn is to come
+
+    /** For each neighbour, the values that have not been sent to it yet. */
+    private final Map<String, List<JsonNode>> outboxes = new HashMap<>();
     // end::state[]
 
+    // tag::handlers[]
     BroadcastNode() {
-        whenInitialised(() -> logs.put(id() + "-" + Integer.toHexString(random().nextInt()), own));
-        on(Topology.class, m -> new TopologyOk());
-        on(Read.class, m -> new ReadOk(seen));
-        on(Broadcast.class, m -> {
-            if (seen.add(m.message()) && own.add(m.message())) spread(); // then answer
+        on(Topology.class, request -> new TopologyOk());
+        on(Read.class, request -> new ReadOk(seen));
+        on(Broadcast.class, (request, client) -> {
+            accept(request.message(), client);
+            if (!isHub()) {
+                flush();
+            }
             return new BroadcastOk();
         });
-        on(News.class, (news, from) -> {
-            learn(from, news);
-            return newsFor(from);
+        on(Gossip.class, (gossip, sender) -> {
+            gossip.values().forEach(value -> accept(value, sender));
+            return new GossipOk();
         });
-        on(AskFor.class, (m, from) -> {
-            boolean isSilent = ask(from, true) & !ask(m.peer(), true); // both are asked; two silent: a slow network?
-            if (isSilent && hub(view).equals(m.peer())) while (!hub(view).equals(id())) view++; // two asked in vain
-        });
-        atMostEvery(Duration.ofSeconds(2), () -> go(() -> check(lengths()))); // on a slow network they overlap
-        every(Duration.ZERO, () -> doubtSilence(lengths()));
+        every(HUB_INTERVAL, this::flush);
     }
+    // end::handlers[]
 
-    private String hub(int view) {
-        return nodes().get(Math.floorMod(view, nodes().size()));
-    }
-
-    private Map<String, Integer> lengths() {
-        var lengths = new HashMap<>(Map.of("view", view)); // it grows, and is compared, like a log
-        logs.forEach((name, log) -> lengths.put(name, log.size()));
-        return lengths;
-    }
-
-    // tag::learn[]
-    private News newsFor(String peer) {
-        var has = known.getOrDefault(peer, known.getOrDefault(hub(view), Map.of())); // or what the hub has, we guess
-        var ends = new HashMap<>(logs);
-        ends.keySet().removeIf(n -> has.getOrDefault(n, -1) >= logs.get(n).size());
-        ends.replaceAll((name, log) -> log.subList(has.getOrDefault(name, 0), log.size()));
-        return new News(lengths(), ends);
-    }
-
-    private void learn(String from, News news) {
-        known.put(from, news.lengths());
-        view = Math.max(view, news.lengths().get("view"));
-        int before = seen.size();
-        news.ends().forEach((name, end) -> {
-            var log = logs.computeIfAbsent(name, n -> new ArrayList<>());
-            int had = news.lengths().get(name) - end.size(); // as the teller thinks; it may have been an earlier life
-            if (had > log.size()) return;
-            end.stream().skip(log.size() - had).forEach(log::add);
-            seen.addAll(end);
-        });
-        if (seen.size() > before && !from.equals(hub(view)) && !telling) go(this::spread);
-        if (isBehind(lengths(), news.lengths())) go(() -> ask(from, false)); // for what an earlier life had
-    }
-    // end::learn[]
-
-    // tag::spread[]
-    Duration period = Duration.ofMillis(350); // a value waits half of it in the mean; a variant has another one
-
-    private void spread() {
-        boolean isHub = hub(view).equals(id());
-        var next = hub(isHub ? view + 1 : view); // who hears at once: the hub, and from the hub the next node
-        for (var peer : peers()) if (peer.equals(next) || isHub && !telling) send(peer, newsFor(peer));
-        if (!isHub || telling) return;
-        var told = lengths();
-        telling = true;
-        after(period, () -> {
-            telling = false;
-            if (!told.equals(lengths())) spread();
-        });
-    }
-
-    private void check(Map<String, Integer> had) { // who has not shown after a while that it has this is asked
-        var timeout = hub(view).equals(id()) ? medianTimeout(News.class) : timeout(hub(view), News.class);
-        sleep(Duration.ofMillis(Math.min(timeout.toMillis(), 5_000))); // better to ask in vain than to repair late
-        for (var peer : hub(view).equals(id()) ? peers() : List.of(hub(view)))
-            if (isBehind(known.getOrDefault(peer, Map.of()), had)) go(() -> ask(peer, false));
-    }
-
-    private static boolean isBehind(Map<String, Integer> one, Map<String, Integer> other) {
-        return other.keySet().stream().anyMatch(log -> one.getOrDefault(log, -1) < other.get(log));
-    }
-
-    private void doubtSilence(Map<String, Integer> had) { // a hub that has died while telling all is silent too
-        sleep(Duration.ofSeconds(10));
-        var next = hub(nodes().indexOf(id()) + (hub(view - 1).equals(id()) ? 2 : 1)); // in the ring of the leaves
-        if (had.equals(lengths()) && !next.equals(id()) && !had.equals(known.get(next))) ask(next, false);
-        else if (!had.equals(lengths()) && !hub(view).equals(id())) known.remove(next); // it has heard the hub since
-    }
-
-    private boolean ask(String peer, boolean isForAnother) { // whether it answers
-        try { // measured by its own answers, a hub could get ever slower
-            learn(peer, rpc(peer, newsFor(peer), timeoutOfOthers(hub(view), News.class)));
-            return true;
-        } catch (RpcError e) {
-            if (!isForAnother) send(peers().get(random().nextInt(peers().size())), new AskFor(peer));
-            return false;
+    // tag::batching[]
+    /** Records a value and, if it is new, queues it for every neighbour except the one it came from. */
+    private void accept(JsonNode value, String source) {
+        boolean isNew = seen.add(value);
+        if (!isNew) {
+            return;
+        }
+        for (var neighbour : neighbours()) {
+            if (!neighbour.equals(source)) {
+                outboxes.computeIfAbsent(neighbour, unused -> new ArrayList<>()).add(value);
+            }
         }
     }
-    // end::spread[]
+
+    /** Sends each outbox as one batch. Duplicates are harmless because {@code seen} is a set. */
+    private void flush() {
+        outboxes.forEach((neighbour, batch) -> {
+            var gossip = new Gossip(batch);
+            go(() -> retry(() -> rpc(neighbour, gossip)));
+        });
+        outboxes.clear();
+    }
+    // end::batching[]
+
+    // tag::star[]
+    private List<String> neighbours() {
+        return isHub() ? peers() : List.of(hub());
+    }
+
+    private String hub() {
+        return nodes().getFirst();
+    }
+
+    private boolean isHub() {
+        return id().equals(hub());
+    }
+    // end::star[]
 
     void main() {
         serve();

@@ -6,30 +6,29 @@
 //MAIN CounterNode
 
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import kv.Kv;
-import node.Loop;
+import node.Mutex;
 import node.Node;
 import node.Request;
-import node.RpcError;
 
 /**
- * 4: A counter on seq-kv. Each node keeps the sum of its own adds there, under its own name. Nobody else writes it, so no add is
- * lost to another. An add is acknowledged when seq-kv has it; those that come meanwhile go together in the next write.
+ * Stage 4: a grow-only counter (G-counter) on the sequentially consistent store, seq-kv.
  *
- * <p>Nobody reads another's sum there, since seq-kv may show an old one for ever. Nodes tell each other. Of two sums of a node
- * the greater one counts, so a message may come late or twice. A read is answered at once from what the node knows, whoever is
- * cut off, and a node that starts anew finds its own sum under its name. That is why this is the answer, and not the cheaper
- * variants/4-in-memory.java, which forgets what it has acknowledged when it crashes.
+ * <p>Each node has its own key, which holds the sum of the adds that this node received. Nodes never write each other's
+ * keys, so they never conflict. The counter's value is the sum over all keys.
+ *
+ * <p>A node answers reads from a local copy of the sums, which it refreshes in the background. A sum only grows, so of
+ * two versions the larger is the newer: merging by maximum makes stale and reordered replies harmless.
+ *
+ * <p>An add is acknowledged only once seq-kv has it, so a crash loses nothing that was acknowledged.
  */
-class CounterNode extends Node {
-    /** A node tells one other in that time: the longer, the fewer messages, and the older the sums that a client reads. */
-    private static final Duration PERIOD = Duration.ofSeconds(1);
+final class CounterNode extends Node {
+    /** A read can miss the adds that other nodes received during the last interval. */
+    private static final Duration REFRESH_INTERVAL = Duration.ofSeconds(1);
 
+    // tag::messages[]
     record Add(long delta) implements Request<AddOk> {}
 
     record AddOk() {}
@@ -37,111 +36,83 @@ class CounterNode extends Node {
     record Read() implements Request<ReadOk> {}
 
     record ReadOk(long value) {}
-
-    /** What a node knows. The answer is the same of the other one. */
-    record Sums(Map<String, Long> byNode) implements Request<Sums> {}
-
-    /**
-     * One node's sum in seq-kv.
-     *
-     * @param write the name of the write that left it. No two are equal, so a compare-and-set that comes late or twice finds
-     *     another value than it expects, and does nothing
-     */
-    record Share(long sum, String write) {}
+    // end::messages[]
 
     // tag::state[]
-    final Kv<Share> kv = new Kv<>(this, Kv.SEQ, Share.class);
-    final Map<String, Long> sums = new TreeMap<>(); // by node, as far as seq-kv has them
-    private final Map<String, Map<String, Long>> known = new HashMap<>(); // the sums that each peer last told
-    private Share own = new Share(0, "none");
-    private long notStored; // the sum of the adds that wait
-    // end::state[]
-    private List<Loop.Await<Void>> waiting = new ArrayList<>();
-    private boolean storing;
-    private int distance = 1; // in the ring of all nodes, to the one that is told next
+    /** The value of a node's key: its sum, and the unique ID of the write that stored it. */
+    record Slot(long sum, String writeId) {}
 
+    private final Kv<Slot> slots = new Kv<>(this, Kv.SEQ, Slot.class);
+    private final Kv<String> scratch = new Kv<>(this, Kv.SEQ, String.class);
+
+    /** For each node, the largest sum seen so far. */
+    private final Map<String, Long> sums = new HashMap<>();
+
+    /** The last known value of this node's key. Only the holder of {@code ownSlotLock} uses it. */
+    private Slot ownSlot = new Slot(0, "none");
+
+    private final Mutex ownSlotLock = new Mutex(this);
+    // end::state[]
+
+    // tag::handlers[]
     CounterNode() {
-        // tag::handlers[]
-        on(Add.class, m -> {
-            notStored += m.delta();
-            if (m.delta() != 0) store();
+        on(Add.class, request -> {
+            ownSlotLock.run(() -> addToOwnSlot(request.delta()));
             return new AddOk();
         });
-        on(Read.class, m -> new ReadOk(value()));
-        // end::handlers[]
-        on(Sums.class, (m, from) -> {
-            learn(from, m);
-            return new Sums(sums);
-        });
-        whenInitialised(() -> {
-            known.put(id(), sums); // a node alone is its own next
-            go(this::store); // of nothing: it finds what an earlier life has stored
-            every(PERIOD, () -> go(() -> tell(next())));
-        });
+        on(Read.class, request -> new ReadOk(total()));
+        every(REFRESH_INTERVAL, this::refresh);
     }
 
-    /** What a client reads; a variant asks the store first. */
-    long value() {
+    private long total() {
         return sums.values().stream().mapToLong(Long::longValue).sum();
     }
 
-    /** Returns when all adds so far are in seq-kv. */
-    void store() {
-        Loop.Await<Void> stored = promise();
-        waiting.add(stored);
-        if (!storing) go(this::storeAll);
-        storing = true;
-        stored.get();
+    private void merge(String node, Slot slot) {
+        sums.merge(node, slot.sum(), Math::max);
     }
+    // end::handlers[]
 
-    // tag::store[]
-    private void storeAll() {
-        while (!waiting.isEmpty()) {
-            var group = waiting;
-            waiting = new ArrayList<>();
-            long delta = notStored;
-            var write = Long.toHexString(random().nextLong()) + Long.toHexString(random().nextLong());
-            own = retry(() -> tryToStore(delta, write));
-            notStored -= delta;
-            sums.put(id(), own.sum());
-            group.forEach(stored -> stored.complete(null));
+    // tag::add[]
+    /**
+     * Adds {@code delta} exactly once. The compare-and-set can fail for two reasons: an earlier copy of the same
+     * request has already succeeded, or this node has restarted and {@code ownSlot} is out of date. The stored write ID
+     * tells which.
+     */
+    private void addToOwnSlot(long delta) {
+        String writeId = uniqueId();
+        while (!ownSlot.writeId().equals(writeId)) {
+            var updated = new Slot(ownSlot.sum() + delta, writeId);
+            boolean succeeded = retry(() -> slots.casOrCreate(id(), ownSlot, updated));
+            if (succeeded) {
+                ownSlot = updated;
+            } else {
+                ownSlot = retry(() -> slots.read(id())).orElse(ownSlot);
+            }
         }
-        storing = false;
+        merge(id(), ownSlot);
     }
-    // end::store[]
+    // end::add[]
 
-    // tag::cas[]
-    private Share tryToStore(long delta, String write) {
-        var next = new Share(own.sum() + delta, write);
-        if (kv.casOrCreate(id(), own, next)) return next;
-        own = kv.read(id()).orElseThrow(); // up to date: the last one to write this key was this node
-        if (own.write().equals(write)) return own; // by an attempt whose answer did not come
-        throw new RpcError(RpcError.TEMPORARILY_UNAVAILABLE, "an earlier life of this node has written " + own);
+    // tag::refresh[]
+    /**
+     * Reads every node's key. seq-kv may keep serving old values to a node that only reads, but never a state from
+     * before that node's own last write. So the node first writes a value that nobody needs.
+     */
+    private void refresh() {
+        retry(() -> {
+            scratch.write("scratch", uniqueId());
+            for (var node : nodes()) {
+                slots.read(node).ifPresent(slot -> merge(node, slot));
+            }
+            return null;
+        });
     }
-    // end::cas[]
+    // end::refresh[]
 
-    // tag::tell[]
-    /** The next node in the ring, in the next turn the one after it, and so on. What one hears it passes on. */
-    private String next() {
-        var next = nodes().get((nodes().indexOf(id()) + distance) % nodes().size());
-        distance = distance < peers().size() ? distance + 1 : 1;
-        return next;
+    private String uniqueId() {
+        return Long.toHexString(random().nextLong());
     }
-
-    void tell(String peer) {
-        if (sums.equals(known.get(peer))) return;
-        try {
-            learn(peer, rpc(peer, new Sums(sums)));
-        } catch (RpcError e) {
-            // A later turn is the next try.
-        }
-    }
-
-    private void learn(String peer, Sums told) {
-        known.put(peer, told.byNode());
-        told.byNode().forEach((node, sum) -> sums.merge(node, sum, Math::max));
-    }
-    // end::tell[]
 
     void main() {
         serve();

@@ -15,15 +15,16 @@ import node.Request;
 import tools.jackson.databind.JsonNode;
 
 /**
- * 5a: Logs on one node. Each key has a list, and a message's offset is its place in it.
+ * Stage 5a: a Kafka-style log on a single node.
  *
- * <p>A poll answers with a page of each log and costs no more however long the log is: who wants the rest polls again from
- * there. A committed offset only moves on, whoever commits, and in whatever order.
+ * <p>Each key has an append-only list, and a message's offset is its index in that list. Polling removes nothing: each
+ * consumer keeps its own position, and can store it on the node as a committed offset.
  */
 final class LogNode extends Node {
-    /** The most messages of one key in an answer. */
-    private static final int PAGE = 1000;
+    /** The maximum number of messages per key in the reply to a poll. A client polls again for the rest. */
+    private static final int PAGE_SIZE = 1000;
 
+    // tag::messages[]
     record Send(String key, JsonNode msg) implements Request<SendOk> {}
 
     record SendOk(long offset) {}
@@ -32,7 +33,7 @@ final class LogNode extends Node {
 
     record PollOk(Map<String, List<Entry>> msgs) {}
 
-    /** Written as {@code [offset, msg]}. */
+    /** On the wire: {@code [offset, msg]}. */
     @JsonFormat(shape = JsonFormat.Shape.ARRAY)
     record Entry(long offset, JsonNode msg) {}
 
@@ -43,41 +44,70 @@ final class LogNode extends Node {
     record ListCommittedOffsets(List<String> keys) implements Request<ListCommittedOffsetsOk> {}
 
     record ListCommittedOffsetsOk(Map<String, Long> offsets) {}
+    // end::messages[]
 
     // tag::handlers[]
     private final Map<String, List<Entry>> logs = new HashMap<>();
     private final Map<String, Long> committed = new HashMap<>();
 
     LogNode() {
-        on(Send.class, m -> {
-            var log = logs.computeIfAbsent(m.key(), key -> new ArrayList<>());
-            log.add(new Entry(log.size(), m.msg()));
-            return new SendOk(log.size() - 1);
-        });
-        on(Poll.class, m -> {
-            var msgs = new TreeMap<String, List<Entry>>();
-            m.offsets().forEach((key, offset) -> msgs.put(key, page(logs.getOrDefault(key, List.of()), offset)));
-            msgs.values().removeIf(List::isEmpty); // Jepsen's analysis needs a message of each key that it finds here
-            return new PollOk(msgs);
-        });
-        on(CommitOffsets.class, m -> {
-            m.offsets().forEach((key, offset) -> committed.merge(key, offset, Math::max));
+        on(Send.class, request -> new SendOk(append(request.key(), request.msg())));
+        on(Poll.class, request -> new PollOk(read(request.offsets())));
+        on(CommitOffsets.class, request -> {
+            commit(request.offsets());
             return new CommitOffsetsOk();
         });
-        on(ListCommittedOffsets.class, m -> {
-            var offsets = new TreeMap<String, Long>();
-            for (var key : m.keys()) if (committed.containsKey(key)) offsets.put(key, committed.get(key));
-            return new ListCommittedOffsetsOk(offsets);
-        });
+        on(ListCommittedOffsets.class, request -> new ListCommittedOffsetsOk(committedOffsets(request.keys())));
     }
     // end::handlers[]
 
-    // tag::page[]
-    private static List<Entry> page(List<Entry> log, long offset) {
-        int from = Math.clamp(offset, 0, log.size());
-        return log.subList(from, Math.min(from + PAGE, log.size()));
+    // tag::append[]
+    /** Appends a message and returns its offset. */
+    private long append(String key, JsonNode msg) {
+        var log = logs.computeIfAbsent(key, unused -> new ArrayList<>());
+        long offset = log.size();
+        log.add(new Entry(offset, msg));
+        return offset;
     }
-    // end::page[]
+    // end::append[]
+
+    // tag::read[]
+    /** Returns a page of each log, starting at the given offset. Keys with no messages there are left out. */
+    private Map<String, List<Entry>> read(Map<String, Long> offsets) {
+        var pages = new TreeMap<String, List<Entry>>();
+        offsets.forEach((key, offset) -> {
+            var page = page(key, offset);
+            if (!page.isEmpty()) {
+                pages.put(key, page);
+            }
+        });
+        return pages;
+    }
+
+    private List<Entry> page(String key, long offset) {
+        var log = logs.getOrDefault(key, List.of());
+        int from = Math.clamp(offset, 0, log.size());
+        int to = Math.min(from + PAGE_SIZE, log.size());
+        return List.copyOf(log.subList(from, to));
+    }
+    // end::read[]
+
+    // tag::commit[]
+    /** A committed offset only moves forwards, so a late or repeated commit is harmless. */
+    private void commit(Map<String, Long> offsets) {
+        offsets.forEach((key, offset) -> committed.merge(key, offset, Math::max));
+    }
+
+    private Map<String, Long> committedOffsets(List<String> keys) {
+        var offsets = new TreeMap<String, Long>();
+        for (var key : keys) {
+            if (committed.containsKey(key)) {
+                offsets.put(key, committed.get(key));
+            }
+        }
+        return offsets;
+    }
+    // end::commit[]
 
     void main() {
         serve();

@@ -2,26 +2,43 @@
 //JAVA 25+
 //DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../shared/node/*.java
-//SOURCES ../shared/kv/*.java
 //MAIN LogNode
 
 import com.fasterxml.jackson.annotation.JsonFormat;
 import java.time.Duration;
-import java.util.*;
-import kv.Incarnation;
-import node.*;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import node.Node;
+import node.Request;
 import tools.jackson.databind.JsonNode;
 
 /**
- * 5c: Logs in one order that nobody has to be asked for. Each node takes every key's messages, with offsets by a Lamport clock:
- * greater than all that it knows of, and no other node's. A poll must not show a message while an earlier one may turn up. So
- * nodes promise that what they take later comes later, and polls see what lies below the least promise: the stable prefix. News
- * and promises go through a hub, the first node. What a node has not yet told dies with it; the stage ends none.
+ * Stage 5c: an efficient Kafka-style log, with Lamport offsets and a stable prefix.
+ *
+ * <p>Every node accepts sends for every key and replies at once. It makes the offset from its Lamport clock (a counter
+ * that ticks for each send and catches up with every clock value it receives) and its own position in the node list. So
+ * no two nodes choose the same offset, and all nodes sort the messages in the same order.
+ *
+ * <p>A poll must not return offset 9 while offset 8 may still be on its way, because the client would skip 8. Once per
+ * interval, each node therefore sends every peer its new messages together with its clock. That clock is a promise:
+ * "you now have all my messages up to this time". The smallest promise gives the watermark. Nothing new can appear
+ * below the watermark, and polls return only that stable prefix of the log.
+ *
+ * <p>During a partition, sends still succeed, but the watermark stops, so polls return nothing new. Everything is in
+ * memory: this solution does not survive a crash.
  */
 final class LogNode extends Node {
-    private static final Duration PERIOD = Duration.ofMillis(70); // or a round trip; most messages show after two
-    private static final long EPOCH = 1_000_000_000_000L; // a node that begins anew takes all clocks to the next
+    /** A message is visible everywhere after two intervals at most: one to reach the peers, one for their promises. */
+    private static final Duration SYNC_INTERVAL = Duration.ofMillis(100);
 
+    /** The maximum number of messages per key in the reply to a poll. A client polls again for the rest. */
+    private static final int PAGE_SIZE = 1000;
+
+    // tag::messages[]
     record Send(String key, JsonNode msg) implements Request<SendOk> {}
 
     record SendOk(long offset) {}
@@ -30,7 +47,8 @@ final class LogNode extends Node {
 
     record PollOk(Map<String, List<Entry>> msgs) {}
 
-    @JsonFormat(shape = JsonFormat.Shape.ARRAY) // [offset, msg]
+    /** On the wire: {@code [offset, msg]}. */
+    @JsonFormat(shape = JsonFormat.Shape.ARRAY)
     record Entry(long offset, JsonNode msg) {}
 
     record CommitOffsets(Map<String, Long> offsets) implements Request<CommitOffsetsOk> {}
@@ -40,109 +58,146 @@ final class LogNode extends Node {
     record ListCommittedOffsets(List<String> keys) implements Request<ListCommittedOffsetsOk> {}
 
     record ListCommittedOffsetsOk(Map<String, Long> offsets) {}
+    // end::messages[]
 
-    // tag::clients[]
-    @JsonFormat(shape = JsonFormat.Shape.ARRAY) // no names: the hub writes each event once for every leaf
-    record Event(String key, long offset, boolean isCommit, JsonNode msg) {}
+    // tag::state[]
+    record Append(String key, long offset, JsonNode msg) {}
 
-    /** With these the sender has told so many events, and heard so many; no other message comes up to {@code promise}. */
-    record News(List<Event> events, int told, int heard, long promise, long clock) implements Request<News> {}
+    /** What the sender's clients did since its previous sync, and the sender's clock. */
+    record Sync(List<Append> appends, Map<String, Long> commits, long clock) implements Request<SyncOk> {}
 
-    private final class Link { // between the hub and a leaf, for one epoch
-        final Queue<Event> outbox = new LinkedList<>(List.of(logs, commits).stream()
-                .flatMap(byKey -> byKey.values().stream())
-                .flatMap(log -> log.values().stream())
-                .toList()); // all there is, and then all that comes, until the other end has heard it
-        int delivered, heard; // how many events have left this outbox, and have come from the other end's
-        long ourPromise = Long.MIN_VALUE, theirPromise = -1;
+    record SyncOk() {}
+
+    /** What this node tracks about one other node. */
+    private static final class Peer {
+        final List<Append> unsentAppends = new ArrayList<>();
+        final Map<String, Long> unsentCommits = new HashMap<>();
+
+        /** All of the peer's messages up to this Lamport time have arrived here. */
+        long promisedTime;
     }
 
-    private final Map<String, TreeMap<Long, Event>> logs = new TreeMap<>(), commits = new TreeMap<>();
-    private final Map<String, Link> links = new TreeMap<>();
-    private long clock, stable, birth = Long.MAX_VALUE; // offsets: greatest known, last to show, where this life began
-    private boolean hubHasAsked; // in this period: then a leaf need not
+    private final Map<String, NavigableMap<Long, Entry>> logs = new HashMap<>();
+    private final Map<String, Long> committed = new HashMap<>();
+    private final Map<String, Peer> peersByName = new HashMap<>();
+    private long clock;
+    // end::state[]
 
+    // tag::handlers[]
     LogNode() {
-        on(Send.class, m -> {
-            while (stable < birth) sleep(PERIOD);
-            clock = (clock / nodes().size() + 1) * nodes().size() + nodes().indexOf(id());
-            keep(new Event(m.key(), clock, false, m.msg()), null);
-            return new SendOk(clock);
-        });
-        on(Poll.class, m -> {
-            while (stable < birth) sleep(PERIOD);
-            var msgs = new TreeMap<String, List<Entry>>();
-            m.offsets().forEach((key, from) -> {
-                var shown = logs.getOrDefault(key, new TreeMap<>()).subMap(from, Math.max(from, stable + 1));
-                var page = shown.values().stream().limit(1000).map(event -> new Entry(event.offset(), event.msg()));
-                if (!shown.isEmpty()) msgs.put(key, page.toList());
-            });
-            return new PollOk(msgs);
-        });
-        // end::clients[]
-        on(CommitOffsets.class, m -> {
-            m.offsets().forEach((key, offset) -> keep(new Event(key, offset, true, null), null));
+        on(Send.class, request -> new SendOk(append(request.key(), request.msg())));
+        on(Poll.class, request -> new PollOk(read(request.offsets())));
+        on(CommitOffsets.class, request -> {
+            commit(request.offsets());
+            for (var peer : peersByName.values()) {
+                peer.unsentCommits.putAll(committedOffsets(request.offsets().keySet()));
+            }
             return new CommitOffsetsOk();
         });
-        on(ListCommittedOffsets.class, m -> {
-            while (stable < birth) sleep(PERIOD);
-            var offsets = new TreeMap<String, Long>();
-            for (var key : m.keys())
-                if (commits.containsKey(key)) offsets.put(key, commits.get(key).lastKey());
-            return new ListCommittedOffsetsOk(offsets);
+        on(ListCommittedOffsets.class, request -> new ListCommittedOffsetsOk(committedOffsets(request.keys())));
+        on(Sync.class, this::receiveSync);
+        whenInitialised(() -> {
+            for (var name : peers()) {
+                peersByName.put(name, new Peer());
+                every(SYNC_INTERVAL, () -> sendSync(name));
+            }
         });
-        on(News.class, (news, from) -> {
-            while (links.isEmpty()) sleep(PERIOD);
-            hubHasAsked = from.equals(nodes().getFirst());
-            learn(from, news);
-            return newsFor(links.get(from));
+    }
+    // end::handlers[]
+
+    // tag::append[]
+    /** Appends a message and returns its offset. With two nodes, n0 uses the even offsets and n1 the odd ones. */
+    private long append(String key, JsonNode msg) {
+        clock++;
+        long offset = clock * nodes().size() + nodes().indexOf(id());
+        var append = new Append(key, offset, msg);
+        store(append);
+        for (var peer : peersByName.values()) {
+            peer.unsentAppends.add(append);
+        }
+        return offset;
+    }
+
+    private void store(Append append) {
+        var log = logs.computeIfAbsent(append.key(), unused -> new TreeMap<>());
+        log.put(append.offset(), new Entry(append.offset(), append.msg()));
+    }
+    // end::append[]
+
+    // tag::sync[]
+    /**
+     * Sends one sync and waits until it is acknowledged; only then does {@code every} schedule the next. So a promise
+     * cannot overtake the messages that it covers. An empty sync is sent too, because the peer needs the clock.
+     */
+    private void sendSync(String name) {
+        var peer = peersByName.get(name);
+        var sync = new Sync(List.copyOf(peer.unsentAppends), new TreeMap<>(peer.unsentCommits), clock);
+        peer.unsentAppends.clear();
+        peer.unsentCommits.clear();
+        retry(() -> rpc(name, sync));
+    }
+
+    /** Every step is idempotent, so a sync that arrives twice or late does no harm. */
+    private SyncOk receiveSync(Sync sync, String sender) {
+        var peer = peersByName.get(sender);
+        peer.promisedTime = Math.max(peer.promisedTime, sync.clock());
+        clock = Math.max(clock, sync.clock());
+        sync.appends().forEach(this::store);
+        commit(sync.commits());
+        return new SyncOk();
+    }
+    // end::sync[]
+
+    // tag::watermark[]
+    /** Returns the lowest offset at which a message may still appear. */
+    private long watermark() {
+        long stableTime = clock;
+        for (var peer : peersByName.values()) {
+            stableTime = Math.min(stableTime, peer.promisedTime);
+        }
+        return (stableTime + 1) * nodes().size();
+    }
+    // end::watermark[]
+
+    // tag::read[]
+    /** Returns a page of each log, starting at the given offset. Keys with no messages there are left out. */
+    private Map<String, List<Entry>> read(Map<String, Long> offsets) {
+        var pages = new TreeMap<String, List<Entry>>();
+        offsets.forEach((key, offset) -> {
+            var page = page(key, offset);
+            if (!page.isEmpty()) {
+                pages.put(key, page);
+            }
         });
-        whenInitialised(() -> go(() -> {
-            clock = birth = Incarnation.of(this) * EPOCH;
-            for (var peer : peers()) if (List.of(id(), peer).contains(nodes().getFirst())) links.put(peer, new Link());
-            var period = id().equals(nodes().getFirst()) ? PERIOD : PERIOD.plusMillis(5); // the hub comes first
-            links.keySet().forEach(peer -> atMostEvery(period, () -> exchange(peer, links.get(peer))));
-            if (links.isEmpty()) stable = Long.MAX_VALUE - 1; // nothing turns up at a node alone
-        }));
+        return pages;
     }
 
-    // tag::exchange[]
-    private void exchange(String peer, Link link) {
-        long promise = newsFor(link).promise();
-        boolean isDue = !hubHasAsked && (!link.outbox.isEmpty() || promise > link.ourPromise);
-        hubHasAsked = false;
-        if (!isDue) return;
-        learn(peer, retry(() -> rpc(peer, newsFor(links.get(peer)))));
-        link.ourPromise = promise;
+    private List<Entry> page(String key, long offset) {
+        long watermark = watermark();
+        if (!logs.containsKey(key) || offset >= watermark) {
+            return List.of();
+        }
+        var stableEntries = logs.get(key).subMap(offset, watermark).values();
+        return stableEntries.stream().limit(PAGE_SIZE).toList();
+    }
+    // end::read[]
+
+    // tag::commit[]
+    /** A committed offset only moves forwards, so a late or repeated commit is harmless. */
+    private void commit(Map<String, Long> offsets) {
+        offsets.forEach((key, offset) -> committed.merge(key, offset, Math::max));
     }
 
-    private News newsFor(Link link) {
-        var events = link.outbox.stream().limit(10_000).toList(); // the rest goes a period later
-        long promise = events.size() < link.outbox.size() ? -1 : clock;
-        for (var other : links.values()) if (other != link) promise = Math.min(promise, other.theirPromise);
-        return new News(events, link.delivered + events.size(), link.heard, promise, clock);
+    private Map<String, Long> committedOffsets(Iterable<String> keys) {
+        var offsets = new TreeMap<String, Long>();
+        for (var key : keys) {
+            if (committed.containsKey(key)) {
+                offsets.put(key, committed.get(key));
+            }
+        }
+        return offsets;
     }
-
-    private void learn(String from, News news) {
-        if (news.clock() / EPOCH < clock / EPOCH) return; // told by a life that has ended, perhaps
-        if (news.clock() / EPOCH > clock / EPOCH) links.replaceAll((peer, old) -> new Link());
-        var link = links.get(from);
-        news.events().forEach(event -> keep(event, link));
-        link.heard = Math.max(link.heard, news.told());
-        for (; link.delivered < news.heard(); link.delivered++) link.outbox.remove();
-        link.theirPromise = Math.max(link.theirPromise, news.promise());
-        clock = Math.max(clock, news.clock()) + news.events().size() * (links.size() - 1L); // a hub runs ahead
-        stable = Math.max(stable, Math.min(link.theirPromise, newsFor(link).promise())); // both sides: all nodes
-    }
-
-    private void keep(Event event, Link from) {
-        var log = (event.isCommit() ? commits : logs).computeIfAbsent(event.key(), key -> new TreeMap<>());
-        if (event.isCommit() ? log.ceilingKey(event.offset()) != null : log.containsKey(event.offset())) return;
-        if (event.isCommit()) log.clear(); // only the greatest counts: to read and commit costs no memory
-        log.put(event.offset(), event);
-        for (var link : links.values()) if (link != from) link.outbox.add(event);
-    }
-    // end::exchange[]
+    // end::commit[]
 
     void main() {
         serve();

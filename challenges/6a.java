@@ -5,7 +5,9 @@
 //MAIN TransactionNode
 
 import com.fasterxml.jackson.annotation.JsonFormat;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import node.Node;
@@ -15,46 +17,62 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.NullNode;
 
 /**
- * 6a: Transactions on one node. A handler that never awaits runs alone, so each transaction has the store to itself: they are
- * serializable with no further effort. Writes wait until the whole transaction has been read, so that a bad one leaves no trace.
+ * Stage 6a: transactions on a single node.
+ *
+ * <p>A node runs one handler at a time, and this handler never awaits. So transactions run one after another, which
+ * makes them serializable without any locks.
  */
 final class TransactionNode extends Node {
+    // tag::messages[]
     record Txn(List<Op> txn) implements Request<TxnOk> {}
 
     record TxnOk(List<Op> txn) {}
 
-    /** Written as {@code [f, k, v]}. */
+    /** A read or a write. On the wire: {@code ["r", key, null]} or {@code ["w", key, value]}. */
     @JsonFormat(shape = JsonFormat.Shape.ARRAY)
-    record Op(String f, JsonNode k, JsonNode v) {}
+    record Op(String kind, JsonNode key, JsonNode value) {}
+    // end::messages[]
 
-    // tag::txn[]
+    // tag::handlers[]
     private final Map<JsonNode, JsonNode> store = new HashMap<>();
 
     TransactionNode() {
-        on(Txn.class, m -> {
-            var writes = new HashMap<JsonNode, JsonNode>();
-            var done = m.txn().stream().map(op -> carryOut(op, writes)).toList();
-            store.putAll(writes);
-            return new TxnOk(done);
-        });
+        on(Txn.class, this::execute);
     }
-    // end::txn[]
+    // end::handlers[]
 
-    // tag::carry-out[]
-    private Op carryOut(Op op, Map<JsonNode, JsonNode> writes) {
-        switch (op.f()) {
-            case "r" -> {
-                var stored = store.getOrDefault(op.k(), NullNode.instance);
-                return new Op("r", op.k(), writes.getOrDefault(op.k(), stored));
+    // tag::execute[]
+    /** Runs a transaction. Its writes stay in a private buffer until the end, so a malformed one changes nothing. */
+    private TxnOk execute(Txn request) {
+        var buffer = new LinkedHashMap<JsonNode, JsonNode>();
+        var results = new ArrayList<Op>();
+        for (var op : request.txn()) {
+            switch (op.kind()) {
+                case "r" -> {
+                    var value = buffer.getOrDefault(op.key(), read(op.key()));
+                    results.add(new Op("r", op.key(), value));
+                }
+                case "w" -> {
+                    buffer.put(op.key(), op.value());
+                    results.add(op);
+                }
+                default -> throw new RpcError(RpcError.MALFORMED_REQUEST, "unknown operation \"" + op.kind() + "\"");
             }
-            case "w" -> {
-                writes.put(op.k(), op.v());
-                return op;
-            }
-            default -> throw new RpcError(RpcError.MALFORMED_REQUEST, "no operation \"" + op.f() + "\"");
         }
+        commit(buffer);
+        return new TxnOk(results);
     }
-    // end::carry-out[]
+    // end::execute[]
+
+    // tag::commit[]
+    private JsonNode read(JsonNode key) {
+        return store.getOrDefault(key, NullNode.instance);
+    }
+
+    private void commit(Map<JsonNode, JsonNode> buffer) {
+        store.putAll(buffer);
+    }
+    // end::commit[]
 
     void main() {
         serve();

@@ -6,7 +6,11 @@
 
 import com.fasterxml.jackson.annotation.JsonFormat;
 import java.time.Duration;
-import java.util.*;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import node.Node;
 import node.Request;
 import node.RpcError;
@@ -14,135 +18,129 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.NullNode;
 
 /**
- * 6b: Transactions on several nodes, each of which always answers. A transaction runs on the node that was asked, alone, and
- * takes one Lamport time for all its writes. Of two writes of a key the later one counts, everywhere (by time, then by name): so
- * all nodes come to the same, and never to a mixture of two transactions that wrote the same keys.
+ * Stage 6b: totally available transactions on several nodes, with last-writer-wins replication.
  *
- * <p>A node that has news sends each peer its whole store, a batch at a time, until the peer has acknowledged it. What is news
- * there goes on from there, and ends where it is none: an idle network is silent. (A state-based replicated data type: Shapiro et
- * al., 2011.) So whoever has an answer has the question too, since one message holds all that its sender knows, and is taken in
- * one step. The price is bytes: messages grow with the store.
+ * <p>A node runs each transaction on its own copy of the store and replies at once, so a partition cannot block it. In
+ * the background it sends its writes to every peer in batches, retrying each batch until it is acknowledged, as in
+ * stage 3d.
  *
- * <p>A node that begins may have had an earlier life. So it asks the others for all they have; and its clock begins at the wall
- * clock's nanoseconds, or its writes would be older than those of that life.
+ * <p>Writes reach different nodes in different orders. To make the copies converge, each transaction gets a timestamp
+ * from a Lamport clock (a counter that ticks for each transaction and catches up with every timestamp it receives), and
+ * for each key a node keeps the write with the highest timestamp. All writes of a transaction share one timestamp, so
+ * two transactions are ordered the same way on every key. That rules out dirty writes, as read uncommitted requires.
+ *
+ * <p>Batches can overtake each other, so a peer can see an effect before its cause; stage 6c fixes that. Everything is
+ * in memory: this solution does not survive a crash.
  */
 final class TransactionNode extends Node {
-    private static final Duration PERIOD = Duration.ofMillis(100); // a busy node tells one peer in that time
-    private static final int BATCH = 40; // transactions that are worth a message
-    private static final Duration PATIENCE = Duration.ofSeconds(2); // after which fewer are worth one too
+    private static final Duration BATCH_INTERVAL = Duration.ofMillis(100);
 
+    // tag::messages[]
     record Txn(List<Op> txn) implements Request<TxnOk> {}
 
     record TxnOk(List<Op> txn) {}
 
-    /** Written as {@code [f, k, v]}. */
+    /** A read or a write. On the wire: {@code ["r", key, null]} or {@code ["w", key, value]}. */
     @JsonFormat(shape = JsonFormat.Shape.ARRAY)
-    record Op(String f, JsonNode k, JsonNode v) {}
-
-    record Merge(List<Write> writes) implements Request<MergeOk> {}
-
-    record MergeOk() {}
-
-    record Fetch() implements Request<Merge> {}
+    record Op(String kind, JsonNode key, JsonNode value) {}
+    // end::messages[]
 
     // tag::write[]
-    record Write(JsonNode k, JsonNode v, long time, String life) {
-        boolean isLaterThan(Write other) {
-            return other == null || time > other.time || time == other.time && life.compareTo(other.life) > 0;
+    /** A committed write, stamped with its transaction's Lamport time and the node that ran the transaction. */
+    record Write(JsonNode key, JsonNode value, long time, String origin) {
+        /** The node's name breaks ties, so all nodes agree on the order of any two writes. */
+        boolean isNewerThan(Write other) {
+            if (time != other.time) {
+                return time > other.time;
+            }
+            return origin.compareTo(other.origin) > 0;
         }
     }
     // end::write[]
 
+    // tag::handlers[]
+    record Replicate(List<Write> writes) implements Request<ReplicateOk> {}
+
+    record ReplicateOk() {}
+
     private final Map<JsonNode, Write> store = new HashMap<>();
-    private long changes; // how many there have been to the store
-    private long served; // transactions of this node's own clients
     private long clock;
-    private String life; // this node's name in this life: two may come to the same time
+
+    /** The writes of this node's clients that have not been sent to the peers yet. */
+    private final List<Write> outbox = new ArrayList<>();
 
     TransactionNode() {
-        // tag::restart[]
-        whenInitialised(() -> {
-            clock = now().toEpochMilli() * 1_000_000; // no life writes as often as that
-            life = id() + "-" + Integer.toHexString(random().nextInt());
-            for (var peer : peers()) {
-                go(() -> merge(retry(() -> rpc(peer, new Fetch()))));
-                go(() -> keepTelling(peer));
-            }
+        on(Txn.class, this::execute);
+        on(Replicate.class, request -> {
+            request.writes().forEach(this::install);
+            return new ReplicateOk();
         });
-        on(Fetch.class, m -> all());
-        // end::restart[]
-        // tag::txn[]
-        on(Txn.class, m -> {
-            var writes = new LinkedHashMap<JsonNode, JsonNode>();
-            var done = m.txn().stream().map(op -> carryOut(op, writes)).toList();
-            served++;
-            clock++;
-            writes.forEach((k, v) -> install(new Write(k, v, clock, life)));
-            return new TxnOk(done);
-        });
-        // end::txn[]
-        on(Merge.class, m -> {
-            merge(m);
-            return new MergeOk();
-        });
+        every(BATCH_INTERVAL, this::flush);
     }
+    // end::handlers[]
 
-    // tag::merge[]
-    private void merge(Merge told) {
-        for (var write : told.writes()) {
-            clock = Math.max(clock, write.time());
-            if (write.isLaterThan(store.get(write.k()))) install(write);
+    // tag::execute[]
+    /** Runs a transaction. Its writes stay in a private buffer until the end, so a malformed one changes nothing. */
+    private TxnOk execute(Txn request) {
+        var buffer = new LinkedHashMap<JsonNode, JsonNode>();
+        var results = new ArrayList<Op>();
+        for (var op : request.txn()) {
+            switch (op.kind()) {
+                case "r" -> {
+                    var value = buffer.getOrDefault(op.key(), read(op.key()));
+                    results.add(new Op("r", op.key(), value));
+                }
+                case "w" -> {
+                    buffer.put(op.key(), op.value());
+                    results.add(op);
+                }
+                default -> throw new RpcError(RpcError.MALFORMED_REQUEST, "unknown operation \"" + op.kind() + "\"");
+            }
         }
+        commit(buffer);
+        return new TxnOk(results);
     }
-    // end::merge[]
+    // end::execute[]
 
-    // tag::carry-out[]
-    private Op carryOut(Op op, Map<JsonNode, JsonNode> writes) {
-        switch (op.f()) {
-            case "r" -> {
-                var stored = store.containsKey(op.k()) ? store.get(op.k()).v() : NullNode.instance;
-                return new Op("r", op.k(), writes.getOrDefault(op.k(), stored));
-            }
-            case "w" -> {
-                writes.put(op.k(), op.v());
-                return op;
-            }
-            default -> throw new RpcError(RpcError.MALFORMED_REQUEST, "no operation \"" + op.f() + "\"");
-        }
+    private JsonNode read(JsonNode key) {
+        var write = store.get(key);
+        return write == null ? NullNode.instance : write.value();
     }
-    // end::carry-out[]
 
-    // tag::tell[]
+    // tag::commit[]
+    private void commit(Map<JsonNode, JsonNode> buffer) {
+        clock++;
+        buffer.forEach((key, value) -> {
+            var write = new Write(key, value, clock, id());
+            install(write);
+            outbox.add(write);
+        });
+    }
+    // end::commit[]
+
+    // tag::install[]
+    /** Keeps the write if it is the newest for its key. A write that arrives late or twice changes nothing. */
     private void install(Write write) {
-        store.put(write.k(), write);
-        changes++;
-    }
-
-    private Merge all() {
-        return new Merge(List.copyOf(store.values()));
-    }
-
-    private void keepTelling(String peer) {
-        for (long told = 0; ; pause()) {
-            while (told == changes) sleep(PERIOD.multipliedBy(peers().size()));
-            told = retry(() -> tell(peer));
+        clock = Math.max(clock, write.time());
+        var current = store.get(write.key());
+        if (current == null || write.isNewerThan(current)) {
+            store.put(write.key(), write);
         }
     }
+    // end::install[]
 
-    /** Awaits the next message to a peer. Each peer has its share of the periods, and of the transactions. */
-    private void pause() {
-        long due = served + (long) BATCH * peers().size();
-        sleep(PERIOD.multipliedBy(peers().size()));
-        for (int i = peers().size(); i < PATIENCE.dividedBy(PERIOD) && served < due; i++) sleep(PERIOD);
+    // tag::flush[]
+    private void flush() {
+        if (outbox.isEmpty()) {
+            return;
+        }
+        var batch = new Replicate(List.copyOf(outbox));
+        outbox.clear();
+        for (var peer : peers()) {
+            go(() -> retry(() -> rpc(peer, batch)));
+        }
     }
-
-    /** @return how many changes the peer knows of now */
-    private long tell(String peer) {
-        long telling = changes;
-        rpc(peer, all());
-        return telling;
-    }
-    // end::tell[]
+    // end::flush[]
 
     void main() {
         serve();

@@ -6,7 +6,11 @@
 
 import com.fasterxml.jackson.annotation.JsonFormat;
 import java.time.Duration;
-import java.util.*;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import node.Node;
 import node.Request;
 import node.RpcError;
@@ -14,134 +18,138 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.NullNode;
 
 /**
- * 6c: Transactions as in 6b, with the same promise in short messages: not the whole store goes to a peer, but what is news to it.
- * (A state-based replicated data type, sent as deltas: Almeida et al., 2018.) News is more than what a node's own clients wrote.
- * If each node told only that, a third one could hear B's answer to A before it hears A. So a node passes on what it hears, and
- * each message brings its receiver up to everything that the sender knows.
+ * Stage 6c: totally available transactions that become visible atomically, and never before their causes.
  *
- * <p>Each node's store is at all times the outcome of a set of whole transactions, with all that those saw, by Lamport time. That
- * is more than read committed: atomic visibility, and read-your-writes, monotonic reads and causal order for a client that stays
- * with its node while that lives. News also finds its way around a cut link. It ends when it is no news, so an idle network is
- * silent.
+ * <p>As in stage 6b, a node runs each transaction on its own copy of the store and replies at once. Each transaction
+ * gets a Lamport timestamp, and for each key the write with the highest timestamp wins.
  *
- * <p>A peer that begins anew has lost what it had acknowledged, and what is new makes no sense without that. So it takes no news
- * from another node that has not yet told it all there is. Its clients it answers meanwhile, as the stage asks.
+ * <p>What changes is how writes travel. A node queues every write that it installs, whether it came from a client or
+ * from another node, in an outbox for each peer. Once per interval it sends the whole outbox as one batch, and the peer
+ * installs that batch in one step. After that step the peer is at least as up to date as the sender was. So no node
+ * ever shows half of a transaction, or a transaction without the writes that it had read (its causes).
+ *
+ * <p>This is stronger than read committed, but it is not serializable: two nodes can update the same key concurrently,
+ * and one update is then lost. Everything is in memory: this solution does not survive a crash.
  */
-class TransactionNode extends Node {
-    private static final Duration PERIOD = Duration.ofMillis(100); // a busy node tells one peer in that time
-    private static final int BATCH = 40; // transactions that are worth a message
-    private static final Duration PATIENCE = Duration.ofSeconds(2); // after which fewer are worth one too
+final class TransactionNode extends Node {
+    private static final Duration BATCH_INTERVAL = Duration.ofMillis(100);
 
+    // tag::messages[]
     record Txn(List<Op> txn) implements Request<TxnOk> {}
 
     record TxnOk(List<Op> txn) {}
 
-    /** Written as {@code [f, k, v]}. */
+    /** A read or a write. On the wire: {@code ["r", key, null]} or {@code ["w", key, value]}. */
     @JsonFormat(shape = JsonFormat.Shape.ARRAY)
-    record Op(String f, JsonNode k, JsonNode v) {}
+    record Op(String kind, JsonNode key, JsonNode value) {}
+    // end::messages[]
 
-    record Merge(List<Write> writes) implements Request<MergeOk> {}
-
-    record MergeOk() {}
-
-    record Fetch() implements Request<Merge> {}
-
-    record Write(JsonNode k, JsonNode v, long time, String life) {
-        boolean isLaterThan(Write other) {
-            return other == null || time > other.time || time == other.time && life.compareTo(other.life) > 0;
+    // tag::write[]
+    /** A committed write, stamped with its transaction's Lamport time and the node that ran the transaction. */
+    record Write(JsonNode key, JsonNode value, long time, String origin) {
+        /** The node's name breaks ties, so all nodes agree on the order of any two writes. */
+        boolean isNewerThan(Write other) {
+            if (time != other.time) {
+                return time > other.time;
+            }
+            return origin.compareTo(other.origin) > 0;
         }
     }
+    // end::write[]
 
-    final Map<JsonNode, Write> store = new HashMap<>(); // a variant merges in another way
-    private final Map<String, Map<JsonNode, Write>> owed = new LinkedHashMap<>();
-    private final Set<String> heard = new HashSet<>(); // the peers that have told this life all they had
-    private long served; // transactions of this node's own clients
-    long clock;
-    private String life; // this node's name in this life: two may come to the same time
+    // tag::handlers[]
+    record Replicate(List<Write> writes) implements Request<ReplicateOk> {}
+
+    record ReplicateOk() {}
+
+    private final Map<JsonNode, Write> store = new HashMap<>();
+    private long clock;
+
+    /** For each peer, the newest write per key that has not been sent to it yet. */
+    private final Map<String, Map<JsonNode, Write>> outboxes = new HashMap<>();
 
     TransactionNode() {
+        on(Txn.class, this::execute);
+        on(Replicate.class, (request, sender) -> {
+            // No await here, so no transaction can run between two writes of the batch.
+            request.writes().forEach(write -> install(write, sender));
+            return new ReplicateOk();
+        });
         whenInitialised(() -> {
-            clock = now().toEpochMilli() * 1_000_000; // no life writes as often as that
-            life = id() + "-" + Integer.toHexString(random().nextInt());
             for (var peer : peers()) {
-                owed.put(peer, new LinkedHashMap<>());
-                go(() -> {
-                    merge(retry(() -> rpc(peer, new Fetch())).writes());
-                    heard.add(peer);
-                });
+                outboxes.put(peer, new LinkedHashMap<>());
+                every(BATCH_INTERVAL, () -> flush(peer));
             }
         });
-        on(Fetch.class, m -> new Merge(List.copyOf(store.values())));
-        on(Txn.class, m -> {
-            var writes = new LinkedHashMap<JsonNode, JsonNode>();
-            var done = m.txn().stream().map(op -> carryOut(op, writes)).toList();
-            served++;
-            clock++;
-            writes.forEach((k, v) -> install(new Write(k, v, clock, life)));
-            return new TxnOk(done);
-        });
-        on(Merge.class, (m, from) -> {
-            if (!heard.contains(from))
-                throw new RpcError(RpcError.TEMPORARILY_UNAVAILABLE, "asks for all there is first");
-            merge(m.writes());
-            return new MergeOk();
-        });
+    }
+    // end::handlers[]
+
+    // tag::execute[]
+    /** Runs a transaction. Its writes stay in a private buffer until the end, so a malformed one changes nothing. */
+    private TxnOk execute(Txn request) {
+        var buffer = new LinkedHashMap<JsonNode, JsonNode>();
+        var results = new ArrayList<Op>();
+        for (var op : request.txn()) {
+            switch (op.kind()) {
+                case "r" -> {
+                    var value = buffer.getOrDefault(op.key(), read(op.key()));
+                    results.add(new Op("r", op.key(), value));
+                }
+                case "w" -> {
+                    buffer.put(op.key(), op.value());
+                    results.add(op);
+                }
+                default -> throw new RpcError(RpcError.MALFORMED_REQUEST, "unknown operation \"" + op.kind() + "\"");
+            }
+        }
+        commit(buffer);
+        return new TxnOk(results);
+    }
+    // end::execute[]
+
+    private JsonNode read(JsonNode key) {
+        var write = store.get(key);
+        return write == null ? NullNode.instance : write.value();
     }
 
-    // tag::merge[]
-    void merge(List<Write> writes) {
-        for (var write : writes) {
-            clock = Math.max(clock, write.time());
-            if (write.isLaterThan(store.get(write.k()))) install(write);
-        }
+    // tag::commit[]
+    private void commit(Map<JsonNode, JsonNode> buffer) {
+        clock++;
+        buffer.forEach((key, value) -> install(new Write(key, value, clock, id()), id()));
     }
-    // end::merge[]
-
-    private Op carryOut(Op op, Map<JsonNode, JsonNode> writes) {
-        switch (op.f()) {
-            case "r" -> {
-                var stored = store.containsKey(op.k()) ? store.get(op.k()).v() : NullNode.instance;
-                return new Op("r", op.k(), writes.getOrDefault(op.k(), stored));
-            }
-            case "w" -> {
-                writes.put(op.k(), op.v());
-                return op;
-            }
-            default -> throw new RpcError(RpcError.MALFORMED_REQUEST, "no operation \"" + op.f() + "\"");
-        }
-    }
+    // end::commit[]
 
     // tag::install[]
-    private void install(Write write) {
-        store.put(write.k(), write);
-        owed.forEach((peer, debt) -> {
-            if (debt.isEmpty()) go(() -> pay(peer, debt)); // otherwise it is being paid already
-            debt.put(write.k(), write);
-        });
+    /** Keeps the write if it is the newest for its key, and queues it for every peer except the one it came from. */
+    private void install(Write write, String source) {
+        clock = Math.max(clock, write.time());
+        var current = store.get(write.key());
+        if (current == null || write.isNewerThan(current)) {
+            store.put(write.key(), write);
+            for (var peer : peers()) {
+                if (!peer.equals(source)) {
+                    outboxes.get(peer).put(write.key(), write);
+                }
+            }
+        }
     }
     // end::install[]
 
-    // tag::pay[]
-    private void pay(String peer, Map<JsonNode, Write> debt) {
-        sleep(PERIOD.multipliedBy(peers().size())); // or all who hear it would tell all others at one moment
-        while (!debt.isEmpty()) {
-            var paid = retry(() -> {
-                var writes = List.copyOf(debt.values());
-                rpc(peer, new Merge(writes));
-                return writes;
-            });
-            pause(); // still in debt, so that nobody else begins to pay
-            for (var write : paid) debt.remove(write.k(), write); // unless it has been overwritten since
+    // tag::flush[]
+    /**
+     * Sends the outbox and waits until it is acknowledged; only then does {@code every} schedule the next flush. So a
+     * batch cannot overtake an earlier one that holds its causes.
+     */
+    private void flush(String peer) {
+        var outbox = outboxes.get(peer);
+        if (outbox.isEmpty()) {
+            return;
         }
+        var batch = new Replicate(List.copyOf(outbox.values()));
+        outbox.clear();
+        retry(() -> rpc(peer, batch));
     }
-    // end::pay[]
-
-    /** Awaits the next message to a peer. Each peer has its share of the periods, and of the transactions. */
-    private void pause() {
-        long due = served + (long) BATCH * peers().size();
-        sleep(PERIOD.multipliedBy(peers().size()));
-        for (int i = peers().size(); i < PATIENCE.dividedBy(PERIOD) && served < due; i++) sleep(PERIOD);
-    }
+    // end::flush[]
 
     void main() {
         serve();

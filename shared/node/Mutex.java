@@ -1,8 +1,8 @@
 package node;
 
 /**
- * A lock that is held across awaits. Code that never awaits needs no lock, because a node runs one handler at a time. But
- * while a handler awaits a reply, other handlers run, and a mutex keeps them out of the same critical section.
+ * A lock that is held across awaits. Code that never awaits needs no lock, because a node runs one handler at a time.
+ * But while a handler awaits a reply, other handlers run, and a mutex keeps them out of the same critical section.
  *
  * <p>Tasks get the lock in the order in which they asked for it. It is not reentrant.
  */

@@ -7,13 +7,15 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * Waits for several requests at once. Three calls of {@link Node#rpc} in a loop take three round trips; here they take one:
+ * Waits for several requests at once. Three calls of {@link Node#rpc} in a loop take three round trips; here they take
+ * one:
  *
  * <pre>{@code
  * List<ReadOk> replies = Parallel.map(this, peers(), peer -> rpc(peer, new Read()));
  * }</pre>
  *
- * <p>The tasks are concurrent in the same way as handlers: only one runs at a time, and they take turns when one awaits.
+ * <p>The tasks are concurrent in the same way as handlers: only one runs at a time, and they take turns when one
+ * awaits.
  */
 public final class Parallel {
     private Parallel() {}
