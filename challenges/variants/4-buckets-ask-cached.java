@@ -8,7 +8,7 @@
 //SOURCES parts/CounterNode.java
 //MAIN CachingNode
 
-// idea: a bucket a node in seq-kv; a read asks each node, and takes what it last heard from one that does not answer
+// idea: Key per node; reads ask peers, falling back to a cache
 // source: github.com/teivah/gossip-glomers
 // passes: 4
 // survives: partition, one-way, link, spike, slow, pause, crash, clock

@@ -7,7 +7,7 @@
 //SOURCES parts/CounterNode.java
 //MAIN AskingNode
 
-// idea: a bucket a node in seq-kv; a read asks each node for its own
+// idea: Key per node; each read asks every peer
 // source: github.com/teivah/gossip-glomers; github.com/mdvsh/gossip-glomers
 // passes: 4
 // survives: partition, one-way, link, spike, slow, pause, crash, clock

@@ -6,7 +6,7 @@
 //SOURCES parts/CounterNode.java
 //MAIN BucketsNode
 
-// idea: a bucket a node in seq-kv; a read reads all buckets plainly
+// idea: Key per node in seq-kv, plain reads
 // source: github.com/jepsen-io/maelstrom/issues/47; github.com/denpeshkov/gossip-glomers
 // run: 4
 // caught for: wrong final read

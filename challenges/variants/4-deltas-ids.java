@@ -5,7 +5,7 @@
 //SOURCES parts/CounterNode.java
 //MAIN NamedDeltasNode
 
-// idea: every add has a name and is sent to all until it is acknowledged
+// idea: Broadcast each add with a unique ID, with retries
 // source: folklore: an operation-based counter, exactly once
 // passes: 4
 // survives: partition, one-way, link, loss, duplication, reordering, spike, slow, pause, clock

@@ -5,7 +5,7 @@
 //SOURCES parts/CounterNode.java
 //MAIN DeltasOnceNode
 
-// idea: every add is sent once to all
+// idea: Broadcast each add once
 // source: folklore: an operation-based counter
 // run: 4
 // caught for: wrong final read

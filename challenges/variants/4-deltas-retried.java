@@ -5,7 +5,7 @@
 //SOURCES parts/CounterNode.java
 //MAIN DeltasRetriedNode
 
-// idea: every add is sent to all until it is acknowledged
+// idea: Broadcast each add with retries, no deduplication
 // source: folklore: an operation-based counter, at least once
 // run: 4
 // caught for: wrong final read

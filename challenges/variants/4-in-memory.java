@@ -5,7 +5,7 @@
 //SOURCES parts/CounterNode.java
 //MAIN InMemoryNode
 
-// idea: the sums of 4.java without the store, in memory only
+// idea: G-counter in memory, with gossip
 // source: state-based counters: Shapiro, Preguiça, Baquero, Zawirski, 2011
 // passes: 4
 // survives: partition, one-way, link, loss, duplication, reordering, spike, slow, pause, clock

@@ -6,7 +6,7 @@
 //SOURCES parts/CounterNode.java
 //MAIN LateFlushNode
 
-// idea: adds are kept and brought to one key in seq-kv every second
+// idea: One key in seq-kv; buffered adds flushed every second
 // source: github.com/patrickzbhe/dist-sys-challenges
 // passes: 4
 // survives: partition, one-way, link, spike, slow, pause, clock

@@ -7,7 +7,7 @@
 //SOURCES parts/CounterNode.java
 //MAIN LinearizableKeyNode
 
-// idea: one key in lin-kv
+// idea: One key in lin-kv
 // source: folklore; brunocalza.me/blog, 2026-04-13, names it
 // passes: 4
 // survives: partition, one-way, link, spike, slow, pause, crash, clock

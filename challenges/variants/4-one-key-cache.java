@@ -7,7 +7,7 @@
 //SOURCES parts/CounterNode.java
 //MAIN CacheNode
 
-// idea: one key in seq-kv; each node keeps the greatest value it knows and tells it every second
+// idea: One key in seq-kv; gossip the largest value
 // source: github.com/denpeshkov/gossip-glomers, and others
 // passes: 4
 // survives: partition, one-way, link, loss, reordering, spike, slow, pause, clock

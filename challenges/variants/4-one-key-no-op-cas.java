@@ -7,7 +7,7 @@
 //SOURCES parts/CounterNode.java
 //MAIN ConfirmingNode
 
-// idea: one key in seq-kv; a read is confirmed by a compare-and-set that changes nothing
+// idea: One key in seq-kv; confirm reads with a no-op CAS
 // source: github.com/bpieniak/gossip-glomers; github.com/jepsen-io/maelstrom/issues/39
 // run: 4
 // caught for: wrong final read

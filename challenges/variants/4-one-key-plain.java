@@ -6,7 +6,7 @@
 //SOURCES parts/CounterNode.java
 //MAIN OneKeyNode
 
-// idea: one key in seq-kv by compare-and-set, read plainly
+// idea: One key in seq-kv, plain reads
 // source: folklore: the first that comes to mind; brunocalza.me/blog, 2026-04-13, tells of it
 // run: 4
 // caught for: wrong final read

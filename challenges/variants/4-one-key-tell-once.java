@@ -7,7 +7,7 @@
 //SOURCES parts/CounterNode.java
 //MAIN TellOnceNode
 
-// idea: one key in seq-kv; each new value is told to the others once
+// idea: One key in seq-kv; broadcast each new value once
 // source: github.com/mchernyakov/gossip-glomers
 // run: 4
 // caught for: wrong final read

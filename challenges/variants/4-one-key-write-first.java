@@ -7,7 +7,7 @@
 //SOURCES parts/CounterNode.java
 //MAIN WriteFirstNode
 
-// idea: one key in seq-kv; a write of something new comes before each read
+// idea: One key in seq-kv; write before each read
 // source: github.com/king-11/gossip-glomers; brunocalza.me/blog, 2026-04-13
 // passes: 4
 // survives: partition, one-way, link, spike, slow, pause, crash, clock

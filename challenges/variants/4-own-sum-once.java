@@ -5,7 +5,7 @@
 //SOURCES parts/CounterNode.java
 //MAIN OwnSumNode
 
-// idea: after every add the node's own sum is sent once to all
+// idea: Broadcast the node's own sum once after each add
 // source: published in Go, measured good under Maelstrom
 // run: 4
 // caught for: wrong final read

@@ -5,7 +5,7 @@
 //SOURCES parts/CounterNode.java
 //MAIN PnCounterNode
 
-// idea: a state-based counter that can also be taken from
+// idea: PN-counter in memory, with gossip
 // source: PN-Counter: Shapiro et al., 2011; jepsen-io/maelstrom, doc/04-crdts
 // passes: 4
 // passes: 4 --workload pn-counter

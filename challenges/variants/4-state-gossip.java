@@ -5,7 +5,7 @@
 //SOURCES parts/CounterNode.java
 //MAIN StateGossipNode
 
-// idea: all sums to about half of the nodes, every half second
+// idea: G-counter in memory; gossip to half of the nodes
 // source: github.com/elh/gossip-glomers
 // passes: 4
 // survives: partition, one-way, link, loss, duplication, reordering, spike, slow, pause, clock

@@ -5,7 +5,7 @@
 //SOURCES parts/KafkaNode.java
 //MAIN OneAPollNode
 
-// idea: a poll gives one message of each log
+// idea: One message per key and poll
 // source: folklore
 // passes: 5a
 // survives: slow, pause, clock

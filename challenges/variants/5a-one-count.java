@@ -5,7 +5,7 @@
 //SOURCES parts/KafkaNode.java
 //MAIN OneCountNode
 
-// idea: one count of offsets for all logs
+// idea: One offset counter for all keys
 // source: the log sequence numbers of databases
 // passes: 5a
 // survives: slow, pause, clock

@@ -7,7 +7,7 @@
 //SOURCES parts/KafkaNode.java
 //MAIN EntryNode
 
-// idea: an entry a message in lin-kv, and a compare-and-set for each offset
+// idea: One lin-kv entry per message, CAS for each offset
 // source: github.com/teivah/gossip-glomers, 5b
 // passes: 5b --time-limit 10
 // run: 5b

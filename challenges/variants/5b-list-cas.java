@@ -7,7 +7,7 @@
 //SOURCES parts/KafkaNode.java
 //MAIN ListNode
 
-// idea: a list a key in lin-kv, appended to by compare-and-set
+// idea: One lin-kv list per key, appended by CAS
 // source: github.com/denpeshkov/gossip-glomers, 5b
 // passes: 5b
 // survives: partition, one-way, link, spike, slow, pause, crash, clock

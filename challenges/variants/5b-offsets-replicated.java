@@ -6,7 +6,7 @@
 //SOURCES parts/KafkaNode.java
 //MAIN LogNode
 
-// idea: offsets from lin-kv, the log in memory, each message sent to the peers
+// idea: Offsets from lin-kv, messages sent to peers
 // source: published in Go, measured invalid under Maelstrom
 // run: 5b --time-limit 5
 // caught for: poll-skip

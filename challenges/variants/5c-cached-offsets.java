@@ -7,7 +7,7 @@
 //SOURCES parts/KafkaNode.java
 //MAIN LogNode
 
-// idea: 5c-uncached-offsets.java, with each log's next offset in a cache
+// idea: One lin-kv entry per message, with an offset cache
 // source: github.com/mdvsh/gossip-glomers, 5c; 12.6 messages an operation there, 14 % fewer than without
 // run: 5c
 // caught for: unseen

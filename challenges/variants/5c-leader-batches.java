@@ -6,7 +6,7 @@
 //SOURCES parts/KafkaNode.java
 //MAIN LeaderNode
 
-// idea: a leader a key, which keeps its logs in memory and brings batches of all that is new to lin-kv
+// idea: Leader per key, with group commit to lin-kv
 // source: folklore: group commit in a log that is only written, DeWitt et al., 1984
 // passes: 5c --rate 200
 // survives: partition, one-way, link, spike, slow, pause, clock

@@ -9,7 +9,7 @@
 //SOURCES parts/KafkaNode.java
 //MAIN MajorityNode
 
-// idea: 5c.java's order, and a message is acknowledged when a majority has it
+// idea: Lamport offsets, acknowledged by a majority
 // source: Lamport, 1978; recovery from the others' memory: Viewstamped Replication Revisited, Liskov and Cowling, 2012
 // passes: 5c
 // survives: partition, one-way, link, loss, duplication, reordering, spike, slow, pause, crash, clock

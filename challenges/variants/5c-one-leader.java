@@ -6,7 +6,7 @@
 //SOURCES parts/KafkaNode.java
 //MAIN LogNode
 
-// idea: one leader, the first to enter its name in lin-kv, brings each message to all before it acknowledges
+// idea: Single leader, synchronous replication
 // source: github.com/mchernyakov/gossip-glomers, 5c
 // passes: 5c
 // run: 5c --faults loss

@@ -7,7 +7,7 @@
 //SOURCES parts/KafkaNode.java
 //MAIN PackedListNode
 
-// idea: 5c-owner-list.java with the list compressed
+// idea: Owner per key, one compressed list in lin-kv
 // source: folklore
 // passes: 5c
 // survives: partition, one-way, link, spike, slow, pause, clock

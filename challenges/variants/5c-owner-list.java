@@ -6,7 +6,7 @@
 //SOURCES parts/KafkaNode.java
 //MAIN OwnerListNode
 
-// idea: an owner by the key's hash, which keeps the key's log as one list in lin-kv
+// idea: Owner per key, one list in lin-kv
 // source: github.com/teivah/gossip-glomers, 5c; github.com/elh/gossip-glomers, 5c; 6.9 messages an operation there
 // passes: 5c
 // survives: partition, one-way, link, spike, slow, pause, clock

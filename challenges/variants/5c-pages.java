@@ -7,7 +7,7 @@
 //SOURCES parts/KafkaNode.java
 //MAIN PagesNode
 
-// idea: pages of 100 messages a key in lin-kv, the last one appended to by compare-and-set
+// idea: Pages of 100 messages in lin-kv, appended by CAS
 // source: published in Go, 7.6 messages an operation under Maelstrom
 // passes: 5c --rate 200
 // survives: partition, one-way, link, spike, slow, pause, crash, clock

@@ -7,7 +7,7 @@
 //SOURCES parts/KafkaNode.java
 //MAIN LogNode
 
-// idea: an entry a message in lin-kv, and a counter a log, which each poll reads first
+// idea: One lin-kv entry per message, no offset cache
 // source: github.com/mdvsh/gossip-glomers, 5b; 14.7 messages an operation there
 // passes: 5c --time-limit 10
 // run: 5c

@@ -6,7 +6,7 @@
 //SOURCES parts/KafkaNode.java
 //MAIN UnstableNode
 
-// idea: total order by Lamport time, and polls show all that is here
+// idea: Lamport offsets without a watermark
 // source: a sketch of 5c.java
 // run: 5c --time-limit 5
 // caught for: int-poll-skip

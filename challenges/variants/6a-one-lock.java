@@ -5,7 +5,7 @@
 //SOURCES parts/TransactionNode.java
 //MAIN OneLockNode
 
-// idea: a transaction is saved before it is shown, and one lock keeps all others out meanwhile
+// idea: Simulated disk, one global lock
 // source: the mutex around the handler that nearly every published answer has
 // passes: 6a --consistency-models strict-serializable
 // survives: slow, pause, clock

@@ -5,7 +5,7 @@
 //SOURCES parts/TransactionNode.java
 //MAIN OptimisticNode
 
-// idea: a transaction is saved before it is shown, and begins again if what it has read was changed meanwhile
+// idea: Simulated disk, optimistic concurrency control
 // source: Kung and Robinson, On Optimistic Methods for Concurrency Control (1981)
 // passes: 6a --consistency-models strict-serializable
 // survives: slow, pause, clock

@@ -5,7 +5,7 @@
 //SOURCES parts/TransactionNode.java
 //MAIN InPlaceNode
 
-// idea: writes applied in place, and each sent to the others by itself
+// idea: Send each write once, without timestamps
 // source: github.com/mchernyakov/gossip-glomers and others
 // run: 6b --time-limit 5 --nemesis-interval 1
 // warned of: diverged

@@ -5,7 +5,7 @@
 //SOURCES parts/TransactionNode.java
 //MAIN SyncNode
 
-// idea: each transaction's writes are sent to the others until they acknowledge, and applied as they come
+// idea: Send each transaction with retries, without timestamps
 // source: github.com/teivah/gossip-glomers, 6b and 6c
 // run: 6c --time-limit 5 --nemesis-interval 1
 // warned of: diverged

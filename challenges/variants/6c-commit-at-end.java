@@ -5,7 +5,7 @@
 //SOURCES parts/TransactionNode.java
 //MAIN CommitAtEndNode
 
-// idea: writes wait until all is read, are applied together and sent to the others once; nothing ever aborts
+// idea: Send each transaction once, without timestamps
 // source: github.com/mdvsh/gossip-glomers, 6c, as it was meant
 // run: 6c --time-limit 5 --nemesis-interval 1
 // warned of: diverged

@@ -6,7 +6,7 @@
 //SOURCES parts/TransactionNode.java
 //MAIN RootNode
 
-// idea: the whole state behind one pointer in lin-kv; a transaction that is overtaken aborts
+// idea: Whole state behind one lin-kv pointer; abort on conflict
 // source: jepsen-io/maelstrom, doc/05-datomic; github.com/denpeshkov/gossip-glomers, 6
 // passes: 6c --rate 100 --availability 0 --consistency-models strict-serializable
 // run: 6c --time-limit 3 --nemesis-interval 1

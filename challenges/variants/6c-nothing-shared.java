@@ -5,7 +5,7 @@
 //SOURCES parts/TransactionNode.java
 //MAIN LonelyNode
 
-// idea: each node by itself: the list of those to tell was made before there was one
+// idea: No replication at all
 // source: github.com/mdvsh/gossip-glomers, 6b and 6c
 // run: 6c --time-limit 5 --nemesis-interval 1
 // warned of: nothing-shared

@@ -5,7 +5,7 @@
 //SOURCES parts/TransactionNode.java
 //MAIN NullReadsNode
 
-// idea: the write set is told to all, five times where it is not acknowledged; reads look for another type of key
+// idea: Every read returns null (key type mismatch)
 // source: published in Go, measured good under Maelstrom, where every read is null
 // run: 6c --time-limit 5 --nemesis-interval 1
 // caught for: vacuous

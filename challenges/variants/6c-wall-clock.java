@@ -5,7 +5,7 @@
 //SOURCES parts/TransactionNode.java
 //MAIN WallClockNode
 
-// idea: the last writer by the wall clock wins; what was written goes to the others every second, once
+// idea: Last writer wins by wall clock; batches sent once
 // source: github.com/king-11/gossip-glomers, 6b and 6c
 // run: 6c --time-limit 5 --nemesis-interval 1
 // warned of: diverged

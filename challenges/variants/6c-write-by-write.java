@@ -5,7 +5,7 @@
 //SOURCES parts/TransactionNode.java
 //MAIN WriteByWriteNode
 
-// idea: the last writer wins for each write by itself, which is told to the others until they acknowledge it
+// idea: Last writer wins, one timestamp and message per write
 // source: folklore: a replicated map of last-writer-wins registers
 // run: 6c --time-limit 5 --nemesis-interval 1
 // warned of: G0
