@@ -6,12 +6,14 @@ import bench.checker.Anomaly;
 import bench.edn.EdnHistory;
 import bench.edn.Notation;
 import bench.history.History;
+import bench.report.Details;
 import bench.report.HistoryFile;
 import bench.report.Result;
 import bench.report.SearchResult;
 import bench.report.StageResult;
 import bench.report.Table;
 import bench.run.Arguments;
+import bench.run.DefaultSeeds;
 import bench.run.Judge;
 import bench.run.Outcome;
 import bench.run.ProcessRun;
@@ -37,7 +39,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.stream.LongStream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -113,6 +114,11 @@ final class CheckCommand implements Callable<Integer> {
                     "Shows all that happens: in the shrunk run of what failed, or in the one --seed that did not.")
     private boolean trace;
 
+    @Option(
+            names = "--verbose",
+            description = "Also list the seeds that ran, and which other consistency models the runs rule out.")
+    private boolean verbose;
+
     @Mixin
     private Searching searching;
 
@@ -138,7 +144,7 @@ final class CheckCommand implements Callable<Integer> {
     public Integer call() throws SourceProblem {
         given = Arguments.givenIn(spec.commandLine().getParseResult());
         searching.require(processes, seedCount != null, seed != null, history != null);
-        var seeds = seeds();
+        requireValidSeeds();
         var jobs = new ArrayList<Job>();
         for (var target : targets()) jobs.add(warned(prepare(target)));
         Target.requireMeaning(
@@ -156,7 +162,7 @@ final class CheckCommand implements Callable<Integer> {
         try (var lastWords = new LastWords(this::interrupt)) {
             for (var job : jobs) {
                 if (interrupted) break;
-                runs.add(searching.isAsked() ? search(job, table, operations) : judge(job, seeds, table, operations));
+                runs.add(searching.isAsked() ? search(job, table, operations) : judge(job, table, operations));
                 if (runs.size() < jobs.size()) results.writeSoFar(Output.json(Map.of("runs", runs)));
             }
             results.write(Output.json(Map.of("runs", runs)));
@@ -177,7 +183,7 @@ final class CheckCommand implements Callable<Integer> {
         var table = new Table(new PrintWriter(lines), names(jobs), false);
         for (int i = 0; i < runs.size(); i++)
             if (runs.get(i) instanceof StageResult result)
-                table.print(result, replay(jobs.get(i).target, searching.schedule()));
+                table.print(result, details(jobs.get(i)), replay(jobs.get(i).target, searching.schedule()));
         return lines.toString();
     }
 
@@ -186,13 +192,29 @@ final class CheckCommand implements Callable<Integer> {
         searching.stop();
     }
 
-    private List<Long> seeds() {
+    private void requireValidSeeds() {
         if (seed != null && seedCount != null)
-            throw new UserError("--seed names one seed, --seeds says how many: give one of them");
-        if (seed != null) return List.of(seed);
-        int count = seedCount != null ? seedCount : processes ? 1 : DEFAULT_SEEDS;
-        UserError.unlessBetween("--seeds", count, 1, 1_000_000);
-        return LongStream.rangeClosed(1, count).boxed().toList();
+            throw new UserError("--seed runs one seed and --seeds runs several. Use only one of them.");
+        UserError.unlessBetween("--seeds", numberOfSeeds(), 1, 1_000_000);
+    }
+
+    private int numberOfSeeds() {
+        if (seedCount != null) {
+            return seedCount;
+        }
+        return seed != null || processes ? 1 : DEFAULT_SEEDS;
+    }
+
+    private List<Long> seeds(List<Trial> trials) {
+        return seed != null ? List.of(seed) : DefaultSeeds.first(numberOfSeeds(), trials);
+    }
+
+    private long firstSeed(List<Trial> trials) {
+        return seed != null ? seed : DefaultSeeds.first(1, trials).getFirst();
+    }
+
+    private Details details(Job job) {
+        return new Details(job.trials.getFirst().options().consistencyModels(), verbose);
     }
 
     private List<Target> targets() {
@@ -206,7 +228,7 @@ final class CheckCommand implements Callable<Integer> {
                     + " or else a --workload");
         var all = words.isEmpty() ? Stage.ALL.stream().map(Stage::id).toList() : words;
         if (trace && processes) throw new UserError("--trace sees into the simulation only: leave out --processes");
-        if (history != null && (all.size() != 1 && !isProgramOnly() || seeds().size() != 1))
+        if (history != null && (all.size() != 1 && !isProgramOnly() || numberOfSeeds() != 1))
             throw new UserError("--history writes one run: name one stage and a --seed");
         return isProgramOnly()
                 ? List.of(Target.of(program))
@@ -222,7 +244,7 @@ final class CheckCommand implements Callable<Integer> {
         var trials = searching.runs(target, target.trials(given)).stream()
                 .map(trial -> strict ? trial.strict() : trial)
                 .toList();
-        long first = seeds().getFirst();
+        long first = firstSeed(trials);
         if (processes) {
             if (!trials.getFirst().options().faults().isEmpty())
                 throw new UserError(
@@ -272,7 +294,7 @@ final class CheckCommand implements Callable<Integer> {
         if (refusals.isEmpty()) return job;
         var warning = Anomaly.warns(Simulation.JBANG_FAILS, refusals.size(), String.join("\n        ", refusals));
         var anomaly = strict ? warning.strict() : warning;
-        long first = seeds().getFirst();
+        long first = firstSeed(job.trials);
         Runner runner = (workload, trial, seed) -> {
             var outcome = job.runner.run(workload, trial, seed);
             boolean isFirst = seed == first && trial == job.trials.getFirst();
@@ -286,7 +308,7 @@ final class CheckCommand implements Callable<Integer> {
         var made = job.simulated.orElseThrow();
         var trial = job.trials.getFirst();
         var workload = Workloads.named(trial.options().workload());
-        var first = job.runner.run(workload, trial, seeds().getFirst()).orElseThrow();
+        var first = job.runner.run(workload, trial, firstSeed(job.trials)).orElseThrow();
         var flaws = first.anomalies().stream()
                 .filter(anomaly -> Simulation.isOfTheSource(anomaly) || anomaly.severity() == Anomaly.Severity.WARNS)
                 .toList();
@@ -313,7 +335,8 @@ final class CheckCommand implements Callable<Integer> {
         return job.trials.getFirst().limits().areFarExceeded(runs.getFirst().getLast());
     }
 
-    private StageResult judge(Job job, List<Long> seeds, Table table, Output operations) throws SourceProblem {
+    private StageResult judge(Job job, Table table, Output operations) throws SourceProblem {
+        var seeds = seeds(job.trials);
         long beganNanos = System.nanoTime();
         var runs = new ArrayList<List<Outcome>>();
         try (var progress = table.progress(job.target.name(), (long) seeds.size() * job.trials.size())) {
@@ -327,7 +350,7 @@ final class CheckCommand implements Callable<Integer> {
     private StageResult report(Job job, List<List<Outcome>> runs, double wallSeconds, Table table, Output operations)
             throws SourceProblem {
         var result = new StageResult(job.target.name(), job.target.file().toString(), runs, wallSeconds);
-        table.print(result, replay(job.target, searching.schedule()));
+        table.print(result, details(job), replay(job.target, searching.schedule()));
         var notation =
                 Workloads.named(job.trials.getFirst().options().workload()).notation();
         runs.stream()

@@ -2,6 +2,7 @@ package bench;
 
 import bench.edn.EdnHistory;
 import bench.history.BadHistory;
+import bench.report.Details;
 import bench.report.JudgedHistory;
 import bench.run.Arguments;
 import bench.run.Judge;
@@ -59,6 +60,9 @@ final class JudgeCommand implements Callable<Integer> {
     @Option(names = "--strict", description = "What is else a warning fails the history.")
     private boolean strict;
 
+    @Option(names = "--verbose", description = "Also show which other consistency models the history rules out.")
+    private boolean verbose;
+
     @Mixin
     private Arguments.JudgedBy judgedBy;
 
@@ -67,7 +71,7 @@ final class JudgeCommand implements Callable<Integer> {
         var trial = trial();
         var results = new Output("--json", json, List.of(file));
         var result = judge(Workloads.named(workload), trial);
-        result.print(spec.commandLine().getOut());
+        result.print(spec.commandLine().getOut(), new Details(trial.options().consistencyModels(), verbose));
         results.write(Output.json(result));
         return switch (result.verdict()) {
             case "pass" -> Bench.PASS;

@@ -11,6 +11,7 @@ import bench.report.StageResult.Latencies;
 import bench.report.StageResult.Messages;
 import bench.report.Table;
 import bench.run.Arguments;
+import bench.run.DefaultSeeds;
 import bench.run.Limits;
 import bench.run.Outcome;
 import bench.run.ProcessRun;
@@ -30,7 +31,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
-import java.util.stream.LongStream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -60,8 +60,8 @@ final class MaelstromCommand implements Callable<Integer> {
     private static final List<String> COLUMNS =
             List.of("Run", "Judge", "Verdict", "Operations", "Messages/op", "Of servers", "Latency or lag, ms");
 
-    private static final String HEADER = "judge        verdict        ops       ok  msgs/op (servers)"
-            + "  latency or lag, ms                     wall, s";
+    private static final String HEADER = "judge        verdict  operations       ok  msgs/op  server msgs/op"
+            + "  latency or lag (ms)                   time (s)";
 
     @Spec
     private CommandSpec spec;
@@ -170,7 +170,7 @@ final class MaelstromCommand implements Callable<Integer> {
         double wallSeconds = (System.nanoTime() - beganNanos) / 1e9;
         out.println(String.format(
                 Locale.ROOT,
-                "%-12s %-7s %10d %8s %s  %-39s %6.1f",
+                "%-12s %-7s %11d %8s %s  %-39s %6.1f",
                 it.judge(),
                 it.verdict(),
                 it.ops(),
@@ -242,14 +242,15 @@ final class MaelstromCommand implements Callable<Integer> {
 
     private static Judgement inProcesses(List<String> command, Target target, Trial trial) {
         var workload = Workloads.named(trial.options().workload());
-        return judgement("processes", target, List.of(ProcessRun.run(command, workload, trial, 1)));
+        long seed = DefaultSeeds.first(1, List.of(trial)).getFirst();
+        return judgement("processes", target, List.of(ProcessRun.run(command, workload, trial, seed)));
     }
 
     private static Judgement inSimulation(Target target, Trial trial) throws SourceProblem {
         var workload = Workloads.named(trial.options().workload());
         var nodes = NodeSource.read(target.file()).load();
-        var outcomes = LongStream.rangeClosed(1, SIMULATED_SEEDS)
-                .mapToObj(seed -> Simulation.run(nodes, workload, trial, seed).withoutHistory())
+        var outcomes = DefaultSeeds.first(SIMULATED_SEEDS, List.of(trial)).stream()
+                .map(seed -> Simulation.run(nodes, workload, trial, seed).withoutHistory())
                 .toList();
         return judgement("simulation", target, outcomes);
     }

@@ -54,7 +54,7 @@ final class CheckTest {
         assertEquals(3, lines.size());
         for (var name : List.of("verdict", "msgs/op"))
             assertTrue(lines.getFirst().contains(name), lines.getFirst());
-        int end = lines.getFirst().indexOf("ops") + "ops".length();
+        int end = lines.getFirst().indexOf("operations") + "operations".length();
         for (var line : lines.subList(1, 3))
             assertTrue(line.substring(0, end).matches(".*\\d") && line.charAt(end) == ' ', line);
     }
@@ -80,7 +80,7 @@ final class CheckTest {
         assertEquals(
                 check.out()
                         .lines()
-                        .map(line -> line.replaceFirst(" +(wall, s|\\d+\\.\\d)$", ""))
+                        .map(line -> line.replaceFirst(" +(time \\(s\\)|\\d+\\.\\d)$", ""))
                         .toList(),
                 kept.subList(1, kept.size()));
         Check.run("check", "1", "--search", "--text", file.toString()).isRefusedWith("--text", "--search");
@@ -99,14 +99,14 @@ final class CheckTest {
         var check = Check.run("check", "6b", "--seed", "2", "--time-limit", "5", "--rate", "50");
         assertEquals(Bench.VACUOUS, check.exit());
         assertTrue(check.out().contains("6b     vacuous"), check.out());
-        assertTrue(check.out().contains("no partition cut anybody"), check.out());
+        assertTrue(check.out().contains("had no partition"), check.out());
     }
 
     @Test
     void noPartitionCutsOffASingleNode() {
         var check = Check.run("check", "3c", "--seeds", "1", "--time-limit", "2", "--node-count", "1");
         assertEquals(Bench.VACUOUS, check.exit());
-        assertTrue(check.out().contains("no partition cut anybody"), check.out());
+        assertTrue(check.out().contains("had no partition"), check.out());
     }
 
     /** The stage's own partitions are not what the user wants to see. */
@@ -155,7 +155,7 @@ final class CheckTest {
     void whatShowsNothingIsNoPass() {
         var check = Check.shortly("1", "--rate", "0");
         assertEquals(Bench.VACUOUS, check.exit());
-        assertTrue(check.out().contains("1 of 1 seeds show nothing: nothing was sent"), check.out());
+        assertTrue(check.out().contains("seed 1 was inconclusive: nothing was sent"), check.out());
         var line = check.out().lines().toList().get(1);
         assertTrue(line.matches("1 +vacuous +1 +0 +\\d+\\.\\d"), line); // seeds, operations, seconds
     }
@@ -181,7 +181,7 @@ final class CheckTest {
         var silent = Check.source(
                 folder,
                 "3a-silent.java",
-                Files.readString(Path.of("challenges/3a.java")).replace("seen.add(m.message());", ""));
+                Files.readString(Path.of("challenges/3a.java")).replace("seen.add(request.message());", ""));
         var check = Check.shortly(silent.toString());
         check.failsWith("lost (");
     }
@@ -191,16 +191,14 @@ final class CheckTest {
     void anotherFaultsCutIsNoPartition() {
         var check = Check.run("check", "2", "--seed", "2", "--time-limit", "0.1", "--faults", "one-way");
         assertEquals(Bench.VACUOUS, check.exit());
-        assertTrue(check.out().contains("no partition cut anybody"), check.out());
+        assertTrue(check.out().contains("had no partition"), check.out());
     }
 
     @Test
     void aPartitionThatCutNobodyShowsNothing() {
-        var check = Check.run("check", "2", "--seeds", "20", "--time-limit", "0.1");
-        check.passes();
-        assertTrue(
-                check.out().matches("(?s).* [1-9]\\d? of 20 seeds show nothing: no partition cut anybody\n"),
-                check.out());
+        var check = Check.run("check", "2", "--seeds", "3", "--time-limit", "0.1", "--node-count", "1");
+        assertEquals(Bench.VACUOUS, check.exit());
+        assertTrue(check.out().endsWith("    3 of 3 seeds had no partition\n"), check.out());
     }
 
     /** In some of these runs the only operation of a kind meets a node that the bench holds still. */

@@ -94,8 +94,8 @@ final class JudgeTest {
                         + " strong-read-committed",
             })
     void saysWhichModelsTheHistoryRulesOut(String run, String models) {
-        var judged = judge("txn-list-append", Recorded.path(run), "--node-count 2");
-        assertTrue(judged.out().contains("    consistency: " + models), judged.out());
+        var judged = judge("txn-list-append", Recorded.path(run), "--node-count 2 --verbose");
+        assertTrue(judged.out().contains("    all models: " + models), judged.out());
     }
 
     /** By Maelstrom invalid, for the anomalies named; they are named as the checkers here do. */

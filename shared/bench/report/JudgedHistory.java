@@ -111,7 +111,7 @@ public record JudgedHistory(
         return history.ops().stream().filter(op -> op.type() == type).count();
     }
 
-    public void print(PrintWriter out) {
+    public void print(PrintWriter out, Details details) {
         out.printf(
                 Locale.ROOT,
                 "%s: %s, %d %s (%d ok, %d failed, %d unknown) judged in %.1f s%n",
@@ -134,7 +134,7 @@ public record JudgedHistory(
         if (worstLagMs != null) out.printf(Locale.ROOT, "    worst lag, ms: %.0f%n", worstLagMs);
         if (vacuous != null && !verdict.equals("fail")) out.println("    this shows nothing: " + vacuous);
         for (var remark : remarks) out.println("    " + remark);
-        if (consistency != null) out.println("    consistency: " + consistency.inWords());
+        details.consistency(consistency, verdict.equals("pass")).forEach(out::println);
         for (var anomaly : anomalies)
             out.printf(
                     Locale.ROOT,

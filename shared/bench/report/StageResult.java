@@ -93,6 +93,12 @@ public record StageResult(
         return outcomes().mapToLong(Outcome::seed).distinct().count();
     }
 
+    /** The seeds that were run, in ascending order. There may be gaps: see {@link bench.run.DefaultSeeds}. */
+    @JsonProperty
+    public List<Long> seedsRun() {
+        return outcomes().map(Outcome::seed).distinct().sorted().toList();
+    }
+
     /** How many of them showed nothing in some run and failed in none. */
     @JsonProperty
     public long vacuousSeeds() {

@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.joining;
 
 import bench.report.StageResult.Latencies;
 import bench.report.StageResult.Messages;
+import bench.run.Judge;
 import bench.story.Story;
 import java.io.PrintWriter;
 import java.util.List;
@@ -14,8 +15,8 @@ import me.tongfei.progressbar.ProgressBarBuilder;
 
 /** The results for a person: a line a stage, and what is wrong below it. */
 public final class Table {
-    private static final String HEADER = "  verdict  seeds        ops  msgs/op (servers)  latency or lag, ms";
-    private static final String TIME_HEADER = "                     wall, s";
+    private static final String HEADER = "  verdict  seeds  operations  msgs/op  server msgs/op  latency or lag (ms)";
+    private static final String TIME_HEADER = "                   time (s)";
 
     /** For {@link #progress}, where nobody knows how much is to be done. */
     public static final long UNKNOWN = -1;
@@ -75,21 +76,18 @@ public final class Table {
     }
 
     /** @param replay the command that runs a seed again, without the seed */
-    public void print(StageResult result, String replay) {
+    public void print(StageResult result, Details details, String replay) {
         if (!begun) out.println(nameFormat.formatted("stage") + HEADER + (isTimed ? TIME_HEADER : ""));
         begun = true;
         var line = nameFormat.formatted(result.stage()) + line(result);
         out.println(isTimed ? line + String.format(Locale.ROOT, " %6.1f", result.wallS()) : line.stripTrailing());
-        if (result.vacuous() != null)
-            out.printf(
-                    Locale.ROOT,
-                    "    %d of %d seeds show nothing: %s%n",
-                    result.vacuousSeeds(),
-                    result.seeds(),
-                    result.vacuous());
+        if (result.vacuous() != null) {
+            out.println("    " + vacuousSeeds(result));
+        }
         for (var remark : result.remarks()) out.println("    " + remark);
-        if (result.consistency() != null)
-            out.println("    consistency: " + result.consistency().inWords());
+        details.consistency(result.consistency(), result.verdict().equals("pass"))
+                .forEach(out::println);
+        details.seeds(result.seedsRun()).forEach(out::println);
         for (int i = 0; i < result.anomalies().size(); i++) {
             var anomaly = result.anomalies().get(i);
             out.printf(
@@ -113,6 +111,17 @@ public final class Table {
                             .map(Excerpt::line)
                             .collect(joining("\n    ")));
         out.flush();
+    }
+
+    private static String vacuousSeeds(StageResult result) {
+        boolean isSingle = result.seeds() == 1;
+        var seeds = isSingle
+                ? "seed " + result.seedsRun().getFirst()
+                : result.vacuousSeeds() + " of " + result.seeds() + " seeds";
+        if (result.vacuous().equals(Judge.NO_PARTITION)) {
+            return seeds + " had no partition";
+        }
+        return seeds + (result.vacuousSeeds() == 1 ? " was" : " were") + " inconclusive: " + result.vacuous();
     }
 
     /** @param replay the command that runs again what failed */
@@ -156,7 +165,7 @@ public final class Table {
     private static String line(StageResult result) {
         return String.format(
                 Locale.ROOT,
-                "  %-7s %6d %10d %s  %-39s",
+                "  %-7s %6d %11d %s  %-39s",
                 result.verdict(),
                 result.seeds(),
                 result.ops(),
@@ -167,8 +176,8 @@ public final class Table {
     /** @param messages null where there were no operations */
     public static String columns(Messages messages) {
         return messages == null
-                ? " ".repeat(18)
-                : String.format(Locale.ROOT, "%8.2f %9.2f", messages.all(), messages.servers());
+                ? " ".repeat(24)
+                : String.format(Locale.ROOT, "%8.2f %15.2f", messages.all(), messages.servers());
     }
 
     /** @param latency null, as the lag may be, where a workload has none */

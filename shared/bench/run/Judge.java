@@ -22,6 +22,9 @@ import node.RpcError;
 
 /** Makes a verdict of all that is known of a run. */
 public final class Judge {
+    /** Why a run that asked for partitions is vacuous if it got none. */
+    public static final String NO_PARTITION = "no partition separated any nodes";
+
     private static final String MEMORY_IS_FULL = "the memory is full";
     private static final double SHORT_HOP_MILLIS = 5; // a thousand of them fit into the time that a client waits
 

@@ -152,7 +152,7 @@ final class Play<A> {
         var faults = trial.options().faults();
         boolean isAlone = world.nodeIds().size() == 1; // who wants to see it crash does not ask for a partition too
         if (trial.options().partition() && !saboteur.cutSomebody() && !(isAlone && !faults.isEmpty()))
-            return "no partition cut anybody";
+            return Judge.NO_PARTITION;
         var damage = world.network().damage();
         var traffic = world.network().traffic();
         boolean hasAnyStruck = faults.stream().anyMatch(fault -> damage.strikes(fault) > 0);

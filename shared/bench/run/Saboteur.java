@@ -33,6 +33,9 @@ final class Saboteur {
     /** How long a fault that strikes nothing waits for its prey before it looks elsewhere. */
     private static final double PATIENCE = 0.05;
 
+    /** The random stream of {@code --nemesis partition}, which {@link DefaultSeeds} reads too. */
+    static final String NEMESIS_STREAM = "nemesis";
+
     private final World world;
     private final Options options;
     private final Set<Act> spared;
@@ -55,9 +58,8 @@ final class Saboteur {
     void start() {
         endNanos = world.loop().nanoTime() + options.timeLimit().toNanos();
         if (options.partition()) {
-            double twiceNanos = 2d * options.nemesisInterval().toNanos();
-            ToLongFunction<RandomGenerator> nanos = random -> (long) (random.nextDouble() * twiceNanos);
-            partitioner = new Nemesis(Fault.PARTITION, "nemesis", nanos, nanos, false);
+            ToLongFunction<RandomGenerator> nanos = random -> nemesisIntervalNanos(options, random);
+            partitioner = new Nemesis(Fault.PARTITION, NEMESIS_STREAM, nanos, nanos, false);
             partitioner.strike();
         }
         if (options.faults().isEmpty()) return;
@@ -69,6 +71,12 @@ final class Saboteur {
         ToLongFunction<RandomGenerator> restNanos =
                 random -> (long) Chance.logUniform(LEAST_REST * runNanos, MOST_REST * runNanos, random);
         for (var fault : options.faults()) new Nemesis(fault, fault.word(), strikeNanos, restNanos, true).rest();
+    }
+
+    /** Draws how long a partition of {@code --nemesis partition} lasts, or the pause after it. */
+    static long nemesisIntervalNanos(Options options, RandomGenerator random) {
+        double twiceNanos = 2d * options.nemesisInterval().toNanos();
+        return (long) (random.nextDouble() * twiceNanos);
     }
 
     /**

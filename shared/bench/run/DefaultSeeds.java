@@ -1,0 +1,59 @@
+package bench.run;
+
+import bench.workload.Options;
+import bench.world.Randomness;
+import bench.world.faults.Cut;
+import java.util.List;
+import java.util.random.RandomGenerator;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+
+/**
+ * Chooses the seeds to run when the user names none.
+ *
+ * <p>Like Jepsen's, our nemesis sometimes draws a "partition" that leaves all nodes connected: a minority third of two
+ * nodes is empty. A run in which that happens every time says nothing about partitions. The nemesis has its own random
+ * stream, so we can tell such seeds in advance, without running any node, and skip them.
+ */
+public final class DefaultSeeds {
+    /** With at least this many nodes, every kind of partition separates some of them. */
+    private static final int ALWAYS_SEPARATED = 4;
+
+    private DefaultSeeds() {}
+
+    /** Returns the first {@code count} seeds, from 1 up, that give a partition to each trial that asks for one. */
+    public static List<Long> first(int count, List<Trial> trials) {
+        var atRisk = trials.stream()
+                .map(Trial::options)
+                .filter(DefaultSeeds::dependsOnSeed)
+                .toList();
+        return LongStream.iterate(1, seed -> seed + 1)
+                .filter(seed -> atRisk.stream().allMatch(options -> separatesNodes(options, seed)))
+                .limit(count)
+                .boxed()
+                .toList();
+    }
+
+    /** No seed can partition a single node, so none is skipped, and the verdict says that there was no partition. */
+    private static boolean dependsOnSeed(Options options) {
+        return options.partition() && options.nodeCount() > 1 && options.nodeCount() < ALWAYS_SEPARATED;
+    }
+
+    /** Makes the same draws as the {@link Saboteur}: a partition, its duration, and the pause until the next one. */
+    private static boolean separatesNodes(Options options, long seed) {
+        var nodes = IntStream.range(0, options.nodeCount())
+                .mapToObj(number -> "n" + number)
+                .toList();
+        RandomGenerator random = new Randomness(seed).stream(Saboteur.NEMESIS_STREAM);
+        long startNanos = 0;
+        while (startNanos < options.timeLimit().toNanos()) {
+            if (Cut.partition(nodes, random).separatesSomebody()) {
+                return true;
+            }
+            long durationNanos = Saboteur.nemesisIntervalNanos(options, random);
+            long pauseNanos = Saboteur.nemesisIntervalNanos(options, random);
+            startNanos += durationNanos + pauseNanos;
+        }
+        return false;
+    }
+}
