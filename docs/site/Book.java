@@ -12,8 +12,6 @@
 //RUNTIME_OPTIONS --enable-native-access=ALL-UNNAMED
 //RUNTIME_OPTIONS --sun-misc-unsafe-memory-access=allow
 //SOURCES *.java
-//SOURCES ../../shared/bench/Shell.java
-//SOURCES ../../shared/bench/Stamp.java
 //SOURCES ../../shared/bench/Stdout.java
 //MAIN site.Book
 

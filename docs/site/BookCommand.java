@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -53,28 +54,34 @@ final class BookCommand implements Callable<Integer> {
     @Option(
             names = "--measure",
             description =
-                    "Instead: runs all scores, the gallery and what the chapters tell of, and writes docs/measured/"
-                            + " and the chapters' figures; of a PAGE only what it tells of.")
+                    "Instead of building, run the simulations that the pages report on and refresh docs/measured.")
     private boolean measure;
 
     @Option(
-            names = "--failures",
-            description = "Runs only the failures that chapters tell, which takes less time; means --measure.")
+            names = "--real",
+            description = "Like --measure, and also run the measurements that need real processes or Maelstrom."
+                    + " Use an idle machine.")
+    private boolean real;
+
+    @Option(names = "--failures", description = "Like --measure, but only replay the failures that the pages show.")
     private boolean failures;
 
-    @Parameters(paramLabel = "PAGE", description = "With --measure: only these (3d); all where none is named.")
+    @Option(
+            names = "--redraw",
+            description = "Like --measure, but run nothing: rebuild tables, plots and numbers from the stored data.")
+    private boolean redraw;
+
+    @Parameters(paramLabel = "PAGE", description = "With --measure, measure only these pages, such as 3d or gallery.")
     private List<String> pages = List.of();
 
     @Override
     public Integer call() throws IOException, InterruptedException {
         var root = Book.root();
         var stdout = spec.commandLine().getOut();
-        if (measure || failures) {
+        if (measure || real || failures || redraw) {
             if (out != null || open || serve)
                 throw new Book.Refusal("--measure writes into the clone: leave out --out, --open and --serve");
-            var measurement = new Measurement(root, stdout);
-            if (pages.isEmpty() && !failures) measurement.runAll();
-            else measurement.run(Course.named(root, pages), failures);
+            new Measurement(root, stdout).run(Course.named(root, pages), scope());
             return 0;
         }
         if (!pages.isEmpty()) throw new Book.Refusal("the whole book is built: leave out " + String.join(" ", pages));
@@ -83,6 +90,19 @@ final class BookCommand implements Callable<Integer> {
         if (serve) serve(root);
         else build(root);
         return 0;
+    }
+
+    private Measurement.Scope scope() {
+        if (Stream.of(real, failures, redraw).filter(given -> given).count() > 1) {
+            throw new Book.Refusal("--real, --failures and --redraw exclude each other: give only one of them");
+        }
+        if (real) {
+            return Measurement.Scope.REAL;
+        }
+        if (failures) {
+            return Measurement.Scope.FAILURES;
+        }
+        return redraw ? Measurement.Scope.NOTHING : Measurement.Scope.SIMULATED;
     }
 
     private void build(Path root) throws IOException, InterruptedException {

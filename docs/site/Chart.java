@@ -106,6 +106,12 @@ final class Chart {
 
     /** @param names of the points that were added last */
     String svg(List<String> names) {
+        synchronized (Chart.class) { // the library does not promise to be thread-safe
+            return render(names);
+        }
+    }
+
+    private String render(List<String> names) {
         var plot = PLOT.formatted(y.name, String.join(",", layers), x.name, x.scale, y.scale);
         for (int i = 0; i < COLOURS.size(); i++) plot = plot.replace(COLOURS.get(i), "#00000" + i);
         var drawn = PlotSvgExportCommon.INSTANCE.buildSvgImageFromRawSpecs(

@@ -10,97 +10,106 @@ import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Runs {@code ./jbang check}, and verbs that keep their results, as a reader would type them. */
+/** Runs {@code ./jbang} as a reader would, and reads the results. */
 final class Checks {
+    /** Exit codes up to this one are verdicts: pass, fail and vacuous. Higher ones mean that nothing was judged. */
+    static final int ANY_VERDICT = 2;
+
+    static final int PASS = 0;
+
+    private static final int LINES_IN_ERROR = 15;
+
     private final Path root;
     private final PrintWriter out;
 
-    /** @param out is told each command */
+    /** @param out receives each command as it starts */
     Checks(Path root, PrintWriter out) {
         this.root = root;
         this.out = out;
     }
 
-    /** The results, as {@code --json} has them. */
-    JsonNode results(List<String> words) throws IOException {
-        return results(words, new ArrayList<>());
+    /** Runs {@code check} and returns its {@code --json} document. */
+    JsonNode results(List<String> arguments) throws IOException {
+        return results(arguments, new ArrayList<>());
     }
 
-    /** @param console what it prints is added here */
-    JsonNode results(List<String> words, List<String> console) throws IOException {
-        return written("--json", words, console, JsonMapper.shared()::readTree);
+    /** Runs {@code check}, appends its output to {@code console}, and returns its {@code --json} document. */
+    JsonNode results(List<String> arguments, List<String> console) throws IOException {
+        return JsonMapper.shared().readTree(written("check", arguments, "--json", console));
     }
 
-    /**
-     * One run's operations, as {@code --history} has them.
-     *
-     * @param console what it prints is added here
-     */
-    List<JsonNode> history(List<String> words, List<String> console) throws IOException {
-        return written(
-                "--history",
-                words,
-                console,
-                text -> text.lines().map(JsonMapper.shared()::readTree).toList());
+    /** Runs {@code check}, appends its output to {@code console}, and returns the operations of its history. */
+    List<JsonNode> history(List<String> arguments, List<String> console) throws IOException {
+        return written("check", arguments, "--history", console)
+                .lines()
+                .map(JsonMapper.shared()::readTree)
+                .toList();
     }
 
-    private interface Reader<T> {
-        T read(String text);
+    /** Runs {@code score} and returns its {@code --json} document. */
+    JsonNode scores(List<String> arguments) throws IOException {
+        return JsonMapper.shared().readTree(written("score", arguments, "--json", new ArrayList<>()));
     }
 
-    private <T> T written(String option, List<String> words, List<String> console, Reader<T> reader)
+    /** Returns what the verb writes to the file that {@code option} names. */
+    private String written(String verb, List<String> arguments, String option, List<String> console)
             throws IOException {
-        var file = Files.createTempFile("book-", ".json");
+        Path file = Files.createTempFile("book-", ".json");
         try {
-            out.println("./jbang check " + String.join(" ", words));
-            var command = new ArrayList<>(List.of("check"));
-            command.addAll(words);
-            command.addAll(List.of(option, file.toString()));
-            int exit = run(command, console);
-            if (exit > 2) throw broken(exit, console);
-            return reader.read(Files.readString(file));
+            var words = new ArrayList<>(List.of(verb));
+            words.addAll(arguments);
+            List<String> output = run(words, List.of(option, file.toString()), ANY_VERDICT);
+            String result = Files.readString(file);
+            if (result.isEmpty()) {
+                throw failure(words, "wrote no result", output);
+            }
+            console.addAll(output);
+            return result;
         } finally {
             Files.deleteIfExists(file);
         }
     }
 
     /**
-     * Runs a verb that writes its results where they are kept.
+     * Runs a verb and returns its output.
      *
-     * @param words what follows {@code ./jbang}
+     * @param words the verb and its arguments
+     * @param outputOptions more arguments, which only say where results go and are not printed
+     * @throws BrokenBook if the exit code is higher than {@code maxExitCode}
      */
-    void keep(String words) throws IOException {
-        out.println("./jbang " + words);
-        var console = new ArrayList<String>();
-        int exit = run(List.of(words.split(" ")), console);
-        if (exit != 0) throw broken(exit, console);
-    }
-
-    private static BrokenBook broken(int exit, List<String> console) {
-        return new BrokenBook(
-                Stream.concat(Stream.of("exit code " + exit), console.stream()).toList());
-    }
-
-    /** @return its exit code */
-    private int run(List<String> words, List<String> console) throws IOException {
+    List<String> run(List<String> words, List<String> outputOptions, int maxExitCode) throws IOException {
+        out.println("./jbang " + String.join(" ", words));
         out.flush();
         boolean isWindows = System.getProperty("os.name").startsWith("Windows");
-        var command = new ArrayList<>(List.of(
-                root.resolve(isWindows ? "jbang.cmd" : "jbang").toAbsolutePath().toString()));
+        Path launcher = root.resolve(isWindows ? "jbang.cmd" : "jbang").toAbsolutePath();
+        var command = new ArrayList<>(List.of(launcher.toString()));
         command.addAll(words);
-        var process = new ProcessBuilder(command)
-                .directory(root.toFile())
+        command.addAll(outputOptions);
+        Process process = new ProcessBuilder(command)
+                .directory(root.toAbsolutePath().toFile())
                 .redirectErrorStream(true)
                 .start();
         process.getOutputStream().close();
-        try (var lines = process.inputReader()) {
-            lines.lines().forEach(console::add);
-        }
-        try {
-            return process.waitFor();
+        try (var reader = process.inputReader()) {
+            List<String> output = reader.lines().toList();
+            int exitCode = process.waitFor();
+            if (exitCode > maxExitCode) {
+                throw failure(words, "exited with code " + exitCode, output);
+            }
+            return output;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IOException("interrupted", e);
+        } finally {
+            process.destroy();
         }
+    }
+
+    private static BrokenBook failure(List<String> words, String problem, List<String> output) {
+        Stream<String> lastLines = output.stream()
+                .skip(Math.max(0, output.size() - LINES_IN_ERROR))
+                .map(line -> "    " + line);
+        String heading = "./jbang " + String.join(" ", words) + " " + problem + ":";
+        return new BrokenBook(Stream.concat(Stream.of(heading), lastLines).toList());
     }
 }

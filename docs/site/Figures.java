@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 import tools.jackson.databind.JsonNode;
 
 /** What was measured of a stage: a row an answer. */
-public record Figures(String stage, String commit, int seeds, List<Map<String, Object>> rows) {
+public record Figures(String stage, int seeds, List<Map<String, Object>> rows) {
     private static final Pattern IDEA = Pattern.compile("^// idea: (.+)$", Pattern.MULTILINE);
 
     /** @param run as {@code check --json} has it */
@@ -52,7 +52,6 @@ public record Figures(String stage, String commit, int seeds, List<Map<String, O
 
     Map<String, Object> document() {
         var document = new LinkedHashMap<String, Object>();
-        document.put("commit", commit);
         document.put(
                 "command",
                 "./jbang check challenges/" + stage + ".java challenges/variants/" + stage + "-*.java --seeds "

@@ -1,80 +1,98 @@
 package site;
 
-import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
-/**
- * How an answer's cost grows with the number of nodes, the rate or the latency. The scores have each of these pictures above its
- * table; a chapter shows one without the table.
- */
-final class Growth {
-    /** What {@code score --sweep --keep} writes, with its data beside it. */
-    private static final String TABLES = "-sweep.adoc";
-
-    private static final int FEWEST = 3; // values that are worth a line
+/** Shows how the cost of one or two solutions grows with the number of nodes, the rate or the network's latency. */
+public final class Growth implements RunPicture {
+    private static final String MESSAGES = "server messages per operation";
 
     private record Point(double value, double cost, String colour) {}
 
-    private Growth() {}
+    private final List<JsonNode> sweeps;
 
-    /** What is drawn on a page that is made of {@code material}. */
-    static List<Path> data(List<Path> material) {
-        return material.stream()
-                .filter(file -> file.toString().endsWith(TABLES))
-                .map(tables -> Path.of(tables.toString().replaceFirst("adoc$", "json")))
+    /** @param document the output of {@code score --sweep --json}, for one dimension */
+    public Growth(JsonNode document) {
+        this.sweeps = document.get("sweeps").valueStream().toList();
+        if (sweeps.stream().map(sweep -> sweep.get("dimension")).distinct().count() != 1) {
+            throw new BrokenBook(List.of("a :growth: plot shows one dimension: give --sweep a single range"));
+        }
+    }
+
+    private String dimension() {
+        return switch (sweeps.getFirst().get("dimension").stringValue()) {
+            case "rate" -> "operations per second";
+            case "latency" -> "network latency (ms)";
+            default -> "nodes";
+        };
+    }
+
+    /** Returns the points that a logarithmic scale can show. */
+    private static List<Point> points(JsonNode sweep, String figure, String colour) {
+        return sweep.get("rows")
+                .valueStream()
+                .map(row ->
+                        new Point(row.get("value").asDouble(), row.at(figure).asDouble(), colour))
+                .filter(point -> point.value > 0 && point.cost > 0)
                 .toList();
     }
 
-    /** Above each table of a sweep that the page includes. */
-    static void draw(Path root, Press.Sheet sheet) throws IOException {
-        for (var data : data(sheet.material())) {
-            for (var sweep : Measured.read(root.resolve(data), "/sweeps")) {
-                var name = sweep.get("stage").stringValue() + " by " + dimension(sweep);
-                if (sweep.get("rows").size() < FEWEST) continue;
-                for (var heading : sheet.body().select(":is(h2, h3, h4)"))
-                    if (heading.text().equals(name))
-                        heading.parent()
-                                .selectFirst("table")
-                                .before("<div class=\"imageblock\"><div class=\"content\">" + picture(sweep)
-                                        + "</div></div>");
+    @Override
+    public String svg() {
+        var lines = new ArrayList<List<Point>>();
+        var names = new ArrayList<String>();
+        for (JsonNode sweep : sweeps) {
+            List<Point> line = points(sweep, "/cost/server_msgs_per_op/mean", lines.isEmpty() ? "--link" : "--ink");
+            if (!line.isEmpty()) {
+                lines.add(line);
+                names.add(sweep.get("answer").stringValue());
             }
         }
-    }
-
-    private static String dimension(JsonNode sweep) {
-        return sweep.get("dimension").stringValue();
-    }
-
-    /** @param sweep as {@code score --sweep --json} has it */
-    static String picture(JsonNode sweep) {
-        var measured = new ArrayList<Point>();
-        var bound = new ArrayList<Point>();
-        for (var row : sweep.get("rows")) {
-            double value = row.get("value").asDouble();
-            measured.add(
-                    new Point(value, row.at("/cost/server_msgs_per_op/mean").asDouble(), "--link"));
-            double least = row.get("bound_per_op").asDouble();
-            if (least > 0) bound.add(new Point(value, least, "--ink"));
-        }
-        var all = Stream.concat(measured.stream(), bound.stream()).toList();
-        var dimension = dimension(sweep);
-        var chart = new Chart(
-                "Messages against " + dimension,
-                Chart.Axis.logarithmic(dimension, all.stream().mapToDouble(Point::value)),
-                Chart.Axis.logarithmic(
-                        "messages between servers an operation", all.stream().mapToDouble(Point::cost)));
-        var mapping = "mapping: {x: 'value', y: 'cost', color: 'colour'}, size: ";
-        chart.add("geom: 'line', " + mapping + 1.2, measured);
-        chart.add("geom: 'line', linetype: 'dashed', " + mapping + 0.8, bound);
-        var ends = Stream.of(measured, bound)
-                .filter(points -> !points.isEmpty())
-                .map(List::getLast)
+        List<Point> bound = points(sweeps.getFirst(), "/bound_per_op", "--ink");
+        List<Point> all = Stream.concat(lines.stream().flatMap(List::stream), bound.stream())
                 .toList();
+        var chart = new Chart(
+                "Messages per operation against " + dimension(),
+                Chart.Axis.logarithmic(dimension(), all.stream().mapToDouble(Point::value)),
+                Chart.Axis.logarithmic(MESSAGES, all.stream().mapToDouble(Point::cost)));
+        String mapping = "mapping: {x: 'value', y: 'cost', color: 'colour'}, size: ";
+        var ends = new ArrayList<Point>();
+        for (List<Point> line : lines) {
+            chart.add("geom: 'line', " + mapping + 1.2, line);
+            ends.add(line.getLast());
+        }
+        if (!bound.isEmpty()) {
+            chart.add("geom: 'line', linetype: 'dashed', " + mapping + 0.8, bound);
+            ends.add(bound.getLast());
+            names.add("lower bound");
+        }
         chart.add("geom: 'point', " + mapping + 3.0, ends);
-        return chart.svg(List.of("the answer", "the bound").subList(0, ends.size()));
+        return chart.svg(names);
+    }
+
+    @Override
+    public String table() {
+        var rows = new ArrayList<List<String>>();
+        for (JsonNode sweep : sweeps) {
+            for (JsonNode row : sweep.get("rows")) {
+                rows.add(cells(sweep.get("answer").stringValue(), row));
+            }
+        }
+        return RunPicture.table(
+                List.of("solution", dimension(), "verdict", MESSAGES, "max latency or lag (ms)"), rows.stream());
+    }
+
+    private static List<String> cells(String solution, JsonNode row) {
+        JsonNode lag = row.at("/cost/worst_lag_ms");
+        JsonNode slowest = lag.isNumber() ? lag : row.at("/cost/stable_latency_ms/max");
+        String problem = row.get("problem").stringValue();
+        return List.of(
+                solution,
+                row.get("value").asString(),
+                row.get("verdict").stringValue() + (problem.isEmpty() ? "" : " (" + problem + ")"),
+                Figures.number(row.at("/cost/server_msgs_per_op/mean").asDouble(), "%.2f"),
+                slowest.isNumber() ? Figures.number(slowest.asDouble(), "%.0f") : "");
     }
 }

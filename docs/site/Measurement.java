@@ -1,98 +1,139 @@
 package site;
 
-import bench.Stamp;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.SerializationFeature;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Runs what the chapters tell of, by the commands that a reader would type, and keeps what they say: fixed seeds, virtual time,
- * and so the same bytes each time. Times of this machine are left out.
+ * Refreshes {@code docs/measured}: scores each chapter's stage and runs each page's {@linkplain Recipe recipes}.
+ * Simulated runs use fixed seeds and virtual time, so the same code gives the same bytes on any machine.
  */
 public final class Measurement {
-    private static final int SEEDS = 5;
-    static final Path STAGES = Path.of("docs", "measured", "stages");
-    public static final Path FAILURES = Path.of("docs", "measured", "failures");
+    static final Path FOLDER = Path.of("docs", "measured");
+    static final Path STAGES = FOLDER.resolve("stages");
+    static final Path FAILURES = FOLDER.resolve("failures");
 
-    /** What writes to {@code docs/measured} itself, the longest last; but nothing that needs real processes. */
-    private static final List<String> KEEPING = List.of(
-            "gallery --table docs/measured/gallery.adoc",
-            "score 3b --sweep nodes=5..50 --keep",
-            "score 3d --sweep nodes=5..200,latency=10..1000 --keep",
-            "score 3e --sweep nodes=5..50,latency=10..1000 --keep",
-            "score 4 --sweep rate=10..1000,nodes=2..20 --keep",
-            "score 5c --sweep rate=10..100000,nodes=2..9 --keep",
-            "score 6b --sweep rate=10..1000 --keep",
-            "score 6c --sweep rate=10..100000,nodes=2..9 --keep",
-            "score --keep");
+    /** Each command is a JVM that itself runs several seeds at once, so more would only cost memory. */
+    private static final int MAX_PARALLEL_COMMANDS = 4;
 
-    private static final Pattern REPLAY =
-            Pattern.compile("^:replay[\\w-]*: (\\./jbang check (\\S+) .*)$", Pattern.MULTILINE);
+    /** How much to run. Each scope includes the ones before it. */
+    enum Scope {
+        NOTHING,
+        FAILURES,
+        SIMULATED,
+        REAL;
 
-    private static final JsonMapper JSON =
-            JsonMapper.builder().enable(SerializationFeature.INDENT_OUTPUT).build();
+        boolean includes(Recipe recipe) {
+            Scope needed = switch (recipe.kind()) {
+                case FAILURE -> FAILURES;
+                case TABLE, PLOT, OUTPUT -> SIMULATED;
+                case REAL -> REAL;
+            };
+            return compareTo(needed) >= 0;
+        }
+    }
+
+    private interface Job {
+        void run() throws IOException;
+    }
 
     private final Path root;
+    private final PrintWriter out;
     private final Checks checks;
     private final RunPictures pictures;
 
     Measurement(Path root, PrintWriter out) {
         this.root = root;
+        this.out = out;
         this.checks = new Checks(root, out);
         this.pictures = new RunPictures(root, out);
     }
 
-    /** The command of a failure that a chapter tells, and the node that fails. */
-    public record Replay(String command, String node) {
-        /** Of the files that hold the failure. */
-        public String name() {
-            return node.substring(node.lastIndexOf('/') + 1).replaceFirst("\\.java$", "");
-        }
-    }
-
-    /** The failures that a chapter tells: each has an attribute in its head, which the text prints. */
-    public static List<Replay> replays(String chapter) {
-        return REPLAY.matcher(chapter)
-                .results()
-                .map(found -> new Replay(found.group(1), found.group(2)))
-                .toList();
-    }
-
-    /** Scores, the gallery, and what all pages tell of. */
-    void runAll() throws IOException {
-        for (var verb : KEEPING) checks.keep(verb);
-        run(Course.written(root), false);
-    }
-
-    /** @param failuresOnly whether the figures, which take longer, stay as they are */
-    void run(List<Course.Entry> pages, boolean failuresOnly) throws IOException {
+    /**
+     * Measures these pages, and then redraws everything that is derived from measurements.
+     *
+     * @throws BrokenBook if any command failed; the others have still run, and their results are kept
+     */
+    void run(List<Course.Entry> pages, Scope scope) throws IOException, InterruptedException {
         Files.createDirectories(root.resolve(STAGES));
         Files.createDirectories(root.resolve(FAILURES));
-        for (var page : pages) {
-            var file = root.resolve(page.source());
-            for (var replay : replays(Files.readString(file))) capture(replay);
-            if (failuresOnly || !page.isChapter()) continue;
-            pictures.draw(page.name(), Files.readString(file), commit(), root.resolve(STAGES));
-            measure(page);
+        var simulated = new ArrayList<Job>();
+        var real = new ArrayList<Job>();
+        for (Course.Entry page : pages) {
+            if (page.isChapter() && scope.compareTo(Scope.SIMULATED) >= 0) {
+                simulated.add(() -> score(page));
+            }
         }
-        new Pictures(root).draw();
-        for (var page : Course.written(root)) {
-            var file = root.resolve(page.source());
-            var text = Files.readString(file);
-            Files.writeString(file, Numbers.written(text, Numbers.of(root, page.source())));
+        List<Recipe> slowestFirst = Recipe.of(root, pages).stream()
+                .sorted(Comparator.comparing(Recipe::kind))
+                .toList();
+        for (Recipe recipe : slowestFirst) {
+            boolean isReal = recipe.kind() == Recipe.Kind.REAL;
+            if (scope.includes(recipe)) {
+                (isReal ? real : simulated).add(() -> follow(recipe));
+            } else if (scope == Scope.SIMULATED) {
+                out.println("skipped without --real: " + recipe.command());
+            }
+        }
+        int cores = Runtime.getRuntime().availableProcessors();
+        var problems = new ArrayList<>(runAll(simulated, Math.min(cores, MAX_PARALLEL_COMMANDS)));
+        problems.addAll(runAll(real, 1)); // real processes need the machine to themselves
+        problems.addAll(runAll(List.of(new Pictures(root)::draw, this::writeNumbers, () -> Orphans.delete(root)), 1));
+        if (!problems.isEmpty()) {
+            throw new BrokenBook(problems);
         }
     }
 
-    /** The answer and its variants. */
-    private void measure(Course.Entry chapter) throws IOException {
+    /** Runs the jobs and returns their problems. */
+    private static List<String> runAll(List<Job> jobs, int parallelism) throws InterruptedException {
+        var problems = new ArrayList<String>();
+        try (ExecutorService pool = Executors.newFixedThreadPool(parallelism)) {
+            var results = new ArrayList<Future<Job>>();
+            for (Job job : jobs) {
+                results.add(pool.submit(() -> {
+                    job.run();
+                    return job;
+                }));
+            }
+            for (Future<Job> result : results) {
+                try {
+                    result.get();
+                } catch (ExecutionException e) {
+                    problems.addAll(describe(e.getCause()));
+                }
+            }
+        }
+        return problems;
+    }
+
+    private static List<String> describe(Throwable failure) {
+        if (failure instanceof BrokenBook broken) {
+            return broken.problems();
+        }
+        return List.of(
+                failure + ", at " + Stream.of(failure.getStackTrace()).limit(3).toList());
+    }
+
+    private void score(Course.Entry chapter) throws IOException {
+        checks.run(List.of("score", chapter.name(), "--quick", "--keep"), List.of(), Checks.PASS);
+        measureFigures(chapter);
+    }
+
+    private void measureFigures(Course.Entry chapter) throws IOException {
+        int seeds = 5;
         var files = new ArrayList<String>();
         files.add(chapter.answer().toString());
         try (Stream<Path> variants = Files.list(root.resolve("challenges/variants"))) {
@@ -102,40 +143,61 @@ public final class Measurement {
                     .forEach(files::add);
         }
         var words = new ArrayList<>(files);
-        words.addAll(List.of("--seeds", String.valueOf(SEEDS), "--no-story"));
-        var runs = checks.results(words).get("runs");
+        words.addAll(List.of("--seeds", String.valueOf(seeds), "--no-story"));
+        JsonNode runs = checks.results(words).get("runs");
         var rows = new ArrayList<Map<String, Object>>();
-        for (int i = 0; i < files.size(); i++)
+        for (int i = 0; i < files.size(); i++) {
             rows.add(Figures.row(runs.get(i), files.get(i), Files.readString(root.resolve(files.get(i)))));
-        var figures = new Figures(chapter.name(), commit(), SEEDS, rows);
-        var stage = root.resolve(STAGES);
-        write(stage.resolve(chapter.name() + ".json"), JSON.writeValueAsString(figures.document()));
+        }
+        var json =
+                JsonMapper.builder().enable(SerializationFeature.INDENT_OUTPUT).build();
+        write(
+                STAGES.resolve(chapter.name() + ".json"),
+                json.writeValueAsString(new Figures(chapter.name(), seeds, rows).document()));
     }
 
-    private String commit() {
-        var commit = Stamp.commit(root);
-        if (commit == null) throw new BrokenBook(List.of("measurements name their commit: measure in a git clone"));
-        return commit;
+    private void follow(Recipe recipe) throws IOException {
+        switch (recipe.kind()) {
+            case REAL, TABLE -> checks.run(recipe.words(), List.of(), Checks.PASS);
+            case OUTPUT ->
+                checks.run(recipe.words(), List.of("--text", recipe.file(".txt").toString()), Checks.ANY_VERDICT);
+            case PLOT -> keepPlot(recipe);
+            case FAILURE -> keepFailure(recipe);
+        }
     }
 
-    private void capture(Replay replay) throws IOException {
-        var words = new ArrayList<>(List.of(replay.command().split(" ")));
-        words.subList(0, 2).clear(); // ./jbang check
-        words.add("--trace");
+    private void keepPlot(Recipe recipe) throws IOException {
+        RunPicture picture = pictures.picture(recipe);
+        String metadata = "</title>\n<metadata>" + recipe.command() + "</metadata>";
+        write(recipe.file(".svg"), picture.svg().replace("</title>", metadata));
+        write(recipe.file(".adoc"), "// " + recipe.command() + "\n" + picture.table());
+    }
+
+    private void keepFailure(Recipe recipe) throws IOException {
+        var arguments = new ArrayList<>(recipe.arguments());
+        arguments.add("--trace");
         var console = new ArrayList<String>();
-        var story = checks.results(words, console).get("runs").get(0).get("story");
-        if (story == null || story.isNull()) throw new BrokenBook(List.of("no story was told by " + replay.command()));
-        int begin =
-                (int) console.stream().takeWhile(line -> !line.contains("  ✗ ")).count();
-        var told = console.subList(begin, console.size()).stream()
+        JsonNode story = checks.results(arguments, console).at("/runs/0/story");
+        if (!story.isObject()) {
+            throw new BrokenBook(List.of("page " + recipe.page() + ": there is no failure to show, because "
+                    + recipe.command() + " explained none. Choose a seed that fails."));
+        }
+        List<String> explanation = console.stream()
+                .dropWhile(line -> !line.contains("  ✗ "))
                 .takeWhile(line -> !Transcript.isLine(line))
                 .toList();
-        var file = root.resolve(FAILURES);
-        write(file.resolve(replay.name() + ".txt"), String.join("\n", told).strip());
-        write(file.resolve(replay.name() + ".svg"), new SpaceTime(story, Transcript.of(console)).svg());
+        write(recipe.file(".txt"), String.join("\n", explanation));
+        write(recipe.file(".svg"), new SpaceTime(story, Transcript.of(console)).svg());
     }
 
-    private static void write(Path file, String text) throws IOException {
-        Files.writeString(file, text.strip() + "\n");
+    private void writeNumbers() throws IOException {
+        for (Course.Entry page : Course.written(root)) {
+            Path file = root.resolve(page.source());
+            Files.writeString(file, Numbers.written(Files.readString(file), Numbers.of(root, page.source())));
+        }
+    }
+
+    private void write(Path file, String text) throws IOException {
+        Files.writeString(root.resolve(file), text.strip() + "\n");
     }
 }

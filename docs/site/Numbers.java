@@ -14,8 +14,8 @@ import tools.jackson.databind.JsonNode;
 
 /**
  * The numbers that a chapter names: what was measured, as {@code {answer-servers}} or {@code {tree4-p50}}; constants of the
- * answer's own code, as {@code {answer-period}}, times in milliseconds; and what follows from them. So do the limits that Three
- * judges names. The book takes them from where they are. A page has them in its head as well, so that a forge shows them too.
+ * answer's own code, as {@code {answer-period}}, times in milliseconds; and what follows from them.
+ * The book takes them from where they are. A page has them in its head as well, so that a forge shows them too.
  */
 public final class Numbers {
     private static final String BEGIN = "// numbers: written by ./jbang book --measure, as all to the next comment";
@@ -41,13 +41,10 @@ public final class Numbers {
     /** The part of all operations that change a counter: a third are adds, and one of five adds nothing. */
     private static final double COUNTS = 1 / 3d * 4 / 5;
 
-    private static final Path THREE_JUDGES = Path.of("docs", "measured", "three-judges.adoc");
-
     private Numbers() {}
 
     /** The files that the numbers of a page are from. */
     static List<Path> sources(Path page) {
-        if (page.equals(THREE_JUDGES)) return List.of(scores("3d"), scores("3e"), scores("5c"));
         var answer = Course.answerOf(page);
         if (answer.isEmpty()) return List.of();
         var stage = stage(answer.get());
@@ -73,7 +70,6 @@ public final class Numbers {
      * @throws BrokenBook where the data are of another version
      */
     public static Map<String, String> of(Path root, Path page) throws IOException {
-        if (page.equals(THREE_JUDGES)) return limits(root);
         var numbers = new TreeMap<String, String>();
         var answer = Course.answerOf(page);
         if (answer.isEmpty()) return numbers;
@@ -147,24 +143,6 @@ public final class Numbers {
     private static double published(Path root, String stage) throws IOException {
         return Measured.read(root.resolve(scores(stage)), "/stages/0/published/0/all_msgs_per_op")
                 .doubleValue();
-    }
-
-    /** Of latency and lag where the network is another one than the stage's, in milliseconds. */
-    private static Map<String, String> limits(Path root) throws IOException {
-        var numbers = new TreeMap<String, String>();
-        var run = OfficialRun.of(root, "3d");
-        double slowest = run.slowestWayMillis();
-        put(numbers, "ways", "%.0f", run.ways());
-        put(numbers, "slowest-way", "%.0f", slowest);
-        put(numbers, "limit-3d", "%.0f", run.limitMillis());
-        put(numbers, "rest-3d", "%.0f", run.restMillis());
-        put(numbers, "limit-3d-exponential", "%.0f", run.restMillis() + slowest);
-        put(numbers, "limit-3e-exponential", "%.0f", OfficialRun.of(root, "3e").restMillis() + slowest);
-        double lag = OfficialRun.of(root, "5c").limitMillis();
-        put(numbers, "limit-5c", "%.0f", lag);
-        put(numbers, "limit-5c-delayed", "%.0f", lag + 2 * run.argument("--latency"));
-        put(numbers, "limit-5c-exponential", "%.0f", lag + slowest);
-        return numbers;
     }
 
     /** For Asciidoctor: what the page's head has and is no number any more is taken from it, and so is told as missing. */

@@ -37,11 +37,6 @@ record OfficialRun(List<String> arguments, double bound) {
         return argument("--node-count") * 1000 / bound / argument("--rate") - gapMillis;
     }
 
-    /** How long a value may lie if its way has two hops. */
-    double restMillis() {
-        return limitMillis() - 2 * argument("--latency");
-    }
-
     /** Messages an operation of a hub that tells all others as seldom as it may. */
     double hubSays() {
         return others() * 1000 / (limitMillis() - argument("--latency")) / argument("--rate");
@@ -50,20 +45,5 @@ record OfficialRun(List<String> arguments, double bound) {
     /** Messages an operation of the others, if each value sets out for the hub at once. */
     double leavesSay() {
         return BROADCASTS * others() / argument("--node-count");
-    }
-
-    /** On how many ways, each to one node, all values go. */
-    double ways() {
-        return BROADCASTS * argument("--rate") * argument("--time-limit") * others();
-    }
-
-    /**
-     * The time that one of the {@link #ways} exceeds in the mean, if each has two hops and a hop's time is exponential: of n
-     * ways, {@code n * (1 + x) * exp(-x)} take longer than x mean hops.
-     */
-    double slowestWayMillis() {
-        double hops = 0;
-        for (int i = 0; i < 100; i++) hops = Math.log(ways() * (1 + hops)); // each step is nearer
-        return hops * argument("--latency");
     }
 }

@@ -64,9 +64,6 @@ public final class Pictures {
             if (chapter.contains("/" + name + "["))
                 plots.put(Measurement.STAGES.resolve(name), each.getValue().get());
         }
-        var growth = stage + "-growth.svg";
-        if (chapter.contains("/" + growth + "["))
-            plots.put(Measurement.STAGES.resolve(growth), Growth.picture(read(SCORES, stage + "-sweep", "/sweeps/0")));
         return plots;
     }
 

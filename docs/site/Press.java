@@ -126,7 +126,6 @@ public final class Press implements AutoCloseable {
         material.addAll(images(source, Files.readString(file)));
         for (var target : sources.targets())
             material.add(source.resolveSibling(target).normalize());
-        material.addAll(Growth.data(material));
         return material;
     }
 

@@ -2,21 +2,15 @@ package site;
 
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
 import tools.jackson.databind.JsonNode;
 
 /** Runs what a chapter has pictures of. Its head has the command, and the command's name says what is drawn. */
 public final class RunPictures {
-    private static final String CHECK = "./jbang check ";
-    private static final Pattern COMMAND = Pattern.compile(
-            "^:(over-time|waits|reads|offsets|losses|sizes): " + Pattern.quote(CHECK) + "(.*)$", Pattern.MULTILINE);
-
     private final Checks checks;
 
     /**
@@ -27,45 +21,13 @@ public final class RunPictures {
         this.checks = new Checks(root, out);
     }
 
-    /**
-     * A picture that a chapter has.
-     *
-     * @param kind the name of its command, which says what is drawn
-     * @param command that runs what is drawn
-     */
-    public record Wanted(String stage, String kind, String command) {
-        /** Of the picture's file and its table's, without their endings. */
-        public String file() {
-            return stage + "-" + kind;
+    /** Runs the recipe's command. */
+    public RunPicture picture(Recipe recipe) throws IOException {
+        var words = recipe.arguments();
+        if (recipe.name().startsWith("growth")) {
+            return new Growth(checks.scores(words));
         }
-    }
-
-    public static List<Wanted> wanted(String stage, String chapter) {
-        return COMMAND.matcher(chapter)
-                .results()
-                .map(found -> new Wanted(stage, found.group(1), CHECK + found.group(2)))
-                .toList();
-    }
-
-    /**
-     * @param commit of what runs
-     * @param folder where the pictures and their tables go, each with what it came from
-     */
-    void draw(String stage, String chapter, String commit, Path folder) throws IOException {
-        for (var wanted : wanted(stage, chapter)) {
-            var picture = picture(wanted);
-            var stamp = wanted.command + ", at commit " + commit;
-            Files.writeString(
-                    folder.resolve(wanted.file() + ".svg"),
-                    picture.svg().replaceFirst("</title>", "$0\n<metadata>" + stamp + "</metadata>"));
-            Files.writeString(folder.resolve(wanted.file() + ".adoc"), "// " + stamp + "\n" + picture.table());
-        }
-    }
-
-    /** Runs the command. */
-    public RunPicture picture(Wanted wanted) throws IOException {
-        var words = List.of(wanted.command.substring(CHECK.length()).split(" "));
-        return switch (wanted.kind) {
+        return switch (recipe.name()) {
             case "waits" -> new Waits(histories(words, new ArrayList<>()));
             case "reads" -> new Reads(checks.history(words, new ArrayList<>()));
             case "offsets" -> new Offsets(checks.history(words, new ArrayList<>()), seconds(words));
@@ -74,7 +36,7 @@ public final class RunPictures {
             default -> {
                 var console = new ArrayList<String>();
                 var histories = histories(words, console);
-                var picture = new OverTime(wanted.stage, Transcript.of(console).spells());
+                var picture = new OverTime(recipe.page(), Transcript.of(console).spells());
                 histories.forEach(picture::add);
                 yield picture;
             }

@@ -96,7 +96,6 @@ public final class Site {
         if (made != null && stamps(made.thing.material()).equals(made.stamps)) return made.thing;
         var begun = FileTime.from(Instant.now().minus(TICK));
         var sheet = press.print(root, source);
-        Growth.draw(root, sheet);
         Listings.dress(sheet.body());
         var stamps = stamps(sheet.material());
         boolean isOfNow =

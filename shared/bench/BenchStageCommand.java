@@ -65,7 +65,7 @@ final class BenchStageCommand implements Callable<Integer> {
         if (longLog && !programs.isEmpty())
             throw new UserError("--long-log measures the answer alone: leave out " + programs.getFirst());
         var adocOut = new Output("--adoc", adoc);
-        var stamp = Stamp.of(Repository.root(), spec);
+        var stamp = Stamp.of(spec);
         var table = longLog ? growth(BinCommand.command(Target.named(id).file())) : served(stage);
         adocOut.write(to -> to.write(stamp.above(table.toAsciiDoc()).getBytes(UTF_8)));
         return Bench.PASS;

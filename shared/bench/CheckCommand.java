@@ -91,8 +91,7 @@ final class CheckCommand implements Callable<Integer> {
     @Option(
             names = "--text",
             paramLabel = "OUT",
-            description =
-                    "Writes the table to this file too, with its command and commit, and without the time it took.")
+            description = "Writes the table to this file too, with its command, and without the time it took.")
     private Path text;
 
     @Option(names = "--processes", description = "Real processes in real time instead of the simulation.")
@@ -150,7 +149,7 @@ final class CheckCommand implements Callable<Integer> {
         results.requireOtherThan(operations);
         lines.requireOtherThan(results);
         lines.requireOtherThan(operations);
-        var stamp = Stamp.of(Repository.root(), spec);
+        var stamp = Stamp.of(spec);
         var table = new Table(spec.commandLine().getOut(), names(jobs));
         var runs = new ArrayList<Result>();
         try (var lastWords = new LastWords(this::interrupt)) {

@@ -69,7 +69,7 @@ final class GalleryCommand implements Callable<Integer> {
     @Option(
             names = "--text",
             paramLabel = "OUT",
-            description = "Writes the last line to this file too, with its command and commit.")
+            description = "Writes the last line to this file too, with its command.")
     private Path text;
 
     @Override
@@ -82,7 +82,7 @@ final class GalleryCommand implements Callable<Integer> {
         results.requireOtherThan(caughtBy);
         line.requireOtherThan(results);
         line.requireOtherThan(caughtBy);
-        var stamp = Stamp.of(Repository.root(), spec);
+        var stamp = Stamp.of(spec);
         var catches = show(exhibits);
         var clearances = clear(List.copyOf(Gallery.lookAlikes(exhibits)));
         var report = Report.of(catches, clearances);

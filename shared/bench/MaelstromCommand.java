@@ -94,7 +94,7 @@ final class MaelstromCommand implements Callable<Integer> {
                 adoc,
                 targets.stream().map(target -> target.nodeOr(program)).toList());
         for (var target : targets) requireRuns(target, given);
-        var stamp = Stamp.of(Repository.root(), spec);
+        var stamp = Stamp.of(spec);
         var maelstrom = installed();
 
         int worst = Bench.PASS;

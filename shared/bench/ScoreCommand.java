@@ -47,6 +47,7 @@ final class ScoreCommand implements Callable<Integer> {
     private static final int SEEDS = 10;
     private static final int FAULT_SEEDS = 10;
     private static final int SWEEP_SEEDS = 3;
+    private static final int QUICK_SEEDS = 3;
 
     @Spec
     private CommandSpec spec;
@@ -67,6 +68,12 @@ final class ScoreCommand implements Callable<Integer> {
             description = "How many seeds under each fault, a fifth as many of runs of more than 10,000 operations; "
                     + FAULT_SEEDS + " where not given.")
     private Integer givenFaultSeeds;
+
+    @Option(
+            names = "--quick",
+            description = "Use " + QUICK_SEEDS + " seeds by default. Under faults, give large runs fewer seeds and"
+                    + " operations, and skip variants that fail without faults.")
+    private boolean quick;
 
     @Option(
             names = "--compare",
@@ -105,7 +112,8 @@ final class ScoreCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws SourceProblem {
-        seeds = givenSeeds != null ? givenSeeds : ranges.isEmpty() ? SEEDS : SWEEP_SEEDS;
+        int defaultSeeds = quick ? QUICK_SEEDS : SEEDS;
+        seeds = givenSeeds != null ? givenSeeds : ranges.isEmpty() ? defaultSeeds : SWEEP_SEEDS;
         faultSeeds = givenFaultSeeds != null ? givenFaultSeeds : FAULT_SEEDS;
         UserError.unlessBetween("--seeds", seeds, 1, 1_000_000);
         UserError.unlessBetween("--fault-seeds", faultSeeds, 1, 1_000_000);
@@ -120,7 +128,7 @@ final class ScoreCommand implements Callable<Integer> {
             throw new UserError("--sweep takes long: name the stage, score 3d --sweep nodes=5..50");
         var stages = stages();
         if (!compared.isEmpty()) entrants(stages.getFirst()); // refuses a wrong name before anything is printed
-        stamp = Stamp.of(Repository.root(), spec);
+        stamp = Stamp.of(spec);
         jsonOut = new Output("--json", json);
         markdownOut = new Output("--markdown", markdown);
         adocOut = new Output("--adoc", adoc);
@@ -170,9 +178,9 @@ final class ScoreCommand implements Callable<Integer> {
 
     private List<Row> rows(Stage stage) throws SourceProblem {
         var entrants = entrants(stage);
-        int runs = new Scoring(seeds, faultSeeds, () -> {}).runs(stage) * entrants.size();
+        int runs = new Scoring(seeds, faultSeeds, quick, () -> {}).runs(stage) * entrants.size();
         try (var progress = progress(stage, runs)) {
-            return new Scoring(seeds, faultSeeds, progress::step).score(stage, entrants);
+            return new Scoring(seeds, faultSeeds, quick, progress::step).score(stage, entrants);
         }
     }
 
@@ -235,7 +243,7 @@ final class ScoreCommand implements Callable<Integer> {
         } catch (IOException e) {
             throw new UserError("--keep: " + UserError.reason(e));
         }
-        new Output("--keep", folder.resolve(name + ".json")).write(Output.json(new Stamp.Stamped(stamp, paper)));
+        new Output("--keep", folder.resolve(name + ".json")).write(Output.json(new Stamp.Stamped<>(stamp, paper)));
         new Output("--keep", folder.resolve(name + ".adoc"))
                 .write(to -> to.write(stamp.above(paper.toAsciiDocPart()).getBytes(UTF_8)));
     }

@@ -1,72 +1,41 @@
 package bench;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
-import java.io.IOException;
-import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Model.CommandSpec;
 
 /**
- * Says where kept measurements come from.
+ * Records which command produced a measurement that is kept in a file.
  *
- * @param commit as from {@link #commit}
- * @param command that measures them again
+ * @param command the command line that repeats the measurement
  */
-public record Stamp(String commit, String command) {
-    private static final List<String> MEASURED = List.of("shared", "challenges/*.java", "tests/gallery/nodes");
+record Stamp(String command) {
+    /** A JSON document with the stamp as its first field. */
+    record Stamped<T>(
+            @JsonUnwrapped Stamp stamp, @JsonUnwrapped T data) {}
 
-    /** Data under the fields of their stamp. */
-    record Stamped(
-            @JsonUnwrapped Stamp stamp, @JsonUnwrapped Object data) {}
-
-    /**
-     * @param root the clone's top folder
-     * @param verb as it was typed
-     */
-    static Stamp of(Path root, CommandSpec verb) {
-        var words = verb.commandLine().getParseResult().originalArgs().stream()
+    /** Returns the stamp of the verb that is running, with its arguments as they were typed. */
+    static Stamp of(CommandSpec verb) {
+        List<String> words = verb.commandLine().getParseResult().originalArgs().stream()
                 .map(Shell::quoted)
                 .toList();
-        return new Stamp(commit(root), "./jbang " + String.join(" ", words));
+        return new Stamp("./jbang " + String.join(" ", words));
     }
 
     /**
-     * The last change to the nodes, or to what runs and judges them.
+     * Returns the first line of a console transcript.
      *
-     * @param root the clone's top folder
-     * @return null where git does not know
-     */
-    public static String commit(Path root) {
-        var command = new ArrayList<>(List.of("git", "log", "-1", "--format=%h", "--abbrev=10", "--"));
-        command.addAll(MEASURED);
-        try {
-            var git = new ProcessBuilder(command)
-                    .directory(root.toAbsolutePath().toFile())
-                    .redirectError(Redirect.DISCARD)
-                    .start();
-            try (var lines = git.inputReader()) {
-                return lines.readLine();
-            }
-        } catch (IOException e) {
-            return null; // there is no git
-        }
-    }
-
-    /**
-     * The first line of what a page shows of a console.
-     *
-     * @param text the file that {@code --text} names: a reader wants to see the lines, and not to keep them
+     * @param text the file that {@code --text} names; the option is left out because a reader does not need it
      */
     String prompt(Path text) {
-        var typed = command.replace(" --text " + Shell.quoted(text.toString()), "")
+        String typed = command.replace(" --text " + Shell.quoted(text.toString()), "")
                 .replace(" " + Shell.quoted("--text=" + text), "");
-        return "$ " + typed + (commit == null ? "" : "  # at commit " + commit) + "\n";
+        return "$ " + typed + "\n";
     }
 
-    /** These tables under a comment, which a page does not show. */
+    /** Returns the tables with the command above them, as a comment. */
     String above(String asciiDoc) {
-        return "// " + command + (commit == null ? "" : ", at commit " + commit) + "\n" + asciiDoc;
+        return "// " + command + "\n" + asciiDoc;
     }
 }

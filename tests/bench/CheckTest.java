@@ -64,18 +64,18 @@ final class CheckTest {
         var file = folder.resolve("a table.txt");
         Check.run("check", "3c", "--seeds", "1", "--nemesis", "", "--text=" + file)
                 .passes();
-        var command = Files.readAllLines(file).getFirst().replaceFirst("  # at commit .*", "");
+        var command = Files.readAllLines(file).getFirst();
         assertEquals("$ ./jbang check 3c --seeds 1 --nemesis ''", command);
     }
 
     /** So a page can show it, and whoever runs it again gets the same bytes. */
     @Test
-    void aTableThatIsKeptHasItsCommandAndCommitAndNoTimeOfThisMachine() throws IOException {
+    void aTableThatIsKeptHasItsCommandAndNoTimeOfThisMachine() throws IOException {
         var file = folder.resolve("kept.txt");
         var check = Check.run("check", "1", "3a", "--seeds", "1", "--text", file.toString(), "--time-limit", "2");
         check.passes();
         var kept = Files.readAllLines(file);
-        var command = "\\$ \\./jbang check 1 3a --seeds 1 --time-limit 2(  # at commit [0-9a-f]{10})?";
+        var command = "\\$ \\./jbang check 1 3a --seeds 1 --time-limit 2";
         assertTrue(kept.getFirst().matches(command), kept.getFirst());
         assertEquals(
                 check.out()

@@ -1,7 +1,6 @@
 package book;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -15,7 +14,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import node.Json;
-import org.jsoup.Jsoup;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -134,36 +132,6 @@ class BookTest extends WithPress {
         assertEquals("One, and two", body.selectFirst("svg").attr("aria-label"));
         var read = TerminalPage.of(body, 80, false);
         assertTrue(read.contains("[picture: One, and two; "), read);
-    }
-
-    /** A table alone, of two values, is not worth a line. */
-    @Test
-    void aSweepIsDrawnAboveItsTable() throws IOException {
-        var root = SmallBook.in(folder, "include::1-sweep.adoc[]");
-        var table = "\n[options=\"header\"]\n|===\n|%s |Servers/op\n|5 |none\n|===\n";
-        Files.writeString(
-                root.resolve("challenges/1-sweep.adoc"),
-                "== 1 by nodes\n" + table.formatted("nodes") + "\n== 1 by rate\n" + table.formatted("rate"));
-        var row = "{\"value\": %d, \"cost\": {\"server_msgs_per_op\": {\"mean\": %1$d}}, \"bound_per_op\": 0.5}";
-        var rows = row.formatted(5) + ", " + row.formatted(10);
-        var data = """
-            {"sweeps": [{"stage": "1", "dimension": "nodes", "rows": [%1$s, %2$s]},
-                        {"stage": "1", "dimension": "rate", "rows": [%1$s]}]}
-            """;
-        var site = new Site(root, press);
-        var sweep = Files.writeString(root.resolve("challenges/1-sweep.json"), data.formatted(rows, row.formatted(20)));
-        var longAgo = FileTime.from(Instant.EPOCH); // a page is kept if all that it is made of was there before
-        Files.setLastModifiedTime(sweep, longAgo);
-        var before = page(site);
-        Files.writeString(sweep, data.formatted(rows, row.formatted(400)));
-        assertNotEquals(before, page(site), "the picture is that of the data before");
-        var page = Jsoup.parse(before);
-        assertEquals(1, page.select("svg.plot").size());
-        assertEquals(
-                "nodes",
-                page.selectFirst("svg.plot ~ table, .imageblock ~ .scroll table")
-                        .selectFirst("th")
-                        .text());
     }
 
     /** Each section by itself, and without what is around the text. */

@@ -28,7 +28,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 import site.BrokenBook;
 import site.Course;
 import site.Figures;
-import site.Lattice;
 import site.Numbers;
 
 /** A page's numbers are those of the runs and of the code, and what follows from an official run is what the stage gives. */
@@ -68,14 +67,6 @@ class NumbersTest {
         assertEquals(
                 rounded(2 * (options.nodeCount() - 1) * 1000 / restMillis / options.rate()),
                 number(stage, "hub-bound"));
-    }
-
-    /** The book finds it from the bound, whose formula may change. */
-    @Test
-    void theLimitIsTheStages() throws IOException {
-        var numbers = Numbers.of(Path.of(""), Path.of("docs/measured/three-judges.adoc"));
-        assertEquals(official("3d").limits().maxMillis(), Double.parseDouble(numbers.get("limit-3d")), 0.5);
-        assertEquals("300", numbers.get("limit-5c"));
     }
 
     @Test
@@ -120,10 +111,7 @@ class NumbersTest {
     @MethodSource("pages")
     void aPageHasItsNumbersInItsHead(Course.Entry page) throws IOException {
         var text = Files.readString(page.source());
-        assertEquals(
-                Numbers.written(text, Numbers.of(Path.of(""), page.source())),
-                text,
-                "./jbang book --measure " + Lattice.PAGE + " writes them, and takes no run");
+        assertEquals(Numbers.written(text, Numbers.of(Path.of(""), page.source())), text, "run ./jbang book --redraw");
     }
 
     /** {@code {answer-max}} would be a latency on one day and a constant on the next. */

@@ -3,10 +3,7 @@ package book;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import bench.Check;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -16,19 +13,14 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import node.Json;
 import org.jsoup.Jsoup;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
-import site.Lattice;
+import site.Growth;
 import site.Losses;
 import site.Offsets;
 import site.OverTime;
 import site.Pictures;
 import site.Plot;
 import site.Reads;
-import site.RunPictures;
 import site.Sizes;
 import site.Survival;
 import site.Transcript;
@@ -218,53 +210,22 @@ class PlotTest {
                 Jsoup.parse(sizes.svg()).select("text[fill*=link]").eachText());
     }
 
-    /** It is the one of these pictures that takes a second. */
     @Test
-    void aPictureOfARunIsThatOfItsCommand(@TempDir Path folder) throws IOException {
-        var history = folder.resolve("history.json");
-        Check.run("check", "3a", "--seed", "1", "--history", history.toString());
-        var reads = new Reads(
-                Files.readAllLines(history).stream().map(Json.MAPPER::readTree).toList());
-        assertEquals(table("3a-reads"), reads.table());
-    }
-
-    static Stream<RunPictures.Wanted> picturesOfRuns() throws IOException {
-        var wanted = new ArrayList<RunPictures.Wanted>();
-        for (var chapter : BookTest.chapters())
-            wanted.addAll(RunPictures.wanted(chapter.name(), Files.readString(chapter.source())));
-        return wanted.stream();
-    }
-
-    /** The command is that of the chapter, which says below it what there is to see. */
-    @ParameterizedTest(name = "{0}")
-    @MethodSource("picturesOfRuns")
-    void aPictureOfARunSaysWhatItCameFrom(RunPictures.Wanted wanted) throws IOException {
-        for (var ending : List.of(".svg", ".adoc")) {
-            var file = Path.of("docs/measured/stages", wanted.file() + ending);
-            assertTrue(
-                    Files.readString(file).contains(wanted.command() + ", at commit "),
-                    file + ": ./jbang book --measure " + wanted.stage() + " measures it again");
-        }
-    }
-
-    @Tag("long")
-    @ParameterizedTest(name = "{0}")
-    @MethodSource("picturesOfRuns")
-    void everyPictureOfARunIsThatOfItsCommand(RunPictures.Wanted wanted) throws IOException {
-        var again = new RunPictures(Path.of("").toAbsolutePath(), new PrintWriter(Writer.nullWriter())).picture(wanted);
-        var measures = "./jbang book --measure " + wanted.stage() + " measures it again";
-        assertEquals(table(wanted.file()), again.table(), measures);
+    void growthHasALineForEachSolutionAndOneForTheBound() {
+        var rows = """
+            [{"value": 5, "verdict": "pass", "problem": "", "bound_per_op": 0.1,
+              "cost": {"server_msgs_per_op": {"mean": 0.5}, "stable_latency_ms": {"max": 440}}},
+             {"value": 50, "verdict": "fail", "problem": "too slow", "bound_per_op": 0.8,
+              "cost": {"server_msgs_per_op": {"mean": 4}, "stable_latency_ms": {"max": 700}}}]\
+            """;
+        var growth = new Growth(Json.MAPPER.readTree("""
+            {"sweeps": [{"answer": "3d", "dimension": "nodes", "rows": %1$s},
+                        {"answer": "3d-other", "dimension": "nodes", "rows": %1$s}]}\
+            """.formatted(rows)));
         assertEquals(
-                again.svg().strip(),
-                Files.readString(Path.of("docs/measured/stages", wanted.file() + ".svg"))
-                        .replaceAll("(?s)\n<metadata>.*?</metadata>|<style>.*</style>\n", "")
-                        .strip(),
-                measures);
-    }
-
-    /** What was measured, without where it came from. */
-    private static String table(String name) throws IOException {
-        return Files.readString(Path.of("docs/measured/stages", name + ".adoc")).replaceFirst("^//.*\n", "");
+                List.of("3d", "3d-other", "lower bound"),
+                Jsoup.parse(growth.svg()).select("circle + text").eachText());
+        assertTrue(growth.table().contains("\n|3d-other |50 |fail (too slow) |4.00 |700\n"), growth.table());
     }
 
     /** The histories of the lattice are judged by the checker's own tests; here the picture is that of its table. */
@@ -276,7 +237,7 @@ class PlotTest {
                     Files.readString(drawn.getKey())
                             .replaceFirst("(?s)<style>.*</style>\n", "")
                             .strip(),
-                    "./jbang book --measure " + Lattice.PAGE + " draws it, and takes no run");
+                    "run ./jbang book --redraw");
     }
 
     @Test
@@ -285,9 +246,7 @@ class PlotTest {
         try (var files = Files.walk(Path.of("docs"))) {
             for (var picture :
                     files.filter(file -> file.toString().endsWith(".svg")).toList())
-                assertTrue(
-                        Files.readString(picture).contains(style),
-                        picture + ": ./jbang book --measure " + Lattice.PAGE + " gives it to all, and takes no run");
+                assertTrue(Files.readString(picture).contains(style), picture + ": run ./jbang book --redraw");
         }
     }
 

@@ -13,51 +13,16 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import site.Course;
-import site.Measurement;
-import site.Measurement.Replay;
 
 /** What the book says of a command is so, and what it says of a bound is short. */
 class WordsTest {
-    private static final String BENCH = "./jbang ";
     private static final Pattern CLAIM = Pattern.compile("`\\./jbang (check [^`]+)` (fails|passes)");
     private static final Pattern SHOWN =
             Pattern.compile("^\\$ \\./jbang (check \\S+)\n(.*?)^----$", Pattern.MULTILINE | Pattern.DOTALL);
-
-    static List<Replay> replays() throws IOException {
-        var replays = new ArrayList<Replay>();
-        for (var page : Course.written(Path.of("")))
-            replays.addAll(Measurement.replays(Files.readString(page.source())));
-        return replays.stream().distinct().toList();
-    }
-
-    /** The command above a story tells it again, to the byte: what fails, the messages that show it, and why. */
-    @Tag("long")
-    @ParameterizedTest(name = "{0}")
-    @MethodSource("replays")
-    void aFailureThatIsToldHappensAgain(Replay replay) throws IOException {
-        var story = Files.readString(Measurement.FAILURES.resolve(replay.name() + ".txt"));
-        assertTrue(story.endsWith("  Replay: " + replay.command() + "\n"), "it is of another command: " + story);
-        var told =
-                Check.run(replay.command().substring(BENCH.length()).split(" ")).out();
-        int begin = told.lastIndexOf('\n', told.indexOf("  ✗ ")) + 1;
-        assertEquals(story, told.substring(begin).stripTrailing() + "\n");
-    }
-
-    /** It is the first one that a reader sees, beside a terminal that shows the same. */
-    @Test
-    void aTableThatIsShownIsMeasuredAgainToTheSame(@TempDir Path folder) throws IOException {
-        var kept = Path.of("docs/measured/check-3c.txt");
-        var again = folder.resolve("again.txt");
-        var check = Check.run("check", "3c", "--text", again.toString());
-        assertEquals(0, check.exit(), check::out);
-        assertEquals(
-                withoutCommit(kept), withoutCommit(again), "./jbang check 3c --text " + kept + " measures it again");
-    }
 
     /** Nobody sees any sooner than these what a check comes to. */
     @Test
@@ -74,10 +39,6 @@ class WordsTest {
 
     private static String withoutWallTime(String printed) {
         return printed.strip().replaceAll("(?m) +\\d+\\.\\d$", "");
-    }
-
-    private static String withoutCommit(Path table) throws IOException {
-        return Files.readString(table).replaceFirst("  # at commit .*", "");
     }
 
     /** Whoever reads only these can say why a stage costs what it costs. */

@@ -20,9 +20,7 @@ final class GalleryCommandTest {
         ran.passes();
         assertTrue(ran.out().endsWith("\n" + LAST_LINE + "\n"), ran::out);
         var kept = Files.readAllLines(text);
-        assertTrue(
-                kept.getFirst().matches("\\$ ./jbang gallery 1-short-buffer --seeds 2(  # at commit \\w+)?"),
-                kept::toString);
+        assertTrue(kept.getFirst().matches("\\$ ./jbang gallery 1-short-buffer --seeds 2"), kept::toString);
         assertEquals(LAST_LINE, kept.getLast());
     }
 }

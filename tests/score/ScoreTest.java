@@ -1,7 +1,6 @@
 package score;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import bench.run.Durability;
@@ -212,9 +211,8 @@ final class ScoreTest {
         assertTrue(row.failedUnder().contains("partition"), row::toString);
     }
 
-    /** Runs anew what {@code score 1 --keep} has written. */
     @Test
-    void whatIsKeptIsWhatIsMeasured() throws SourceProblem, IOException {
+    void everyRunIsCountedAndEveryFaultIsTried() throws SourceProblem {
         var stage = Stage.find("1").orElseThrow();
         var runs = new AtomicInteger();
         var scoring = new Scoring(10, 10, runs::incrementAndGet);
@@ -225,19 +223,34 @@ final class ScoreTest {
         assertEquals(2, echo.cost().allMsgsPerOp().mean(), 0.1);
         assertTrue(echo.failedUnder().contains("crash"), echo::toString);
         assertTrue(echo.survived().contains("slow"), echo::toString);
-        var scores = new Scores(10, 10, List.of(Scores.OfStage.of(stage, rows)));
-        var stamp = "  \"commit\" : \"\\w+\",\n  \"command\" : \"./jbang score .*--keep\",\n";
-        assertEquals(kept("1.json", stamp), scores.toJson(), "./jbang score 1 --keep");
-        assertEquals(
-                kept("1.adoc", "^// ./jbang score .*--keep, at commit \\w+\n"),
-                scores.toAsciiDocPart(),
-                "./jbang score 1 --keep");
     }
 
-    private static String kept(String file, String stamp) throws IOException {
-        var text = Files.readString(KEPT.resolve(file));
-        var data = text.replaceFirst(stamp, "");
-        assertNotEquals(text, data, file + " has no stamp");
-        return data;
+    @Test
+    void aQuickScoreInjectsFaultsOnlyIntoSolutionsThatPass() throws SourceProblem {
+        var stage = Stage.find("3c").orElseThrow();
+        var entrants = Entrant.of(stage, Path.of("")).stream()
+                .filter(entrant -> List.of("3c", "3c-flood-once").contains(entrant.name()))
+                .toList();
+        var rows = new Scoring(2, 1, true, () -> {}).score(stage, entrants);
+        assertTrue(rows.getFirst().survived().contains("loss"), rows::toString);
+        assertEquals("fail", rows.getLast().verdict());
+        assertEquals(List.of(), rows.getLast().survived());
+        assertEquals(List.of(), rows.getLast().failedUnder());
+    }
+
+    /** Stage 1 stands for the others, which take minutes. */
+    @Test
+    void whatIsKeptIsWhatIsMeasured() throws SourceProblem, IOException {
+        var stage = Stage.find("1").orElseThrow();
+        var rows = new Scoring(3, 10, true, () -> {}).score(stage, Entrant.of(stage, Path.of("")));
+        var scores = new Scores(3, 10, List.of(Scores.OfStage.of(stage, rows)));
+        var command = "./jbang score 1 --quick --keep";
+        var refresh = "run ./jbang book --measure 1";
+        assertEquals(
+                scores.toJson().replaceFirst("\n", "\n  \"command\" : \"" + command + "\",\n"),
+                Files.readString(KEPT.resolve("1.json")),
+                refresh);
+        assertEquals(
+                "// " + command + "\n" + scores.toAsciiDocPart(), Files.readString(KEPT.resolve("1.adoc")), refresh);
     }
 }

@@ -80,7 +80,7 @@ public record Scores(
     private static String survives(Row row) {
         var harmless =
                 Stream.concat(row.survived().stream(), row.unseen().stream()).toList();
-        if (harmless.isEmpty()) return "none";
+        if (harmless.isEmpty()) return row.failedUnder().isEmpty() ? "" : "none";
         if (harmless.size() < row.failedUnder().size()) return "only " + String.join(", ", harmless);
         return row.failedUnder().isEmpty() ? "all" : "not " + String.join(", ", row.failedUnder());
     }

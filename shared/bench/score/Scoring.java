@@ -20,11 +20,22 @@ import java.util.Map;
  *
  * @param seeds how many of each of the stage's runs
  * @param faultSeeds how many of a run under each fault; a fifth as many of a long one
+ * @param isQuick whether runs under faults are fewer and smaller, and are skipped for a variant that fails anyway
  * @param whenOneIsDone called after each run, from any thread
  */
-public record Scoring(int seeds, int faultSeeds, Runnable whenOneIsDone) {
+public record Scoring(int seeds, int faultSeeds, boolean isQuick, Runnable whenOneIsDone) {
     /** In so many operations a fault has found what it can find more often than in a short run. */
     private static final double LONG_RUN_OPS = 10_000;
+
+    /** Operations times nodes in a quick run under a fault. The time that a run takes grows with both. */
+    private static final double QUICK_RUN_SIZE = 8_000;
+
+    /** The sizes of all quick runs under one fault, summed: two seeds of a large run, and more of a small one. */
+    private static final double QUICK_FAULT_BUDGET = 2 * QUICK_RUN_SIZE;
+
+    public Scoring(int seeds, int faultSeeds, Runnable whenOneIsDone) {
+        this(seeds, faultSeeds, false, whenOneIsDone);
+    }
 
     /** How many runs an answer takes. */
     public int runs(Stage stage) {
@@ -38,6 +49,10 @@ public record Scoring(int seeds, int faultSeeds, Runnable whenOneIsDone) {
 
     private int faultSeeds(Options options) {
         double ops = options.rate() * options.timeLimit().toSeconds();
+        if (isQuick) {
+            double size = Math.min(ops * options.nodeCount(), QUICK_RUN_SIZE);
+            return (int) Math.min(faultSeeds, QUICK_FAULT_BUDGET / size);
+        }
         return ops > LONG_RUN_OPS ? Math.ceilDiv(faultSeeds, 5) : faultSeeds;
     }
 
@@ -54,9 +69,11 @@ public record Scoring(int seeds, int faultSeeds, Runnable whenOneIsDone) {
         var sampling = new Sampling(whenOneIsDone);
         var runs = new ArrayList<List<Outcome>>();
         for (var run : stage.runs()) runs.add(sampling.run(nodes, run.with(List.of()), seeds));
-        var underFaults = underFaults(stage, nodes, sampling, Sampling.verdict(runs.getLast()));
         var verdict =
                 runs.stream().map(Sampling::verdict).max(Verdict::compareTo).orElseThrow();
+        Map<Verdict, List<String>> underFaults = isQuick && verdict == Verdict.FAIL
+                ? Map.of(Verdict.PASS, List.of(), Verdict.FAIL, List.of(), Verdict.VACUOUS, List.of())
+                : underFaults(stage, nodes, sampling, Sampling.verdict(runs.getLast()));
         var problem = Sampling.problem(runs.stream().flatMap(List::stream).toList());
         return new Row(
                 entrant.name(),
@@ -84,11 +101,23 @@ public record Scoring(int seeds, int faultSeeds, Runnable whenOneIsDone) {
         var faults = new EnumMap<Verdict, List<String>>(Verdict.class);
         for (var verdict : Verdict.values()) faults.put(verdict, new ArrayList<>());
         for (var fault : Fault.values()) {
-            var trial = stage.runs().getLast().with(List.of("--faults", fault.word()));
+            var trial = faultTrial(stage.runs().getLast(), fault);
             var verdict = sampling.verdict(nodes, trial, faultSeeds(trial.options()));
             boolean failsByCuts = fault == Fault.PARTITION && hasCuts && ofLastRun == Verdict.FAIL;
             faults.get(failsByCuts ? Verdict.FAIL : verdict).add(fault.word());
         }
         return faults;
+    }
+
+    /** A quick run lowers the rate and keeps the duration, so that faults last as long as in a full run. */
+    private Trial faultTrial(Stage.Official run, Fault fault) {
+        Trial full = run.with(List.of("--faults", fault.word()));
+        Options options = full.options();
+        double quickRate =
+                QUICK_RUN_SIZE / options.nodeCount() / options.timeLimit().toSeconds();
+        if (!isQuick || quickRate >= options.rate()) {
+            return full;
+        }
+        return run.with(List.of("--faults", fault.word(), "--rate", String.valueOf(Math.round(quickRate))));
     }
 }

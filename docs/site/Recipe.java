@@ -1,0 +1,83 @@
+package site;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * A command in the header of a page that produces something the page shows. For example, {@code :replay-clock: ./jbang
+ * check ...} produces the diagram of a failure. The beginning of the attribute's name selects the kind of recipe.
+ *
+ * @param page the name of the page, such as {@code 3d}
+ * @param name the name of the attribute, such as {@code replay-clock}
+ */
+public record Recipe(String page, String name, Kind kind, String command) {
+    private static final String LAUNCHER = "./jbang ";
+    private static final Pattern ATTRIBUTE = Pattern.compile("^:([\\w-]+): (\\./jbang .*?)\\s*$", Pattern.MULTILINE);
+
+    /** What a recipe produces. */
+    public enum Kind {
+        /** Whatever file the command writes itself, from real processes. The result depends on the machine. */
+        REAL("measure-real"),
+        /** Whatever file the command writes itself, from simulated runs. */
+        TABLE("measure"),
+        /** A plot and a table of the command's runs; see {@link RunPictures}. */
+        PLOT("growth", "losses", "offsets", "over-time", "reads", "sizes", "waits"),
+        /** The explanation and the diagram of a failing run, in {@code docs/measured/failures}. */
+        FAILURE("replay"),
+        /** The command's output: {@code :output-NAME:} writes {@code docs/measured/NAME.txt}. */
+        OUTPUT("output-");
+
+        private final List<String> prefixes;
+
+        Kind(String... prefixes) {
+            this.prefixes = List.of(prefixes);
+        }
+
+        private static Optional<Kind> of(String name) {
+            return Stream.of(values())
+                    .filter(kind -> kind.prefixes.stream().anyMatch(name::startsWith))
+                    .findFirst();
+        }
+    }
+
+    /** Returns the recipes of these pages, in order. */
+    public static List<Recipe> of(Path root, List<Course.Entry> pages) throws IOException {
+        var recipes = new ArrayList<Recipe>();
+        for (Course.Entry page : pages) {
+            String text = Files.readString(root.resolve(page.source()));
+            for (MatchResult attribute : ATTRIBUTE.matcher(text).results().toList()) {
+                String name = attribute.group(1);
+                Kind.of(name).ifPresent(kind -> recipes.add(new Recipe(page.name(), name, kind, attribute.group(2))));
+            }
+        }
+        return recipes;
+    }
+
+    /** Returns the verb and its arguments. */
+    public List<String> words() {
+        return List.of(command.substring(LAUNCHER.length()).split(" +"));
+    }
+
+    /** Returns the arguments that follow the verb. */
+    List<String> arguments() {
+        return words().subList(1, words().size());
+    }
+
+    /** Returns the file with this extension that a plot, failure or output is kept in, relative to the repository. */
+    public Path file(String extension) {
+        return switch (kind) {
+            case PLOT -> Measurement.STAGES.resolve(page + "-" + name + extension);
+            case FAILURE ->
+                Measurement.FAILURES.resolve(arguments().getFirst().replaceAll(".*/|\\.java$", "") + extension);
+            case OUTPUT -> Measurement.FOLDER.resolve(name.substring("output-".length()) + extension);
+            case REAL, TABLE -> throw new IllegalStateException(command + " names its own file");
+        };
+    }
+}

@@ -1,0 +1,133 @@
+package book;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import bench.Check;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.Writer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import site.Course;
+import site.Orphans;
+import site.Recipe;
+import site.RunPicture;
+import site.RunPictures;
+
+/** The files in docs/measured are the ones that pages use, and their commands reproduce them. */
+class MeasuredTest {
+    private static final Path ROOT = Path.of("").toAbsolutePath();
+
+    @TempDir
+    Path folder;
+
+    @Test
+    void everyFileIsUsedByAPage() throws IOException {
+        assertEquals(List.of(), Orphans.in(ROOT), "run ./jbang book --redraw to delete them");
+    }
+
+    @Test
+    void orphansAreDeletedButPagesAndTheirFilesStay() throws IOException {
+        Path root = SmallBook.in(folder, "include::../docs/measured/failures/shown.txt[]");
+        Path measured = root.resolve("docs/measured");
+        Files.createDirectories(measured.resolve("failures"));
+        for (String name : List.of("failures/shown.txt", "failures/old.svg", "old.txt", "draft.adoc")) {
+            Files.createFile(measured.resolve(name));
+        }
+        Orphans.delete(root);
+        assertTrue(Files.exists(measured.resolve("failures/shown.txt")));
+        assertFalse(Files.exists(measured.resolve("failures/old.svg")));
+        assertEquals(List.of(Path.of("docs/measured/draft.adoc")), Orphans.in(root));
+    }
+
+    private static Stream<Recipe> recipes(Recipe.Kind kind) throws IOException {
+        return Recipe.of(ROOT, Course.written(ROOT)).stream().filter(recipe -> recipe.kind() == kind);
+    }
+
+    private static String refresh(Recipe recipe) {
+        return "run ./jbang book --measure " + recipe.page();
+    }
+
+    /** Failures are kept under the node's name, so two different commands for one node would overwrite each other. */
+    @Test
+    void eachFailureHasOneCommand() throws IOException {
+        List<Recipe> failures = failures().toList();
+        for (Recipe one : failures) {
+            for (Recipe other : failures) {
+                if (one.file(".txt").equals(other.file(".txt"))) {
+                    assertEquals(one.command(), other.command(), "pages " + one.page() + " and " + other.page());
+                }
+            }
+        }
+    }
+
+    static Stream<Recipe> failures() throws IOException {
+        return recipes(Recipe.Kind.FAILURE);
+    }
+
+    @Tag("long")
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("failures")
+    void aFailureHappensAgain(Recipe recipe) throws IOException {
+        String output = Check.run(recipe.words().toArray(String[]::new)).out();
+        assertTrue(output.contains("  Replay: " + recipe.command() + "\n"), output);
+        if (Files.exists(recipe.file(".txt"))) { // a page may show only the diagram
+            int begin = output.lastIndexOf('\n', output.indexOf("  ✗ ")) + 1;
+            assertEquals(
+                    Files.readString(recipe.file(".txt")),
+                    output.substring(begin).stripTrailing() + "\n",
+                    refresh(recipe));
+        }
+    }
+
+    static Stream<Recipe> outputs() throws IOException {
+        return recipes(Recipe.Kind.OUTPUT);
+    }
+
+    @ParameterizedTest(name = "{0}", allowZeroInvocations = true)
+    @MethodSource("outputs")
+    void anOutputIsPrintedAgain(Recipe recipe) throws IOException {
+        Path again = folder.resolve("again.txt");
+        var words = new ArrayList<>(recipe.words());
+        words.addAll(List.of("--text", again.toString()));
+        Check.run(words.toArray(String[]::new));
+        assertEquals(Files.readString(recipe.file(".txt")), Files.readString(again), refresh(recipe));
+    }
+
+    static Stream<Recipe> plots() throws IOException {
+        return recipes(Recipe.Kind.PLOT);
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("plots")
+    void aPlotWasDrawnFromTheCommandInThePage(Recipe recipe) throws IOException {
+        String metadata = "<metadata>" + recipe.command() + "</metadata>";
+        assertTrue(Files.readString(recipe.file(".svg")).contains(metadata), refresh(recipe));
+    }
+
+    @Tag("long")
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("plots")
+    void aPlotIsDrawnAgain(Recipe recipe) throws IOException {
+        RunPicture again = new RunPictures(ROOT, new PrintWriter(Writer.nullWriter())).picture(recipe);
+        String kept = Files.readString(recipe.file(".svg"))
+                .replaceAll("(?s)\n<metadata>.*?</metadata>|<style>.*</style>\n", "");
+        assertEquals(kept.strip(), again.svg().strip(), refresh(recipe));
+        if (Files.exists(recipe.file(".adoc"))) { // a page may show only the plot
+            assertEquals(
+                    Files.readString(recipe.file(".adoc")),
+                    "// " + recipe.command() + "\n" + again.table(),
+                    refresh(recipe));
+        }
+    }
+}
