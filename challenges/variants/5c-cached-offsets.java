@@ -10,8 +10,6 @@
 // idea: 5c-uncached-offsets.java, with each log's next offset in a cache
 // source: github.com/mdvsh/gossip-glomers, 5c; 12.6 messages an operation there, 14 % fewer than without
 // run: 5c
-// caught for: unseen
-// told: message \d+ of key \d+ was acknowledged to .* and never polled
 // warned of: committed-offset-backwards
 // seeds: 3
 // run: 5c --time-limit 5
@@ -26,12 +24,13 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * A node remembers each log's next offset. A send tries a compare-and-set from that without reading first, and a poll reads up to
- * it. That saves one read a send where nobody else sends to that log, and one a log and poll.
+ * A node remembers each log's next offset. A send tries a compare-and-set from that without reading first, and a poll
+ * reads up to it. That saves one read a send where nobody else sends to that log, and one a log and poll.
  *
- * <p>But a node that no longer sends to a log remembers its end for ever, so it shows nothing that others add: nodes
- * diverge. The official run it fails as the one without a cache does, by polls that take too long. (The published one reads in
- * groups of five as well, which saves nothing: each message of a group is still a read of its own.)
+ * <p>The price is stale polls. A node that stops sending to a log never updates its cached end, so it does not return
+ * the messages that other nodes append. Maelstrom accepts that as long as some client polls each message; the judge
+ * warns that the nodes have diverged. (The published version also reads in groups of five. That saves no messages,
+ * because each entry is still a separate read.)
  */
 final class LogNode extends CountedEntriesNode {
     private final Map<String, Long> nextOffsets = new HashMap<>();

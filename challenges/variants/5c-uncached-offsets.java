@@ -11,18 +11,16 @@
 // source: github.com/mdvsh/gossip-glomers, 5b; 14.7 messages an operation there
 // passes: 5c --time-limit 10
 // run: 5c
-// caught for: unseen
-// told: message \d+ of key \d+ was acknowledged to .* and never polled
-// seeds: 1
+// warned of: committed-offset-backwards
+// seeds: 5
 // run: 5c --faults reordering --time-limit 10
 // caught for: int-poll-skip
 // told: polled key \d+ and got \d+ right after \d+: one message is missing
 // seeds: 3
 
 /**
- * Nodes keep nothing: whoever sends or polls asks lin-kv for the log's next offset. 5c-cached-offsets.java is the same with a
- * cache, so the two show what that saves. The official run is too long for this one: at the end clients poll all logs from the
- * beginning, and entry by entry that takes longer than they wait.
+ * Nodes keep no state: every send and every poll reads the log's next offset from lin-kv. 5c-cached-offsets.java is the
+ * same design with a cache, so comparing the two shows what the cache saves.
  */
 final class LogNode extends CountedEntriesNode {
     void main() {

@@ -1,22 +1,18 @@
 package bench.world;
 
 import bench.workload.Options.LatencyDist;
-import bench.world.faults.Chance;
 import java.util.random.RandomGenerator;
 
 /**
- * How long messages take. Between servers as Maelstrom draws it, in whole milliseconds. Where that is nothing, and wherever a
- * client is involved, a message in simulated time still takes what it takes on one machine, between 0.1 and 2 ms with short
- * times the likelier: else everything would happen in order and no race could be found.
+ * How long messages take: between servers, the latency that Maelstrom would draw, in whole milliseconds; and in a simulated
+ * run, for every message, a {@link TransitTime} as well.
  */
 public final class Latency {
-    private static final double SHORTEST_MILLIS = 0.1;
-    private static final double LONGEST_MILLIS = 2;
-
     private final double meanMillis;
     private final LatencyDist dist;
     private final boolean simulated;
     private final RandomGenerator random;
+    private final TransitTime transitTime;
 
     /** @param simulated whether time is virtual, so that passing a message on takes none by itself */
     public Latency(double meanMillis, LatencyDist dist, boolean simulated, RandomGenerator random) {
@@ -24,11 +20,12 @@ public final class Latency {
         this.dist = dist;
         this.simulated = simulated;
         this.random = random;
+        this.transitTime = new TransitTime(random);
     }
 
     /** How long a message is under way, if nothing delays it. */
     long drawTransitNanos() {
-        return simulated ? (long) (onOneMachineMillis() * 1e6) : 0;
+        return simulated ? (long) (transitTime.nextMillis() * 1e6) : 0;
     }
 
     /** How long it is delayed then. */
@@ -44,9 +41,5 @@ public final class Latency {
                     case UNIFORM -> random.nextDouble(2 * meanMillis);
                     case EXPONENTIAL -> -meanMillis * StrictMath.log(1 - random.nextDouble());
                 });
-    }
-
-    private double onOneMachineMillis() {
-        return Chance.logUniform(SHORTEST_MILLIS, LONGEST_MILLIS, random);
     }
 }
