@@ -103,16 +103,18 @@ public final class Tests implements Callable<Integer> {
     @Parameters(
             arity = "0..1",
             paramLabel = "PATTERN",
-            description = "Only those whose class or method has this in its name.")
+            description = "Run only the tests whose class or method name contains this text.")
     private String pattern = "";
 
-    @Option(names = "--long", description = "Only those that take long. Otherwise these run only where they are named.")
+    @Option(
+            names = "--long",
+            description = "Run only the long tests. Without this option, a long test runs only if PATTERN matches it.")
     private boolean runsLong;
 
     @Option(
             names = {"-h", "--help"},
             usageHelp = true,
-            description = "Shows this.")
+            description = "Show this help.")
     private boolean help;
 
     @Spec
@@ -129,13 +131,13 @@ public final class Tests implements Callable<Integer> {
     @Override
     public Integer call() throws URISyntaxException {
         if (!Files.exists(Path.of("tests/Tests.java")))
-            throw usageError("The tests run in the top folder of the repository; this is "
+            throw usageError("Run the tests from the repository's top folder. The current folder is "
                     + Path.of("").toAbsolutePath());
         var report = new Report();
         try (var session = LauncherFactory.openSession()) {
             var plan = session.getLauncher().discover(request());
             if (!plan.containsTests())
-                throw usageError((runsLong ? "No test that takes long has '" : "No test has '") + pattern
+                throw usageError((runsLong ? "No long test has '" : "No test has '") + pattern
                         + "' in the name of its class or method.");
             Thread.ofPlatform().daemon().name("deadline").start(report::watch);
             session.getLauncher().execute(plan, report);
@@ -301,12 +303,12 @@ public final class Tests implements Callable<Integer> {
 
         private synchronized void giveUp(TestIdentifier test, Thread thread) {
             failed++;
-            print("FAILED " + name(test) + "\n    does not end: after " + LONGEST_TEST.toSeconds() + " s it was here");
+            print("FAILED " + name(test) + "\n    timed out after " + LONGEST_TEST.toSeconds() + " s, here:");
             Stream.of(thread.getStackTrace())
                     .takeWhile(frame -> !frame.getClassName().startsWith("jdk.internal.reflect."))
                     .limit(FRAMES_SHOWN)
                     .forEach(frame -> print("    at " + frame));
-            print("The tests after it were not run.");
+            print("The remaining tests were not run.");
             finish();
             ProcessHandle.current().descendants().forEach(ProcessHandle::destroyForcibly);
             Runtime.getRuntime().halt(FAILED);
@@ -315,7 +317,8 @@ public final class Tests implements Callable<Integer> {
         /** @return the exit code */
         synchronized int finish() {
             timed.sort(Comparator.comparing(Timed::took).reversed());
-            print("All took " + Duration.ofNanos(System.nanoTime() - begunNanos).toSeconds() + " s, and the slowest:");
+            print("Total time: "
+                    + Duration.ofNanos(System.nanoTime() - begunNanos).toSeconds() + " s. The slowest tests:");
             timed.stream()
                     .limit(SLOWEST_SHOWN)
                     .forEach(test -> print("%8d ms  %s".formatted(test.took.toMillis(), test.test)));

@@ -11,9 +11,9 @@
 // survives: partition, one-way, link, loss, duplication, reordering, spike, slow, pause, clock
 // run: 3d
 // caught for: too many messages
-// told: server messages an operation; less than 30 is asked for
+// told: server messages per operation; must be below 30
 // caught for: too slow
-// told: ms maximal stable latency; less than 600 is asked for
+// told: ms max stable latency; must be below 600
 // seeds: 3
 
 import java.util.List;

@@ -12,7 +12,7 @@
 // survives: partition, one-way, link, loss, duplication, reordering, spike, slow, pause, clock
 // run: 3d
 // caught for: too slow
-// told: ms median stable latency; less than 400 is asked for
+// told: ms median stable latency; must be below 400
 // seeds: 3
 
 import java.util.ArrayList;

@@ -13,7 +13,7 @@
 // survives: partition, one-way, link, loss, duplication, reordering, spike, slow, pause, clock
 // run: 3d
 // caught for: too slow
-// told: ms maximal stable latency; less than 600 is asked for
+// told: ms max stable latency; must be below 600
 // seeds: 3
 
 import java.util.List;

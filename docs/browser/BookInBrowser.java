@@ -37,7 +37,7 @@ import picocli.CommandLine.Parameters;
  */
 @Command(
         name = "test-book",
-        description = "Tests the book in a headless Chromium: every page, phone-sized to wide, light and dark.",
+        description = "Tests every page of the book in headless Chromium, at several screen sizes, in light and dark.",
         exitCodeOnInvalidInput = BookInBrowser.USAGE)
 public final class BookInBrowser implements Callable<Integer> {
     private static final int FAILED = 1;
@@ -45,16 +45,19 @@ public final class BookInBrowser implements Callable<Integer> {
 
     private static final List<Integer> WIDTHS = List.of(400, 1000, 1600);
 
-    @Parameters(arity = "0..1", paramLabel = "PATTERN", description = "Only those that have this in their name.")
+    @Parameters(
+            arity = "0..1",
+            paramLabel = "PATTERN",
+            description = "Run only the tests whose name contains this text.")
     private String pattern = "";
 
-    @Option(names = "--pictures", paramLabel = "DIR", description = "Leaves a picture of each page in this folder.")
+    @Option(names = "--pictures", paramLabel = "DIR", description = "Save a screenshot of each page in this folder.")
     private Path pictures;
 
     @Option(
             names = {"-h", "--help"},
             usageHelp = true,
-            description = "Shows this.")
+            description = "Show this help.")
     private boolean help;
 
     private final Path root = Path.of(System.getProperty("bench.root", "")).toAbsolutePath();

@@ -40,7 +40,7 @@ import picocli.CommandLine.TypeConversionException;
 /** The verbs. */
 @Command(
         name = "jbang",
-        description = "Judges distributed systems.",
+        description = "Tests distributed systems in a deterministic simulator.",
         subcommands = {
             CheckCommand.class,
             JudgeCommand.class,
@@ -76,9 +76,8 @@ public final class Bench {
     /** What help says of them, in picocli's form. */
     static final String EXIT_CODES = "%nExit codes:%n";
 
-    static final String USAGE_TEXT =
-            "64:the command line is wrong: no such stage, file or option, or a value out of range";
-    static final String IO_ERROR_TEXT = "74:something could not be written: the disk may be full";
+    static final String USAGE_TEXT = "64:bad command line: an unknown stage, file or option, or a value out of range";
+    static final String IO_ERROR_TEXT = "74:an output could not be written, for example because the disk is full";
 
     private Bench() {}
 
@@ -109,16 +108,16 @@ public final class Bench {
         var place = Guard.place(problem.getStackTrace());
         if (place.isEmpty()) tellDefect(problem, err);
         else if (!(problem instanceof NodeEnded)) // else it has been told
-        err.println("a thread of a node's own ended with " + problem + ", at "
+        err.println("a thread started by a node threw " + problem + ", at "
                 + place.get().getFileName() + ":" + place.get().getLineNumber());
     }
 
     /** Says that it was nobody's mistake but ours; or perhaps a node's, since all share the memory. */
     private static int tellDefect(Throwable problem, PrintWriter err) {
         if (Judge.isOfMemory(problem)) {
-            err.println(
-                    "The memory is full: " + (Runtime.getRuntime().maxMemory() >> 20) + " MB. Let the bench have more,"
-                            + " by JAVA_TOOL_OPTIONS=-Xmx8g; or does a node, where one runs, keep more and more?");
+            err.println("Out of memory (" + (Runtime.getRuntime().maxMemory() >> 20)
+                    + " MB). Check whether a node's state grows without bound, or allow more with"
+                    + " JAVA_TOOL_OPTIONS=-Xmx8g.");
             return VACUOUS;
         }
         try {
@@ -126,8 +125,8 @@ public final class Bench {
             try (var trace = new PrintWriter(file.toFile())) {
                 problem.printStackTrace(trace);
             }
-            err.println("This is a defect of the bench, not of your node: " + problem);
-            err.println("Please report it, with your command and " + file);
+            err.println("This is a bug in the judge, not in your node: " + problem);
+            err.println("Please report it with your command and the stack trace in " + file);
         } catch (IOException e) {
             problem.printStackTrace(err);
         }
@@ -170,7 +169,7 @@ public final class Bench {
             try {
                 return parser.convert(word);
             } catch (NumberFormatException e) {
-                throw new TypeConversionException("\"" + word + "\" is no " + kind);
+                throw new TypeConversionException("\"" + word + "\" is not a " + kind);
             }
         };
     }
@@ -196,9 +195,9 @@ public final class Bench {
         var known = Repository.verbsAndStages();
         err.println(
                 arguments.length == 0
-                        ? "a verb is missing"
+                        ? "a verb is missing."
                         : "there is no verb or stage \"" + arguments[0] + "\"." + Spelling.hint(arguments[0], known));
-        err.println("There are " + String.join(", ", known) + "; ./jbang alone says what each does");
+        err.println("Choose one of " + String.join(", ", known) + ". Run ./jbang to see what each does.");
         return USAGE;
     }
 }

@@ -20,7 +20,7 @@ import picocli.CommandLine.Spec;
 /** Measures the judge: how long it simulates, and how its checkers grow with the history. */
 @Command(
         name = "bench-judge",
-        description = "Measures how fast runs are simulated and histories judged, and how much memory that takes.",
+        description = "Measures the speed and memory use of the simulator and the checkers.",
         mixinStandardHelpOptions = true,
         sortOptions = false,
         usageHelpAutoWidth = true)
@@ -37,34 +37,34 @@ final class BenchJudgeCommand implements Callable<Integer> {
     @Parameters(
             arity = "0..*",
             paramLabel = "PART",
-            description = "Only these of 3c, 3d, 5c, 6c, registers, lists, linearizability, files.")
+            description = "Measure only these parts: 3c, 3d, 5c, 6c, registers, lists, linearizability, files.")
     private List<String> parts = PARTS;
 
-    @Option(names = "--seeds", paramLabel = "N", description = "How many seeds of 3c; 1000 where not given.")
+    @Option(names = "--seeds", paramLabel = "N", description = "Number of seeds of 3c to simulate. Default: 1000.")
     private int seeds = 1_000;
 
     @Option(
             names = "--operations",
             paramLabel = "N",
-            description = "Histories of 1000, 10000, ... up to so many operations; 1000000 where not given.")
+            description = "Check histories of 1000, 10000, ... operations, up to this many. Default: 1000000.")
     private int operations = MOST_OPERATIONS;
 
     @Option(
             names = "--seconds",
             paramLabel = "S",
-            description = "How long short work is repeated to warm up, and again to be measured; 1 where not given.")
+            description = "How long to repeat each short task, once to warm up and once to measure. Default: 1.")
     private double seconds = 1;
 
     @Option(
             names = "--here",
-            description = "In this JVM as it was started, and not in one of its own whose heap is at most 4 GiB.")
+            description = "Measure in this JVM, instead of starting a new one with a 4 GiB heap limit.")
     private boolean here;
 
     @Override
     public Integer call() throws IOException, InterruptedException, SourceProblem {
         for (var part : parts)
             if (!PARTS.contains(part))
-                throw new UserError("there is no part \"" + part + "\"; there are " + String.join(", ", PARTS));
+                throw new UserError("there is no part \"" + part + "\". The parts are " + String.join(", ", PARTS));
         UserError.unlessBetween("--seeds", seeds, 1, 1_000_000);
         UserError.unlessBetween("--operations", operations, LEAST_OPERATIONS, MOST_OPERATIONS);
         if (!(seconds >= 0 && seconds <= 3600))

@@ -24,18 +24,22 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "bench-node",
         description =
-                "Measures how fast an echo node starts and answers, and its memory; beside plain java, Python and Go.",
+                "Measures the start-up time, memory and throughput of an echo node, and compares them with plain java"
+                        + " -jar, Python and Go.",
         mixinStandardHelpOptions = true,
         usageHelpAutoWidth = true)
 final class BenchNodeCommand implements Callable<Integer> {
     private static final String ROW = "%-10s %8.2f %6s %9.2f %6s %9.0f %6s %9.0f %6s %10.0f %6s";
     private static final String HEADER =
-            "node          start, s       25 at once, s      memory, MB   after echoes, MB     echoes a second";
+            "node         start (s)      25 at once (s)     memory (MB)  after echoes (MB)   echoes per second";
 
     @Spec
     private CommandSpec spec;
 
-    @Option(names = "--rounds", paramLabel = "N", description = "How often everything is measured; the medians count.")
+    @Option(
+            names = "--rounds",
+            paramLabel = "N",
+            description = "Number of times to measure everything. The medians are reported.")
     private int rounds = 3;
 
     @Override
@@ -52,8 +56,7 @@ final class BenchNodeCommand implements Callable<Integer> {
         }
         out.println(HEADER);
         for (var contender : contenders) out.println(row(contender, contenders.getFirst()));
-        out.println(
-                "Medians of " + rounds + " rounds; x is the ratio to the first line. Memory counts shared pages too.");
+        out.println("Medians of " + rounds + " rounds; x is the ratio to the first row. Memory includes shared pages.");
         return Bench.PASS;
     }
 
@@ -62,7 +65,7 @@ final class BenchNodeCommand implements Callable<Integer> {
             contender.measure();
         } catch (IOException e) {
             throw new UserError("cannot measure " + contender.name() + ": " + UserError.reason(e)
-                    + ". If the machine has other work, try again when it has none.");
+                    + ". If the machine is busy, try again when it is idle.");
         }
     }
 

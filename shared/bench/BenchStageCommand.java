@@ -27,8 +27,8 @@ import picocli.CommandLine.Spec;
 /** Measures what a stage's answers serve as processes, beside each other. */
 @Command(
         name = "bench-stage",
-        description = "Measures how many operations a second the nodes of a stage serve, as processes:"
-                + " its answer, all variants, and programs in other languages.",
+        description = "Measures throughput, in operations per second, with real processes: for a stage's solution, its"
+                + " variants, and any programs that you name.",
         mixinStandardHelpOptions = true,
         usageHelpAutoWidth = true)
 final class BenchStageCommand implements Callable<Integer> {
@@ -38,32 +38,35 @@ final class BenchStageCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;
 
-    @Parameters(paramLabel = "STAGE", index = "0", description = "Such as 5c.")
+    @Parameters(paramLabel = "STAGE", index = "0", description = "A stage, such as 5c.")
     private String id;
 
-    @Parameters(paramLabel = "PROGRAM", index = "1..*", description = "Another node, such as docs/nodes/logs.py.")
+    @Parameters(
+            paramLabel = "PROGRAM",
+            index = "1..*",
+            description = "Another node to compare, such as docs/nodes/logs.py.")
     private List<Path> programs = List.of();
 
-    @Option(
-            names = "--adoc",
-            paramLabel = "OUT",
-            description = "Writes the lines to this file, as a table in AsciiDoc.")
+    @Option(names = "--adoc", paramLabel = "OUT", description = "Write the results to this file as an AsciiDoc table.")
     private Path adoc;
 
     @Option(
             names = "--long-log",
-            description = "Measures instead what one log of the answer costs as it grows, on few nodes and on more."
-                    + " Takes minutes.")
+            description =
+                    "Instead, measure the solution's latency and memory as one log grows, at several cluster sizes."
+                            + " Takes minutes.")
     private boolean longLog;
 
     @Override
     public Integer call() throws SourceProblem {
-        var stage = Target.named(id).stage().orElseThrow(() -> new UserError(id + " belongs to no stage"));
+        var stage = Target.named(id)
+                .stage()
+                .orElseThrow(() -> new UserError(id + " does not belong to a stage. Name a stage, such as 5c."));
         if (longLog
                 && !stage.runs().getFirst().with(List.of()).options().workload().equals("kafka"))
             throw new UserError("--long-log needs a stage that keeps logs, such as 5c; " + id + " keeps none");
         if (longLog && !programs.isEmpty())
-            throw new UserError("--long-log measures the answer alone: leave out " + programs.getFirst());
+            throw new UserError("--long-log measures only the stage's solution. Remove " + programs.getFirst());
         var adocOut = new Output("--adoc", adoc);
         var stamp = Stamp.of(spec);
         var table = longLog ? growth(BinCommand.command(Target.named(id).file())) : served(stage);
@@ -75,7 +78,7 @@ final class BenchStageCommand implements Callable<Integer> {
         var commands = commands(stage);
         var rows = new ArrayList<List<String>>();
         var out = spec.commandLine().getOut();
-        out.println(String.format("%-28s %-8s %14s", "node", "verdict", "ops a second"));
+        out.println(String.format("%-28s %-8s %14s", "node", "verdict", "ops per second"));
         Capacity.of(commands.firstEntry().getValue(), stage); // whoever came first would meet a bench that is slow yet
         double first = 0;
         for (var name : commands.keySet()) {
@@ -90,8 +93,8 @@ final class BenchStageCommand implements Callable<Integer> {
             rows.add(List.of(name, verdict, served, ratio));
         }
         out.println("The first official run with " + String.join(" ", Capacity.DEMAND)
-                + ": clients ask as soon as they are answered. x is the ratio to the first line.");
-        return new Grid("Stage " + stage.id(), List.of("Node", "Verdict", "Operations a second", "Ratio"), rows);
+                + ": each client sends its next request as soon as it has a reply. x is the ratio to the first row.");
+        return new Grid("Stage " + stage.id(), List.of("Node", "Verdict", "Operations per second", "Ratio"), rows);
     }
 
     /** What one log of the answer costs as it grows, with few nodes and with more. */
@@ -99,11 +102,11 @@ final class BenchStageCommand implements Callable<Integer> {
         var header = List.of(
                 "Nodes",
                 "Messages",
-                "A send, µs",
-                "A poll of the last " + LongLog.POLLED + ", µs",
-                "Seen everywhere after, ms",
-                "Memory a node, MB",
-                "When all was read, MB");
+                "Send (µs)",
+                "Poll of the last " + LongLog.POLLED + " (µs)",
+                "Visible on all nodes after (ms)",
+                "Memory per node (MB)",
+                "After a full read (MB)");
         var rows = new ArrayList<List<String>>();
         var out = spec.commandLine().getOut();
         for (int nodeCount : LOG_NODE_COUNTS) {
@@ -112,11 +115,10 @@ final class BenchStageCommand implements Callable<Integer> {
             try {
                 for (var log : LongLog.measure(command, nodeCount, LOG_SIZES)) rows.add(row(log));
             } catch (IOException e) {
-                throw new UserError(
-                        "cannot measure a log that grows on " + nodeCount + " nodes: " + UserError.reason(e));
+                throw new UserError("cannot measure a growing log on " + nodeCount + " nodes: " + UserError.reason(e));
             }
         }
-        var grid = new Grid("One log that grows", header, rows);
+        var grid = new Grid("A growing log", header, rows);
         out.print(grid.toText());
         return grid;
     }

@@ -17,11 +17,11 @@ import picocli.CommandLine.Spec;
 /** Makes programs of nodes: what process mode and Maelstrom run. */
 @Command(
         name = "bin",
-        description = "Makes a program of a stage's answer or of any node file: build/bin/STAGE.",
+        description = "Builds an executable, build/bin/STAGE, from a stage's solution or any node file.",
         exitCodeListHeading = Bench.EXIT_CODES,
         exitCodeList = {
-            "0:all are made",
-            "1:a file has no node that can run: it does not compile, or has no main method",
+            "0:every executable was built",
+            "1:a node does not compile or has no main method",
             Bench.USAGE_TEXT,
             Bench.IO_ERROR_TEXT
         },
@@ -33,7 +33,10 @@ final class BinCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;
 
-    @Parameters(arity = "1..*", paramLabel = "STAGE|FILE", description = "A stage (3c) or a .java file.")
+    @Parameters(
+            arity = "1..*",
+            paramLabel = "STAGE|FILE",
+            description = "A stage, such as 3c, or a .java file with a node.")
     private List<String> words;
 
     @Override
@@ -46,8 +49,8 @@ final class BinCommand implements Callable<Integer> {
                     .whyNoCache()
                     .ifPresent(why -> spec.commandLine()
                             .getErr()
-                            .println(executable.script() + " starts slowly, since java could make no cache of it: "
-                                    + why));
+                            .println(executable.script()
+                                    + " will start slowly, because Java could not create its start-up cache: " + why));
         }
         return Bench.PASS;
     }
@@ -64,7 +67,7 @@ final class BinCommand implements Callable<Integer> {
         if (!Files.exists(node)) throw new UserError("there is no program " + node);
         if (Files.isDirectory(node)) throw new UserError(node + " is a folder; name a program");
         var program = node.toString().endsWith(".java") ? make(node).script() : node;
-        if (!Files.isExecutable(program)) throw new UserError(node + " cannot be executed: chmod +x " + node);
+        if (!Files.isExecutable(program)) throw new UserError(node + " is not executable. Run: chmod +x " + node);
         try {
             requireInterpreter(program);
             return List.of(program.toRealPath().toString()); // it is started in another folder
@@ -81,12 +84,13 @@ final class BinCommand implements Callable<Integer> {
             if (!line.startsWith("#!")) return;
             if (line.endsWith("\r"))
                 throw new UserError(
-                        program + " has line ends as on Windows, so nothing can run it: give it plain ones",
+                        program + " has Windows line endings (CRLF), so it cannot be run. Convert them to LF.",
                         Bench.FAIL);
             var interpreter = line.substring(2).strip().split("\\s", 2)[0];
             if (!Files.isExecutable(Path.of(interpreter)))
                 throw new UserError(
-                        program + " asks in its first line for " + interpreter + ", and there is no such program",
+                        program + " names the interpreter " + interpreter
+                                + " in its first line, but that program does not exist",
                         Bench.FAIL);
         }
     }
@@ -99,7 +103,7 @@ final class BinCommand implements Callable<Integer> {
         try {
             return Executable.make(file, script);
         } catch (IOException e) {
-            throw new UserError(script + " cannot be made: " + UserError.reason(e), Bench.IO_ERROR);
+            throw new UserError(script + " cannot be built: " + UserError.reason(e), Bench.IO_ERROR);
         }
     }
 

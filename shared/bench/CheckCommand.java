@@ -49,12 +49,13 @@ import picocli.CommandLine.Spec;
 /** Judges stages or files: by simulation over many seeds, or as real processes. */
 @Command(
         name = "check",
-        description = "Judges the stages' answers, or any file with a node.",
+        description = "Runs a node in the simulator, with many seeds, and judges every run.",
         exitCodeListHeading = Bench.EXIT_CODES,
         exitCodeList = {
             "0:every run passed",
-            "1:some run failed, or a file has no node that can run: it does not compile, or its constructor throws",
-            "2:none failed, but some showed nothing: vacuous is no pass",
+            "1:a run failed, or a node does not compile or cannot be constructed",
+            "2:no run failed, but a stage was vacuous: its runs were inconclusive, for example because no fault"
+                    + " occurred",
             Bench.USAGE_TEXT,
             Bench.IO_ERROR_TEXT
         },
@@ -63,54 +64,69 @@ import picocli.CommandLine.Spec;
         usageHelpAutoWidth = true)
 final class CheckCommand implements Callable<Integer> {
     private static final int DEFAULT_SEEDS = 20;
-    private static final String INTERRUPTED = "Interrupted: this is what was seen by then.";
+    private static final String INTERRUPTED = "Interrupted. These results cover only the runs that finished.";
 
     @Spec
     private CommandSpec spec;
 
     @Parameters(
             paramLabel = "STAGE|FILE",
-            description = "A stage (3c) or a .java file; all stages where none is named.")
+            description = "A stage, such as 3c, or a .java file with a node. Default: all stages.")
     private List<String> words = List.of();
 
-    @Option(names = "--seeds", paramLabel = "N", description = "How many seeds, from 1 on; 20 where not given.")
+    @Option(
+            names = "--seeds",
+            paramLabel = "N",
+            description =
+                    "Number of seeds to run, from 1 up. Skips seeds in which --nemesis partition would separate no"
+                            + " nodes. Default: 20, or 1 with --processes.")
     private Integer seedCount;
 
-    @Option(names = "--seed", paramLabel = "K", description = "This seed only: what failed once fails again.")
+    @Option(
+            names = "--seed",
+            paramLabel = "K",
+            description = "Run only this seed. The same seed always gives the same simulated run.")
     private Long seed;
 
-    @Option(names = "--json", paramLabel = "OUT", description = "Writes the results to this file.")
+    @Option(names = "--json", paramLabel = "OUT", description = "Write the results to this file as JSON.")
     private Path json;
 
     @Option(
             names = "--history",
             paramLabel = "OUT",
             description =
-                    "Writes one run's operations, one a line: as Jepsen does where OUT ends in .edn, else in JSON.")
+                    "Write the history of one run to this file, one event per line: in Jepsen's format if OUT ends in"
+                            + " .edn, otherwise as JSON.")
     private Path history;
 
     @Option(
             names = "--text",
             paramLabel = "OUT",
-            description = "Writes the table to this file too, with its command, and without the time it took.")
+            description = "Also write the command and the table, without the time column, to this file.")
     private Path text;
 
-    @Option(names = "--processes", description = "Real processes in real time instead of the simulation.")
+    @Option(names = "--processes", description = "Run the nodes as real processes in real time, not in the simulator.")
     private boolean processes;
 
-    @Option(names = "--bin", paramLabel = "PROGRAM", description = "With --processes: the node, in any language.")
+    @Option(
+            names = "--bin",
+            paramLabel = "PROGRAM",
+            description = "With --processes: an executable to run as the node, in any language.")
     private Path program;
 
-    @Option(names = "--strict", description = "What is else a warning fails the run.")
+    @Option(names = "--strict", description = "Treat warnings as failures.")
     private boolean strict;
 
-    @Option(names = "--no-story", description = "Does not look for why a run fails: shrinking it may take long.")
+    @Option(
+            names = "--no-story",
+            description =
+                    "Report failures without explaining them. This is faster, because it skips shrinking the failing"
+                            + " run.")
     private boolean noStory;
 
     @Option(
             names = "--trace",
-            description =
-                    "Shows all that happens: in the shrunk run of what failed, or in the one --seed that did not.")
+            description = "Print every event of the shrunk failing run, or of the passing run given by --seed.")
     private boolean trace;
 
     @Option(
@@ -217,18 +233,18 @@ final class CheckCommand implements Callable<Integer> {
     }
 
     private List<Target> targets() {
-        if (program != null && !processes) throw new UserError("--bin names a process: add --processes");
+        if (program != null && !processes)
+            throw new UserError("--bin runs a program as a real process. Add --processes.");
         if (text != null && searching.isAsked())
-            throw new UserError(
-                    "--text has a line for the seeds of a stage, and --search has none: leave out one of them");
-        if (trace && noStory) throw new UserError("--trace shows the run that a story tells of: leave out --no-story");
+            throw new UserError("--text cannot write the results of --search. Use --json, or remove --search.");
+        if (trace && noStory)
+            throw new UserError("--trace shows the shrunk run, which --no-story skips. Remove one of them.");
         if (program != null && words.size() != 1 && !isProgramOnly())
-            throw new UserError("--bin needs the one stage to judge it by, check 3c --processes --bin ...,"
-                    + " or else a --workload");
+            throw new UserError("--bin needs exactly one stage (check 3c --processes --bin PROGRAM), or a --workload.");
         var all = words.isEmpty() ? Stage.ALL.stream().map(Stage::id).toList() : words;
-        if (trace && processes) throw new UserError("--trace sees into the simulation only: leave out --processes");
+        if (trace && processes) throw new UserError("--trace works only in the simulator. Remove --processes.");
         if (history != null && (all.size() != 1 && !isProgramOnly() || numberOfSeeds() != 1))
-            throw new UserError("--history writes one run: name one stage and a --seed");
+            throw new UserError("--history writes a single run. Name one stage and a --seed.");
         return isProgramOnly()
                 ? List.of(Target.of(program))
                 : all.stream().map(Target::named).toList();
@@ -246,8 +262,7 @@ final class CheckCommand implements Callable<Integer> {
         long first = firstSeed(trials);
         if (processes) {
             if (!trials.getFirst().options().faults().isEmpty())
-                throw new UserError(
-                        "--faults strike in simulation only; with --processes there is --nemesis partition");
+                throw new UserError("--faults works only in the simulator. With --processes, use --nemesis partition.");
             if (program == null && target.isAnswer())
                 requireNoHazard(NodeSource.read(target.file()).load());
             var command = BinCommand.command(target.nodeOr(program));
@@ -280,9 +295,9 @@ final class CheckCommand implements Callable<Integer> {
 
     private static void requireNoHazard(Nodes ofAnswer) throws SourceProblem {
         if (!ofAnswer.hazards().isEmpty())
-            throw new SourceProblem("an answer must not do what a seed cannot replay:\n    "
+            throw new SourceProblem("a stage's solution must be deterministic, so that a seed can replay it:\n    "
                     + String.join("\n    ", ofAnswer.hazards())
-                    + "\nFor a file of yours that is a warning: name it by its path.");
+                    + "\nTo get a warning instead, name the file by its path.");
     }
 
     /** The same job, whose first outcome says too why a stock JBang would fail with the file. */
@@ -317,7 +332,7 @@ final class CheckCommand implements Callable<Integer> {
         var result = SearchResult.of(job.target.name(), job.target.file().toString(), found, wallSeconds)
                 .with(flaws);
         if (!result.failed() && first.verdict() == Verdict.FAIL) {
-            table.print(List.of("The search found nothing in " + found.runs() + " small runs, but a whole run fails."));
+            table.print(List.of("The search found nothing in " + found.runs() + " small runs, but a full run fails."));
             return report(job, List.of(List.of(first)), wallSeconds, table, operations);
         }
         var failure = result.failure();
@@ -368,11 +383,12 @@ final class CheckCommand implements Callable<Integer> {
 
     /** Says why there is none, and where there may be one. */
     private String noStory(Target target) {
-        var missing = Explainer.NO_STORY + "of processes we see what clients see, not what passes between nodes";
+        var missing = Explainer.NO_STORY
+                + "with --processes the judge records only the clients' operations, not the messages between nodes";
         if (program != null) return missing;
         var simulated = new StringBuilder(command(target));
         for (var word : given) simulated.append(' ').append(Shell.quoted(word));
-        return missing + "; in simulation we see all: " + simulated;
+        return missing + ". To get one, use the simulator: " + simulated;
     }
 
     /** As Jepsen does where the file's name asks for EDN, and as JSON otherwise. */
@@ -388,7 +404,7 @@ final class CheckCommand implements Callable<Integer> {
         if (result.failed()) return noStory ? result : explainer.explain(result, job.trials, replay);
         if (trace && seed != null) explainer.show(result, job.trials);
         else if (trace)
-            table.print(List.of("    no trace: no run failed; to see one of them: " + replay
+            table.print(List.of("    no trace, because no run failed. To trace a passing run: " + replay
                     + result.runs().getFirst().getFirst().seed() + " --trace"));
         return result;
     }

@@ -23,7 +23,8 @@ final class Exit {
         var endChildren = Children.ending(); // asked for now: it has a hook of its own, and later none can be added
         Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().unstarted(() -> {
             if (isOrdered(Thread.getAllStackTraces(), ordering)) return;
-            err.println("The bench was ended before it came to a verdict. Does a node call System.exit by reflection?");
+            err.println(
+                    "The JVM exited before the judge reached a verdict. Does a node call System.exit by reflection?");
             err.flush();
             endChildren.run(); // the other hooks are cut short
             Runtime.getRuntime().halt(Bench.SOFTWARE);

@@ -29,10 +29,10 @@ import java.util.stream.IntStream;
 /** Tells the stories of failures, and shows on a terminal that it is at work. */
 final class Explainer {
     /** Before the reason why there is none. */
-    static final String NO_STORY = "    no story: ";
+    static final String NO_STORY = "    no explanation: ";
 
     private static final String INTERRUPTED =
-            "Interrupted before a failing run was found that is small enough to tell of. To look again: ";
+            "Interrupted before the failing run was shrunk enough to explain it. To try again: ";
 
     /** For a story, after an interruption. The rest of the time is for the results, which must not be lost over it. */
     private static final long LAST_SECONDS = LastWords.LONGEST_SECONDS - 3;
@@ -176,7 +176,7 @@ final class Explainer {
     }
 
     private void show(Trial trial, Outcome run) throws SourceProblem {
-        try (var progress = table.progress("a trace of seed " + run.seed(), Table.UNKNOWN)) {
+        try (var progress = table.progress("tracing seed " + run.seed(), Table.UNKNOWN)) {
             var transcript = new Investigation(source, nodes).transcript(trial, run.seed());
             progress.close();
             table.print(transcript);

@@ -27,12 +27,12 @@ import picocli.CommandLine.Spec;
 /** Judges the judge by nodes of which it is known what is wrong with them. */
 @Command(
         name = "gallery",
-        description =
-                "Judges the judge: wrong nodes must be caught for what is wrong with them, right ones left alone.",
+        description = "Tests the judge: each known wrong node must fail with the expected anomaly, and its correct"
+                + " look-alike must pass.",
         exitCodeListHeading = Bench.EXIT_CODES,
         exitCodeList = {
-            "0:every wrong node was caught, every right one left alone",
-            "1:some were not, or a node's file does not compile or does not say what is wrong with it",
+            "0:every wrong node was caught and every correct node passed",
+            "1:a wrong node was missed, a correct node failed, or a node file does not compile or has a bad header",
             Bench.USAGE_TEXT,
             Bench.IO_ERROR_TEXT
         },
@@ -48,28 +48,28 @@ final class GalleryCommand implements Callable<Integer> {
     @Parameters(
             arity = "0..1",
             paramLabel = "PATTERN",
-            description = "Only nodes whose file, run or anomaly has this in it.")
+            description = "Run only the nodes whose file name, run or anomaly contains this text.")
     private String pattern = "";
 
     @Option(
             names = "--seeds",
             paramLabel = "N",
-            description = "How many seeds the right nodes must pass; 10 where not given.")
+            description = "Number of seeds that each correct node must pass. Default: 10.")
     private int seeds = 10;
 
-    @Option(names = "--json", paramLabel = "OUT", description = "Writes the results to this file.")
+    @Option(names = "--json", paramLabel = "OUT", description = "Write the results to this file as JSON.")
     private Path json;
 
     @Option(
             names = "--table",
             paramLabel = "OUT",
-            description = "Writes to this file, in AsciiDoc, who was caught for each anomaly of each checker.")
+            description = "Write an AsciiDoc table of the nodes caught, by checker and anomaly, to this file.")
     private Path table;
 
     @Option(
             names = "--text",
             paramLabel = "OUT",
-            description = "Writes the last line to this file too, with its command.")
+            description = "Also write the command and the summary line to this file.")
     private Path text;
 
     @Override
@@ -100,7 +100,7 @@ final class GalleryCommand implements Callable<Integer> {
                 .filter(this::isAskedFor)
                 .toList();
         if (chosen.isEmpty())
-            throw new UserError("no node of the gallery has \"" + pattern + "\" in its name, run or anomaly; see "
+            throw new UserError("no gallery node has \"" + pattern + "\" in its name, run or anomaly; see "
                     + Gallery.nodes(Repository.root()));
         return chosen;
     }
@@ -153,7 +153,10 @@ final class GalleryCommand implements Callable<Integer> {
             }
             var clearance = clearances.getLast();
             var name = lookAlike.file() + "  " + seeds + " seeds of " + lookAlike.run();
-            out.println(clearance.isClean() ? "✓ clean   " + name : "✗ accused " + name + "\n    " + clearance.alarm());
+            out.println(
+                    clearance.isClean()
+                            ? "✓ clean   " + name
+                            : "✗ false alarm  " + name + "\n    " + clearance.alarm());
             out.flush();
         }
         return clearances;

@@ -28,14 +28,14 @@ import picocli.CommandLine.Spec;
 /** Judges a history that somebody else recorded. */
 @Command(
         name = "judge",
-        description = "Judges a history that Maelstrom recorded, or a Jepsen test with the same operations.",
+        description = "Judges a history recorded by Maelstrom, or by a Jepsen test with the same operations.",
         exitCodeListHeading = Bench.EXIT_CODES,
         exitCodeList = {
-            "0:all holds that Maelstrom checks",
-            "1:something does not",
-            "2:the history shows nothing",
+            "0:the history passes every check that Maelstrom makes",
+            "1:the history has an anomaly",
+            "2:the history is vacuous: it is inconclusive, for example because nothing was read",
             Bench.USAGE_TEXT,
-            "66:the file is no history of this workload",
+            "66:the file is unreadable, or is not a history of this workload",
             Bench.IO_ERROR_TEXT
         },
         mixinStandardHelpOptions = true,
@@ -45,19 +45,22 @@ final class JudgeCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;
 
-    @Parameters(index = "0", paramLabel = "WORKLOAD", description = "What the clients did, by Maelstrom's name for it.")
+    @Parameters(
+            index = "0",
+            paramLabel = "WORKLOAD",
+            description = "Maelstrom's name for the workload, such as broadcast.")
     private String workload;
 
     @Parameters(
             index = "1",
             paramLabel = "FILE",
-            description = "Maelstrom's store/latest/history.edn, perhaps compressed by gzip.")
+            description = "The history, such as Maelstrom's store/latest/history.edn. It may be gzipped.")
     private Path file;
 
-    @Option(names = "--json", paramLabel = "OUT", description = "Writes the result to this file.")
+    @Option(names = "--json", paramLabel = "OUT", description = "Write the result to this file as JSON.")
     private Path json;
 
-    @Option(names = "--strict", description = "What is else a warning fails the history.")
+    @Option(names = "--strict", description = "Treat warnings as failures.")
     private boolean strict;
 
     @Option(names = "--verbose", description = "Also show which other consistency models the history rules out.")
@@ -108,7 +111,7 @@ final class JudgeCommand implements Callable<Integer> {
             var opinion = Judge.judge(recorded.history(), workload, trial);
             boolean isOfTransactions = opinion.findings().phenomena() != null;
             if (isOfTransactions && !spec.commandLine().getParseResult().hasMatchedOption("--node-count"))
-                opinion = opinion.remarking("not checked without --node-count: whether nodes see each other's writes");
+                opinion = opinion.remarking("add --node-count to also check that nodes see each other's writes");
             double wallSeconds = (System.nanoTime() - beganNanos) / 1e9;
             return JudgedHistory.of(workload.name(), file.toString(), recorded.history(), opinion, wallSeconds);
         } catch (BadHistory e) {

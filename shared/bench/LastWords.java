@@ -30,7 +30,7 @@ final class LastWords implements AutoCloseable {
     private void await() {
         try {
             if (!told.await(LONGEST_SECONDS, TimeUnit.SECONDS) && !HAS_GIVEN_UP.getAndSet(true))
-                System.err.println("Interrupted: what is under way takes longer to end, so it tells nothing.");
+                System.err.println("Interrupted. The current run did not stop in time, so it has no results.");
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt(); // the JVM ends all the same
         }

@@ -41,14 +41,14 @@ import picocli.CommandLine.Spec;
 /** Lets real Maelstrom judge a stage, and shows its verdict beside the bench's own. */
 @Command(
         name = "maelstrom",
-        description = "Runs stages under real Maelstrom, and shows its verdict and numbers beside the bench's.",
+        description = "Runs a node under real Maelstrom, and compares its verdict and figures with the judge's.",
         exitCodeListHeading = Bench.EXIT_CODES,
         exitCodeList = {
-            "0:Maelstrom's verdict on every run is good",
-            "1:on some it is not, or the file has no node that can run: it does not compile, or has no main method",
-            "2:Maelstrom came to no verdict",
+            "0:every run passed under Maelstrom",
+            "1:a run failed under Maelstrom, or the node does not compile or has no main method",
+            "2:Maelstrom did not reach a verdict",
             Bench.USAGE_TEXT,
-            "69:there is no Maelstrom here",
+            "69:Maelstrom is not installed",
             Bench.IO_ERROR_TEXT
         },
         mixinStandardHelpOptions = true,
@@ -57,8 +57,8 @@ import picocli.CommandLine.Spec;
 final class MaelstromCommand implements Callable<Integer> {
     private static final int SIMULATED_SEEDS = 5;
 
-    private static final List<String> COLUMNS =
-            List.of("Run", "Judge", "Verdict", "Operations", "Messages/op", "Of servers", "Latency or lag, ms");
+    private static final List<String> COLUMNS = List.of(
+            "Run", "Judge", "Verdict", "Operations", "Messages/op", "Server messages/op", "Latency or lag (ms)");
 
     private static final String HEADER = "judge        verdict  operations       ok  msgs/op  server msgs/op"
             + "  latency or lag (ms)                   time (s)";
@@ -66,16 +66,16 @@ final class MaelstromCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;
 
-    @Parameters(paramLabel = "STAGE|FILE", arity = "1..*", description = "A stage (3c) or a .java file.")
+    @Parameters(
+            paramLabel = "STAGE|FILE",
+            arity = "1..*",
+            description = "A stage, such as 3c, or a .java file with a node.")
     private List<String> words;
 
-    @Option(names = "--bin", paramLabel = "PROGRAM", description = "Another program for the node, in any language.")
+    @Option(names = "--bin", paramLabel = "PROGRAM", description = "An executable to run as the node, in any language.")
     private Path program;
 
-    @Option(
-            names = "--adoc",
-            paramLabel = "OUT",
-            description = "Writes the lines to this file, as a table in AsciiDoc.")
+    @Option(names = "--adoc", paramLabel = "OUT", description = "Write the results to this file as an AsciiDoc table.")
     private Path adoc;
 
     @Mixin
@@ -112,7 +112,7 @@ final class MaelstromCommand implements Callable<Integer> {
         var trials = target.trials(given);
         Target.requireMeaning(given, trials);
         if (!trials.getFirst().options().faults().isEmpty())
-            throw new UserError("--faults strike in simulation only; Maelstrom has --nemesis partition");
+            throw new UserError("--faults works only in the simulator. With Maelstrom, use --nemesis partition.");
     }
 
     private int judge(Target target, List<String> given, Maelstrom maelstrom) throws SourceProblem {
@@ -229,7 +229,7 @@ final class MaelstromCommand implements Callable<Integer> {
         var known = results.stableLatencyMillis();
         var latencies = known == null ? null : new Latencies(known.p50(), known.p95(), known.p99(), known.max());
         var notes = notes(anomalies);
-        notes.add("    its own account: " + folder.resolve("store").resolve("latest"));
+        notes.add("    Maelstrom's results and logs: " + folder.resolve("store").resolve("latest"));
         return new Judgement(
                 "maelstrom",
                 verdict,

@@ -54,7 +54,7 @@ final class Output {
         this.path = path;
         if (path == null) return;
         tryOut();
-        if (read.stream().anyMatch(this::isTheSameAs)) throw wouldReplace("what is to be judged");
+        if (read.stream().anyMatch(this::isTheSameAs)) throw wouldReplace("the file being judged");
     }
 
     Output(String option, Path path) {
@@ -62,7 +62,7 @@ final class Output {
     }
 
     private UserError wouldReplace(String what) {
-        return new UserError(option + " " + path + " would write over " + what + "; name another file");
+        return new UserError(option + " " + path + " would overwrite " + what + "; name another file");
     }
 
     /** Whether the clone came with it, by where it is. What is measured is written anew now and then. */
@@ -82,13 +82,15 @@ final class Output {
     }
 
     private void tryOut() {
-        if (path.toString().isEmpty()) throw new UserError(option + " names no file: the name is empty");
-        if (path.toString().equals("-")) throw new UserError(option + " - names no file; for stdout say /dev/stdout");
-        if (destination().toString().endsWith(".java")) throw wouldReplace("a source");
-        if (Files.exists(path) && isOfTheClone()) throw wouldReplace("a part of this clone");
+        if (path.toString().isEmpty()) throw new UserError(option + " needs a file name, but the name is empty");
+        if (path.toString().equals("-"))
+            throw new UserError(option + " needs a file name, not \"-\". To write to stdout, use /dev/stdout.");
+        if (destination().toString().endsWith(".java")) throw wouldReplace("a source file");
+        if (Files.exists(path) && isOfTheClone()) throw wouldReplace("a file of this repository");
         boolean isNumbered = absolute().toString().matches("(/dev|/proc/[^/]+)/fd/.*");
         if (isNumbered && Files.isRegularFile(path) && !OURS.containsKey(absolute()))
-            throw new UserError(option + " " + path + " may be a file of java's own; name the file itself");
+            throw new UserError(
+                    option + " " + path + " may refer to a file that the JVM itself has open; name an ordinary file");
         boolean isStream = Files.exists(path) && !Files.isRegularFile(path) && !Files.isDirectory(path);
         if (isStream && Files.isWritable(path)) return; // the reader of a pipe would take our closing it for the end
         try {
@@ -98,7 +100,7 @@ final class Output {
             if (isNew) Files.delete(path.toRealPath()); // what a link leads to
         } catch (NoSuchFileException e) {
             var folder = path.toAbsolutePath().getParent();
-            var why = Files.isDirectory(folder) ? "no file can be made in " + folder : "there is no folder " + folder;
+            var why = Files.isDirectory(folder) ? "cannot create a file in " + folder : "there is no folder " + folder;
             throw new UserError(option + " " + path + " cannot be written: " + why);
         } catch (AccessDeniedException e) {
             throw new UserError(option + " " + path + " cannot be written: permission denied");
@@ -111,7 +113,7 @@ final class Output {
     void requireOtherThan(Output other) {
         if (path != null && other.path != null && destination().equals(other.destination()))
             throw new UserError(
-                    option + " and " + other.option + " both write " + path + "; give each a file of its own");
+                    option + " and " + other.option + " both write " + path + "; give them different files");
     }
 
     private Path destination() {
@@ -142,7 +144,8 @@ final class Output {
             else if (canBeReplaced()) replace(content);
             else writeTo(path, content);
         } catch (IOException e) {
-            throw new UserError(option + " " + path + " is not complete: " + UserError.reason(e), Bench.IO_ERROR);
+            throw new UserError(
+                    option + " " + path + " was not written completely: " + UserError.reason(e), Bench.IO_ERROR);
         }
     }
 

@@ -26,8 +26,8 @@ final class Repository {
                         Files.exists(folder.resolve(CATALOG)) && Files.isDirectory(folder.resolve("challenges")))
                 .findFirst()
                 .map(Repository::shortened)
-                .orElseThrow(
-                        () -> new UserError("run this in the clone, or by its ./jbang: " + here + " is not in one"));
+                .orElseThrow(() -> new UserError(
+                        here + " is not inside the repository. Change to the repository, or use its ./jbang."));
     }
 
     /** The launcher, as a shell in the working directory has to be given it. */

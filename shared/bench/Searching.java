@@ -24,17 +24,19 @@ final class Searching {
 
     @Option(
             names = "--search",
-            description = "Goes through what may happen at small sizes, order by order; --seed draws other operations.")
+            description =
+                    "Explore the possible orders of events in small runs systematically, instead of sampling seeds."
+                            + " With it, --seed selects other client operations.")
     private boolean search;
 
     @Option(
             names = "--time",
             paramLabel = "SECONDS",
-            description = "How long --search takes a stage; where not given it makes " + DEFAULT_RUNS + " runs at most,"
-                    + " the same on every machine.")
+            description = "How long --search runs per stage. Default: up to " + DEFAULT_RUNS
+                    + " runs, which gives the same result on every machine.")
     private Double seconds;
 
-    @Option(names = "--schedule", paramLabel = "NAME", description = "With --seed: the run that --search found.")
+    @Option(names = "--schedule", paramLabel = "NAME", description = "With --seed: replay the run that --search found.")
     private String schedule;
 
     private volatile Search running;
@@ -55,20 +57,24 @@ final class Searching {
      * @throws UserError where some do
      */
     void require(boolean inProcesses, boolean manySeeds, boolean oneSeed, boolean writesHistory) {
-        if (seconds != null && !search) throw new UserError("--time says how long a search takes: add --search");
+        if (seconds != null && !search)
+            throw new UserError(
+                    "--time limits a search. Add --search, or use --time-limit to set the length of a run.");
         if (search && schedule != null)
-            throw new UserError("--schedule names one run, --search looks for one: give one of them");
-        if (schedule != null && !oneSeed) throw new UserError("--schedule needs the --seed that --search told with it");
+            throw new UserError("--schedule replays one run and --search explores many. Use only one of them.");
+        if (schedule != null && !oneSeed)
+            throw new UserError("--schedule needs the --seed that --search printed with it.");
         if ((search || schedule != null) && inProcesses)
             throw new UserError((search ? "--search" : "--schedule")
-                    + " decides what happens next, which is possible in simulation only: leave out --processes");
+                    + " controls the order of events, so it works only in the simulator. Remove --processes.");
         if (search && manySeeds)
-            throw new UserError("--search needs no seeds: leave out --seeds; --time says how long it takes");
+            throw new UserError("--search does not use --seeds. Remove it, and use --time to set how long to search.");
         if (search && writesHistory)
-            throw new UserError("--history writes one run: give it together with the --seed and --schedule of what"
-                    + " --search has found");
+            throw new UserError(
+                    "--history writes a single run. Search first, then use it with the --seed and --schedule that"
+                            + " --search printed.");
         if (seconds != null && !(seconds > 0 && seconds <= MOST_SECONDS))
-            throw new UserError("--time is " + seconds + "; it must be above 0, up to 86400");
+            throw new UserError("--time is " + seconds + "; it must be above 0 and at most 86400");
     }
 
     /**
@@ -92,8 +98,7 @@ final class Searching {
         var others =
                 asked.stream().filter(fault -> !Search.FAULTS.contains(fault)).toList();
         if (asked.equals(all) || others.isEmpty()) return;
-        throw new UserError(
-                "--search does not strike with " + words(others) + "; it does with " + words(Search.FAULTS));
+        throw new UserError("--search cannot inject " + words(others) + ". It supports " + words(Search.FAULTS));
     }
 
     private static String words(Collection<Fault> faults) {

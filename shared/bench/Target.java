@@ -58,7 +58,7 @@ record Target(String name, Path file, Optional<Stage> stage) {
 
     private static String notAFile(Path file) {
         if (Files.isDirectory(file)) return file + " is a folder; name a .java file in it";
-        if (Files.exists(file)) return file + " is no regular file";
+        if (Files.exists(file)) return file + " is not a regular file";
         var name = String.valueOf(file.getFileName()).replace(".java", "");
         return "there is no file " + file + "." + Spelling.hint(name, ids());
     }
@@ -66,7 +66,7 @@ record Target(String name, Path file, Optional<Stage> stage) {
     private static String unknown(String word) {
         return "there is no stage \"" + word + "\" and no file of that name."
                 + Spelling.hint(word, ids())
-                + " The stages are " + String.join(", ", ids()) + "; a file ends in .java";
+                + " The stages are " + String.join(", ", ids()) + ". A file's name must end in .java.";
     }
 
     private static List<String> ids() {
@@ -121,6 +121,8 @@ record Target(String name, Path file, Optional<Stage> stage) {
 
     private List<String> requireWorkload(List<String> given) {
         if (given.contains("--workload")) return given;
-        throw new UserError(file + ": which stage is this? Name the file after one (3c-mine.java), or give --workload");
+        throw new UserError(file
+                + ": cannot tell which stage this file solves. Start its name with the stage (3c-mine.java),"
+                + " or add --workload.");
     }
 }

@@ -35,7 +35,7 @@ final class UserError extends RuntimeException {
         return switch (problem) {
             case AccessDeniedException e -> "permission denied for " + e.getFile();
             case NoSuchFileException e -> "there is no " + e.getFile();
-            case FileAlreadyExistsException e -> e.getFile() + " is in the way";
+            case FileAlreadyExistsException e -> e.getFile() + " already exists";
             default -> problem.getMessage();
         };
     }

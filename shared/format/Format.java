@@ -32,7 +32,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Formats Java sources in Palantir's style: 120 columns, comments as they were written, imports sorted and none unused. */
-@Command(name = "format", description = "Formats Java sources.")
+@Command(name = "format", description = "Formats Java source files.")
 public final class Format implements Callable<Integer> {
     private static final int DIFFERENT = 1;
     private static final int USAGE = 64;
@@ -46,16 +46,16 @@ public final class Format implements Callable<Integer> {
 
     @Option(
             names = "--check",
-            description = "Only names the files that are not formatted; exits with 1 if there are any.")
+            description = "List the files that need formatting without changing them. Exit with 1 if there are any.")
     private boolean check;
 
     @Option(
             names = {"-h", "--help"},
             usageHelp = true,
-            description = "Shows this.")
+            description = "Show this help.")
     private boolean help;
 
-    @Parameters(paramLabel = "PATH", description = "Files and folders; the whole repository where none is given.")
+    @Parameters(paramLabel = "PATH", description = "Files or folders to format. Default: the whole repository.")
     private List<Path> paths = List.of();
 
     /** A source that cannot be formatted; the message says where and why. */
@@ -77,7 +77,7 @@ public final class Format implements Callable<Integer> {
         int unreadable = 0;
         var sources = new ArrayList<Path>();
         for (var path : paths.isEmpty() ? List.of(repository()) : paths) {
-            if (!Files.exists(path)) return usageError("there is no " + path);
+            if (!Files.exists(path)) return usageError("there is no file or folder " + path);
             sources.addAll(sources(path));
         }
         for (var source : sources) {
@@ -128,7 +128,7 @@ public final class Format implements Callable<Integer> {
         try {
             return Files.readString(source);
         } catch (CharacterCodingException e) {
-            throw new Unreadable(source + " is not text in UTF-8");
+            throw new Unreadable(source + " is not valid UTF-8 text");
         }
     }
 

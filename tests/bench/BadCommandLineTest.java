@@ -41,7 +41,7 @@ final class BadCommandLineTest {
     void aMistypedVerbOrStage(String word, String near) {
         Check.run(word, "--seeds", "3")
                 .isRefusedWith(
-                        "there is no verb or stage \"" + word + "\". Did you mean " + near + "?", "./jbang alone");
+                        "there is no verb or stage \"" + word + "\". Did you mean " + near + "?", "Run ./jbang to see");
     }
 
     @Test
@@ -49,8 +49,7 @@ final class BadCommandLineTest {
         Check.run("bench-stage", "5d").isRefusedWith("there is no stage \"5d\"", "Did you mean");
         Check.run("bench-stage").isRefusedWith("STAGE");
         Check.run("bench-stage", "6c", "--long-log").isRefusedWith("6c keeps none");
-        Check.run("bench-stage", "5c", "docs/nodes/logs.py", "--long-log")
-                .isRefusedWith("leave out docs/nodes/logs.py");
+        Check.run("bench-stage", "5c", "docs/nodes/logs.py", "--long-log").isRefusedWith("Remove docs/nodes/logs.py");
     }
 
     @ParameterizedTest
@@ -62,7 +61,7 @@ final class BadCommandLineTest {
     @Test
     void noVerb() {
         var check = Check.run();
-        check.isRefusedWith("a verb is missing", "There are check, ", "./jbang alone says");
+        check.isRefusedWith("a verb is missing", "Choose one of check, ", "Run ./jbang to see");
         assertFalse(check.err().contains("generate-completion"), check.err());
     }
 
@@ -72,10 +71,10 @@ final class BadCommandLineTest {
         runs(folder.resolve("none").toString(), "there is no program " + folder.resolve("none"));
         runs(folder.toString(), folder + " is a folder");
         var plain = Files.writeString(folder.resolve("plain"), "text");
-        runs(plain.toString(), "cannot be executed: chmod +x " + plain);
-        var asks = "asks in its first line for /no/such, and there is no such program";
+        runs(plain.toString(), "is not executable. Run: chmod +x " + plain);
+        var asks = "names the interpreter /no/such in its first line, but that program does not exist";
         run(script("#!/no/such -x\n")).hasNoNodeWith(asks);
-        run(script("#! /bin/sh\r\n")).hasNoNodeWith("has line ends as on Windows");
+        run(script("#! /bin/sh\r\n")).hasNoNodeWith("has Windows line endings");
     }
 
     private String script(String text) throws IOException {
@@ -95,7 +94,7 @@ final class BadCommandLineTest {
         var file = Files.writeString(folder.resolve("file"), "");
         var problem =
                 assertThrows(UserError.class, () -> BinCommand.make(Path.of("challenges/1.java"), file.resolve("1")));
-        assertTrue(problem.getMessage().startsWith(file + "/1 cannot be made: "), problem.getMessage());
+        assertTrue(problem.getMessage().startsWith(file + "/1 cannot be built: "), problem.getMessage());
         assertFalse(problem.getMessage().contains("Exception"), problem.getMessage());
         assertEquals(Bench.IO_ERROR, problem.exitCode());
     }
@@ -109,14 +108,14 @@ final class BadCommandLineTest {
     @CsvSource({
         "--seeds, 0, between 1 and 1000000",
         "--seeds, -1, between 1 and 1000000",
-        "--seeds, many, no whole number up to 2147483647",
-        "--seed, 1.5, no whole number",
+        "--seeds, many, not a whole number up to 2147483647",
+        "--seed, 1.5, not a whole number",
         "--node-count, 0, between 1 and 1000",
         "--node-count, 1001, between 1 and 1000",
         "--rate, -1, between 0 and 1000000",
         "--rate, NaN, between 0 and 1000000",
         "--time-limit, 0, between 0.001 and 86400",
-        "--time-limit, forever, is no number",
+        "--time-limit, forever, is not a number",
         "--latency, -0.1, between 0 and 60000",
         "--latency, Infinity, between 0 and 60000",
         "--latency-dist, normal, 'constant, uniform, exponential'",
@@ -124,9 +123,9 @@ final class BadCommandLineTest {
         "--nemesis-interval, 0, between 0.001 and 86400",
         "--availability, 1.1, between 0 and 1",
         "--availability, half, between 0 and 1",
-        "--concurrency, 0, 'a number, or a number and n'",
-        "--concurrency, n, 'a number, or a number and n'",
-        "--concurrency, 99999n, at most 10000 threads",
+        "--concurrency, 0, 'a number such as 10'",
+        "--concurrency, n, 'a number such as 10'",
+        "--concurrency, 99999n, at most 10000 clients",
         "--topology, ring, 'grid, line, total'",
         "--key-count, 0, between 1 and 1000000",
         "--max-txn-length, 0, between 1 and 1000",
@@ -144,7 +143,7 @@ final class BadCommandLineTest {
         "1, --consistency-models, foo, 'echo; it is for txn-list-append, txn-rw-register: stages 6a, 6b, 6c'"
     })
     void anOptionThatMeansNothingToTheStage(String stage, String option, String value, String told) {
-        var problem = option + " means nothing to " + told;
+        var problem = option + " does not apply to " + told;
         Check.run("check", stage, option, value).isRefusedWith(problem);
         Check.run("maelstrom", stage, option, value).isRefusedWith(problem);
     }
@@ -157,7 +156,7 @@ final class BadCommandLineTest {
     @Test
     void anOptionThatMeansNothingToAHistory() {
         Check.run("judge", "echo", "none.edn", "--consistency-models", "foo")
-                .isRefusedWith("--consistency-models means nothing to echo");
+                .isRefusedWith("--consistency-models does not apply to echo");
     }
 
     /** A verb has no version of its own. */
@@ -211,7 +210,7 @@ final class BadCommandLineTest {
         var kernels = Path.of("/proc"); // in which nobody makes files, not even root
         assumeTrue(Files.isDirectory(kernels));
         Check.shortly("1", "--json", kernels.resolve("out").toString())
-                .isRefusedWith("--json", "no file can be made in /proc");
+                .isRefusedWith("--json", "cannot create a file in /proc");
     }
 
     @ParameterizedTest
@@ -251,7 +250,7 @@ final class BadCommandLineTest {
         var check = Check.shortly("1", option, "/dev/full");
         assertEquals(Bench.IO_ERROR, check.exit());
         assertTrue(check.out().contains("1      pass"), check.out());
-        assertTrue(check.err().startsWith(option + " /dev/full is not complete: "), check.err());
+        assertTrue(check.err().startsWith(option + " /dev/full was not written completely: "), check.err());
     }
 
     @Test
@@ -270,12 +269,12 @@ final class BadCommandLineTest {
     @Test
     void allFaultsAndOneMore() {
         Check.run("check", "3c", "--faults", "all,loss")
-                .isRefusedWith("--faults is all,loss; it must be all by itself, or some of ");
+                .isRefusedWith("--faults is all,loss; it must be either all, or a comma-separated list from ");
     }
 
     @Test
     void faultsAreNotForMaelstrom() {
-        Check.run("maelstrom", "3c", "--faults", "loss").isRefusedWith("--faults strike in simulation only");
+        Check.run("maelstrom", "3c", "--faults", "loss").isRefusedWith("--faults works only in the simulator");
     }
 
     @Test
@@ -286,13 +285,14 @@ final class BadCommandLineTest {
     @Test
     void aDeviceForANode() {
         assumeTrue(Files.exists(Path.of("/dev/null")), "no device that is no file");
-        Check.shortly("/dev/null").isRefusedWith("/dev/null is no regular file");
+        Check.shortly("/dev/null").isRefusedWith("/dev/null is not a regular file");
     }
 
     @Test
     void anOutputWithoutAName() {
-        Check.shortly("1", "--json", "").isRefusedWith("--json names no file: the name is empty");
-        Check.shortly("1", "--json", "-").isRefusedWith("--json - names no file; for stdout say /dev/stdout");
+        Check.shortly("1", "--json", "").isRefusedWith("--json needs a file name, but the name is empty");
+        Check.shortly("1", "--json", "-")
+                .isRefusedWith("--json needs a file name, not \"-\". To write to stdout, use /dev/stdout");
     }
 
     @Test

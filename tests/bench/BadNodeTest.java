@@ -62,7 +62,7 @@ final class BadNodeTest {
     void hasNoHandlerForTheFirstMessage() throws IOException {
         var deaf = Files.readString(Path.of("challenges/3a.java")).replaceFirst("on\\(Topology.*\n", "");
         Check.shortly(Check.source(folder, "3a-test.java", deaf).toString())
-                .failsWith("no handler for type \"topology\"; every node has to answer this first message");
+                .failsWith("no handler for type \"topology\"; every node must reply to this setup message");
     }
 
     /** Not the line that was the last to do something before. */
@@ -78,8 +78,7 @@ final class BadNodeTest {
 
     @Test
     void endsTheProcess() throws IOException {
-        check("System.exit(3); return null;")
-                .failsWith("node failure (1): n0 ended the process, with exit code 3" + AT);
+        check("System.exit(3); return null;").failsWith("node failure (1): n0 exited the process with code 3" + AT);
     }
 
     @Test
@@ -90,7 +89,7 @@ final class BadNodeTest {
         try {
             Check.shortly(Check.source(folder, "1-test.java", node).toString())
                     .failsWith(
-                            "node failure (1): n0 could not be made: ",
+                            "node failure (1): n0 could not be constructed: ",
                             "1-test.java:2: ",
                             "IllegalStateException: oops");
         } finally {
@@ -110,10 +109,10 @@ final class BadNodeTest {
     @Test
     void startsAProcess() throws IOException {
         check("try { new ProcessBuilder(\"sleep\", \"1000\").start(); } catch (java.io.IOException e) { } return null;")
-                .failsWith("node failure (1): n0 starts a process of its own" + AT);
+                .failsWith("node failure (1): n0 starts another process, which a simulated node may not do" + AT);
         check("try { Runtime.getRuntime().exec(new String[] {\"sleep\", \"1000\"}); } catch (java.io.IOException e) { }"
                         + " return null;")
-                .failsWith("node failure (1): n0 starts a process of its own" + AT);
+                .failsWith("node failure (1): n0 starts another process, which a simulated node may not do" + AT);
     }
 
     /** One that fails so fails on every seed, and a loop costs seconds each time. */
@@ -137,11 +136,7 @@ final class BadNodeTest {
     @Test
     void answersWithWhatIsNoAnswer() throws IOException {
         check("return new EchoOk(null);")
-                .failsWith(
-                        "malformed answer",
-                        "n0 answered echo with what is no answer",
-                        "echo_ok",
-                        "is none: echo is null");
+                .failsWith("malformed answer", "n0 sent a malformed reply to echo", "echo_ok", "is none: echo is null");
     }
 
     @Test
@@ -172,7 +167,7 @@ final class BadNodeTest {
     @Test
     void startsAThread() throws IOException {
         check("new Thread(() -> { while (true); }).start(); return new EchoOk(m.echo());")
-                .failsWith("node failure (1): n0 has threads of its own; go() and every() are there instead" + AT);
+                .failsWith("node failure (1): n0 starts its own threads; use go() or every() instead" + AT);
     }
 
     /** Under Maelstrom it would be no message. */
@@ -181,16 +176,16 @@ final class BadNodeTest {
         var check = check("System.out.print(\"\"); return new EchoOk(m.echo());");
         assertEquals(Bench.PASS, check.exit(), check.out());
         assertTrue(
-                check.out()
-                        .contains("1-test.java:" + Check.HANDLER_LINE + " prints on stdout, which is for the node's"),
+                check.out().contains("1-test.java:" + Check.HANDLER_LINE + " prints to stdout, which is reserved"),
                 check.out());
     }
 
     @Test
     void dependsOnTheClock() throws IOException {
         var check = check("return new EchoOk(\"\" + System.nanoTime());");
-        check.failsWith("not deterministic (1): the same seed gave two histories: the likely cause is 1-test.java:"
-                + Check.HANDLER_LINE + " reads the machine's clock; now() is the node's own\n");
+        check.failsWith(
+                "not deterministic (1): the same seed gave two different histories: the likely cause is 1-test.java:"
+                        + Check.HANDLER_LINE + " reads the system clock; use now() instead\n");
         assertTrue(
                 !check.out().contains("Why:"), check.out()); // it would be told of another run than the one that failed
     }
@@ -199,7 +194,8 @@ final class BadNodeTest {
     @Test
     void dependsOnWhatNobodySees() throws IOException {
         check("return new EchoOk(\"\" + new Object());")
-                .failsWith("not deterministic (1): the same seed gave two histories: a node may take time and chance");
+                .failsWith("not deterministic (1): the same seed gave two different histories: use only now(), random()"
+                        + " and every()");
     }
 
     /** One JVM has one hash for each constant, as long as it does not load the class again. */
@@ -207,7 +203,8 @@ final class BadNodeTest {
     void dependsOnTheOrderOfAnEnumsConstants() throws IOException {
         check("enum Colour { A, B, C, D, E, F, G, H, I, J, K, L }"
                         + " return new EchoOk(\"\" + new java.util.HashSet<>(java.util.List.of(Colour.values())));")
-                .failsWith("not deterministic (1): the same seed gave two histories: a node may take time and chance");
+                .failsWith("not deterministic (1): the same seed gave two different histories: use only now(), random()"
+                        + " and every()");
     }
 
     @Test
@@ -220,7 +217,7 @@ final class BadNodeTest {
     @Test
     void isToldWhatItWasAboutWhenItEnded() throws IOException {
         check("System.exit(3); return null;")
-                .failsWith("  Why: n0 ended the process, with exit code 3 (1-test.java:" + Check.HANDLER_LINE
+                .failsWith("  Why: n0 exited the process with code 3 (1-test.java:" + Check.HANDLER_LINE
                         + "), when it handled c1's echo.");
         check("record Hello() implements node.Notice {} send(\"n7\", new Hello()); return new EchoOk(m.echo());")
                 .failsWith("  Why: n0 sent a message to n7, which is nobody (1-test.java:" + Check.HANDLER_LINE + ").");
@@ -228,8 +225,9 @@ final class BadNodeTest {
 
     @Test
     void isToldWhyItHasNoStory() throws IOException {
-        check("while (true);").failsWith("    no story: the line above says what took so long");
-        check("return new EchoOk(\"\" + System.nanoTime());").failsWith("    no story: what is run again");
+        check("while (true);").failsWith("    no explanation: shrinking would repeat this slow failure");
+        check("return new EchoOk(\"\" + System.nanoTime());")
+                .failsWith("    no explanation: the node is not deterministic");
     }
 
     /** A beginner's line breaks and a terminal's commands stay in their place. */
@@ -282,6 +280,6 @@ final class BadNodeTest {
     @Test
     void loopsWhileItIsSearched() throws IOException {
         Check.run("check", Check.echoNode(folder, "while (true) {}").toString(), "--search", "--time", "30")
-                .failsWith("node failure: n0 ran on and on without coming to an end" + AT);
+                .failsWith("node failure: n0 seems to be in an infinite loop" + AT);
     }
 }

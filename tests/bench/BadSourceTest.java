@@ -160,13 +160,13 @@ final class BadSourceTest {
                         + "        System.out.println(1);\n"
                         + "    }\n"
                         + "}\n")
-                .hasNoNodeWith("1-mine.java:4: the node prints on stdout while it is made", "log()");
+                .hasNoNodeWith("1-mine.java:4: the node prints to stdout while it is constructed", "log()");
     }
 
     @Test
     void endsTheProcessWhenItIsMade() throws IOException {
         check("import node.Node;\nfinal class A extends Node {\n    A() {\n        System.exit(3);\n    }\n}\n")
-                .hasNoNodeWith("1-mine.java:4: the node's constructor ended the process, with exit code 3");
+                .hasNoNodeWith("1-mine.java:4: the node's constructor exited the process with code 3");
     }
 
     @Test
@@ -178,13 +178,13 @@ final class BadSourceTest {
                         + "        while (n == 0) n += 0;\n"
                         + "    }\n"
                         + "}\n")
-                .hasNoNodeWith("1-mine.java:5: the node's constructor does not come to an end");
+                .hasNoNodeWith("1-mine.java:5: the node's constructor does not return");
     }
 
     @Test
     void doesNotSayItsStage() throws IOException {
         var file = Check.source(folder, "mine.java", NODE.formatted("A"));
-        Check.shortly(file.toString()).isRefusedWith("which stage is this?", "--workload");
+        Check.shortly(file.toString()).isRefusedWith("cannot tell which stage", "--workload");
     }
 
     @Test

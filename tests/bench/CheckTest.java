@@ -260,9 +260,10 @@ final class CheckTest {
     void whatCouldGiveAnotherRunIsAWarning() throws IOException {
         var node = Check.echoNode(folder, "long t = System.nanoTime(); Math.random(); return new EchoOk(m.echo());")
                 .toString();
-        var told = "hazard (2): the source does what no node should:\n        1-test.java:" + Check.HANDLER_LINE
-                + " reads the machine's clock; now() is the node's own\n        1-test.java:" + Check.HANDLER_LINE
-                + " draws chance that no seed decides; random() is the node's own\n";
+        var told = "hazard (2): the source does something that is unsafe in a node:\n        1-test.java:"
+                + Check.HANDLER_LINE
+                + " reads the system clock; use now() instead\n        1-test.java:" + Check.HANDLER_LINE
+                + " uses randomness that the seed does not control; use random() instead\n";
         var lenient = Check.shortly(node);
         lenient.passes();
         assertTrue(lenient.out().contains("    warning: " + told), lenient.out());

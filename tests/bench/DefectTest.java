@@ -32,7 +32,7 @@ final class DefectTest {
         assertEquals(70, exit);
         var lines = err.toString().lines().toList();
         assertEquals(2, lines.size(), lines::toString);
-        assertTrue(lines.getFirst().contains("a defect of the bench"), lines::toString);
+        assertTrue(lines.getFirst().contains("a bug in the judge"), lines::toString);
         assertTrue(lines.getFirst().contains("that cannot be"), lines::toString);
         var details = Path.of(lines.getLast().replaceFirst(".* ", ""));
         assertTrue(Files.readString(details).contains("DefectTest$Broken.call(DefectTest.java:"));

@@ -38,7 +38,7 @@ final class JudgeTest {
     })
     void saysWhereSharingIsNotChecked(String run, String workload, String options, boolean isSaid) {
         var told = judge(workload, Recorded.path(run), options).out();
-        assertEquals(isSaid, told.contains("not checked without --node-count"), told);
+        assertEquals(isSaid, told.contains("add --node-count to also check"), told);
     }
 
     @Test
@@ -124,7 +124,7 @@ final class JudgeTest {
         var judged = judge(workload, Recorded.path(run), options);
         judged.failsWith(
                 Stream.of(found).map(anomaly -> "\n    " + anomaly + " (").toArray(String[]::new));
-        judged.failsWith("\n  Why, no history tells: ");
+        judged.failsWith("\n  A history cannot show the cause: ");
     }
 
     /** A poll may have seen dozens of logs: what it saw of the others is left out. */

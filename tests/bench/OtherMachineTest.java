@@ -135,7 +135,7 @@ final class OtherMachineTest {
         var small = List.of("-Xmx24m", "-XX:+UseSerialGC");
         assertEquals(Bench.VACUOUS, exitOf(start("judge", small, "echo", history.toString())));
         var err = Files.readString(folder.resolve("stderr"));
-        assertTrue(err.matches("The memory is full: \\d+ MB\\. Let the bench have more, .*\n"), err);
+        assertTrue(err.matches("Out of memory \\(\\d+ MB\\)\\. .* allow more with .*\n"), err);
     }
 
     private static String[] wrongNodesInto(Path results, String first) {

@@ -37,7 +37,7 @@ class OutputTest {
                     out.write('h');
                     throw new IOException("No space left on device");
                 }));
-        assertEquals("--json " + file + " is not complete: No space left on device", error.getMessage());
+        assertEquals("--json " + file + " was not written completely: No space left on device", error.getMessage());
         assertEquals("of yesterday", Files.readString(file));
         assertEquals(List.of(file), files());
         output.write(out -> out.write("of today".getBytes()));
@@ -107,9 +107,9 @@ class OutputTest {
         var other = Files.createLink(folder.resolve("other"), read);
         for (var file : List.of(read, link, other)) {
             Check.run("judge", "g-set", read.toString(), "--json", file.toString())
-                    .isRefusedWith("--json " + file + " would write over what is to be judged; name another file");
+                    .isRefusedWith("--json " + file + " would overwrite the file being judged; name another file");
             Check.run("judge", "g-set", file.toString(), "--json", read.toString())
-                    .isRefusedWith("--json " + read + " would write over what is to be judged; name another file");
+                    .isRefusedWith("--json " + read + " would overwrite the file being judged; name another file");
         }
         assertEquals("{}", Files.readString(read));
     }
@@ -118,7 +118,7 @@ class OutputTest {
     void noProgramIsWrittenOver() throws IOException {
         var program = Files.writeString(folder.resolve("node"), "#!/bin/sh\n");
         assertTrue(program.toFile().setExecutable(true));
-        var refusal = " " + program + " would write over what is to be judged; name another file";
+        var refusal = " " + program + " would overwrite the file being judged; name another file";
         for (var option : List.of("--json", "--history"))
             Check.shortly("1", "--processes", "--bin", program.toString(), option, program.toString())
                     .isRefusedWith(option + refusal);
@@ -139,7 +139,7 @@ class OutputTest {
     void nothingOfTheCloneIsWrittenOver(String file) throws IOException {
         var text = Files.readString(Path.of(file));
         Check.run("check", "1", "--json", file)
-                .isRefusedWith("--json " + file + " would write over a part of this clone; name another file");
+                .isRefusedWith("--json " + file + " would overwrite a file of this repository; name another file");
         assertEquals(text, Files.readString(Path.of(file)));
     }
 
@@ -157,7 +157,9 @@ class OutputTest {
                     .findFirst()
                     .orElseThrow();
             var refusal = assertThrows(UserError.class, () -> new Output("--json", file));
-            assertEquals("--json " + file + " may be a file of java's own; name the file itself", refusal.getMessage());
+            assertEquals(
+                    "--json " + file + " may refer to a file that the JVM itself has open; name an ordinary file",
+                    refusal.getMessage());
         }
     }
 

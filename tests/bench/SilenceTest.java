@@ -26,6 +26,6 @@ final class SilenceTest {
     @ParameterizedTest
     @ValueSource(strings = {"--faults pause", "--latency 100"})
     void isOnlyRemarkedWhereSomethingWas(String options) {
-        passesWith("--strict " + options, "add operations got no answer in time; faults or latency may be why");
+        passesWith("--strict " + options, "add operations timed out, possibly because of faults or latency");
     }
 }

@@ -41,8 +41,7 @@ final class StockJBangTest {
     void aPublicClassOfAnotherNameThanTheFiles() throws IOException {
         warnsOf(
                 echo().replace("final class EchoNode", "public final class EchoNode"),
-                "1-mine.java: class EchoNode is public, so the file would have to be EchoNode.java; leave out"
-                        + " \"public\"");
+                "1-mine.java: class EchoNode is public, so the file would have to be EchoNode.java; remove \"public\"");
     }
 
     @Test
@@ -78,7 +77,7 @@ final class StockJBangTest {
         for (var other : new String[] {"99+", "99", "21"})
             warnsOf(
                     echo().replace("//JAVA 25+", "//JAVA " + other),
-                    "FILE says //JAVA " + other + ", and this is Java " + ours + "; write //JAVA 25+");
+                    "FILE says //JAVA " + other + ", but this is Java " + ours + "; write //JAVA 25+");
     }
 
     @Test
@@ -92,7 +91,7 @@ final class StockJBangTest {
     void aMainMethodThatDoesNotServe() throws IOException {
         warnsOf(
                 echo().replace("serve();", ""),
-                "FILE never calls serve(), without which its program ends at once: a node needs void main() { serve();"
+                "FILE never calls serve(), so the program would exit immediately. A node needs void main() { serve();"
                         + " }");
     }
 
@@ -100,7 +99,7 @@ final class StockJBangTest {
     void failsWhereWarningsDo() throws IOException {
         var file = Check.source(folder, "3d-mine.java", Files.readString(Path.of("challenges/3d.java")));
         var check = Check.shortly(file.toString(), "--strict", "--node-count", "3");
-        check.failsWith("    jbang run fails (1): ", "no story: it is the source that fails");
+        check.failsWith("    jbang run fails (1): ", "no explanation: the problem is in the source file");
         assertEquals(1, check.out().split("jbang run fails", -1).length - 1, check.out());
     }
 
@@ -129,6 +128,6 @@ final class StockJBangTest {
         check.passes();
         assertFalse(check.out().contains("warning"), check.out());
         Check.shortly(Check.source(folder, "1-compact.java", text).toString())
-                .hasNoNodeWith("1-compact.java has a method or a field outside of any class", "extends Node");
+                .hasNoNodeWith("1-compact.java has a method or a field outside any class", "extends Node");
     }
 }

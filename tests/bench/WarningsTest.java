@@ -52,6 +52,6 @@ final class WarningsTest {
                 .start();
         var told = new String(bench.getInputStream().readAllBytes(), UTF_8);
         assertEquals(Bench.FAIL, bench.waitFor(), told);
-        assertTrue(told.contains("1.java:" + Check.HANDLER_LINE + " reads the machine's clock"), told);
+        assertTrue(told.contains("1.java:" + Check.HANDLER_LINE + " reads the system clock"), told);
     }
 }

@@ -138,7 +138,7 @@ class ChapterTest {
     void aFaultThatStruckNothingShowsNothing() throws SourceProblem {
         var outcome = run("1", "loss", 1);
         assertEquals(Verdict.VACUOUS, outcome.verdict());
-        assertEquals("nothing was struck by loss", outcome.opinion().vacuous());
+        assertEquals("these faults affected nothing: loss", outcome.opinion().vacuous());
     }
 
     @Test
@@ -146,6 +146,7 @@ class ChapterTest {
         var outcome = run("1", "loss,duplication", 1);
         assertEquals(Verdict.VACUOUS, outcome.verdict());
         assertEquals(
-                "nothing was struck by loss, duplication", outcome.opinion().vacuous());
+                "these faults affected nothing: loss, duplication",
+                outcome.opinion().vacuous());
     }
 }

@@ -187,9 +187,9 @@ final class GalleryTest {
         // run: 3c;// seeds: 5                   | 2 | there is no "// caught for:" for it
         // run: 3c;// caught for: lost           | 2 | there is no "// seeds:" for it
         // caught for: lost                      | 2 | it must follow a "// run:"
-        // run: 3c;// told: lost                 | 3 | it must follow the anomaly it is told of
+        // run: 3c;// told: lost                 | 3 | it must follow the anomaly that it describes
         // run: 3c;// seeds: 201                 | 3 | it must be between 1 and 200
-        // run: 3c;// caught for: a;// told: (   | 4 | it is no regular expression
+        // run: 3c;// caught for: a;// told: (   | 4 | it is not a valid regular expression
         """)
     void tellsWhichLineOfAHeaderIsWrong(String header, int line, String what, @TempDir Path root) throws IOException {
         var file = Gallery.nodes(root).resolve("x.java");

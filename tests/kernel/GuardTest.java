@@ -159,9 +159,7 @@ class GuardTest {
     @MethodSource("endless")
     void aNodeThatRunsOnIsStoppedAndItsLineIsNamed(String name) throws InterruptedException, ExecutionException {
         var failure = failure(outcomes.get(name).get());
-        var did = name.startsWith("sleeps")
-                ? "blocked its thread, so that"
-                : "ran on and on without coming to an end, at ";
+        var did = name.startsWith("sleeps") ? "blocked its thread, so none" : "seems to be in an infinite loop, at ";
         assertTrue(failure.startsWith("n0 " + did), failure);
         assertTrue(failure.matches(".*" + name.replace(' ', '-') + "\\.java:(2[4-9]|3[0-9])"), failure);
     }
@@ -176,18 +174,18 @@ class GuardTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "System.exit(3);               | with exit code 3",
-                "Runtime.getRuntime().exit(4); | with exit code 4",
-                "Runtime.getRuntime().halt(5); | with exit code 5",
-                "List.of(6).forEach(System::exit); | with exit code 6",
-                "java.util.function.IntConsumer end = Runtime.getRuntime()::halt; end.accept(7); | with exit code 7",
+                "System.exit(3);               | with code 3",
+                "Runtime.getRuntime().exit(4); | with code 4",
+                "Runtime.getRuntime().halt(5); | with code 5",
+                "List.of(6).forEach(System::exit); | with code 6",
+                "java.util.function.IntConsumer end = Runtime.getRuntime()::halt; end.accept(7); | with code 7",
                 "java.util.function.ObjIntConsumer<Runtime> end = Runtime::exit; end.accept(Runtime.getRuntime(), 8);"
-                        + " | with exit code 8",
-                "((Ending) () -> 9).end(); | with exit code 9"
+                        + " | with code 8",
+                "((Ending) () -> 9).end(); | with code 9"
             })
     void aNodeThatEndsTheProcessEndsItself(String code, String told) {
         var failure = failure(runEcho("exits", code));
-        assertTrue(failure.startsWith("n0 ended the process, " + told + ", at exits.java:"), failure);
+        assertTrue(failure.startsWith("n0 exited the process " + told + ", at exits.java:"), failure);
     }
 
     @ParameterizedTest
@@ -199,7 +197,9 @@ class GuardTest {
             })
     void aNodeThatStartsAProcessIsNamed(String code) {
         var failure = failure(runEcho("starts", code));
-        assertTrue(failure.startsWith("n0 starts a process of its own, at starts.java:"), failure);
+        assertTrue(
+                failure.startsWith("n0 starts another process, which a simulated node may not do, at starts.java:"),
+                failure);
     }
 
     /** It would go on when the run has ended; a shutdown hook could even keep the bench from ending. */
@@ -218,7 +218,7 @@ class GuardTest {
     void aNodeThatStartsAThreadIsNamed(String code) {
         var failure = failure(runEcho("threads", code));
         assertTrue(
-                failure.startsWith("n0 has threads of its own; go() and every() are there instead, at threads.java:"),
+                failure.startsWith("n0 starts its own threads; use go() or every() instead, at threads.java:"),
                 failure);
     }
 
@@ -232,13 +232,16 @@ class GuardTest {
             })
     void aNodeThatSleepsInRealTimeIsNamed(String code) {
         var failure = failure(runEcho("sleeps", code));
-        assertTrue(failure.startsWith("n0 holds up its thread; sleep() lets others run, at sleeps.java:"), failure);
+        assertTrue(
+                failure.startsWith(
+                        "n0 blocks its thread; use the node's sleep(), which lets other handlers run, at sleeps.java:"),
+                failure);
     }
 
     @Test
     void aNodeThatRunsAStreamInParallelIsNamed() {
         var failure = failure(runEcho("parallel", "List.of(1, 2).parallelStream().forEach(i -> { while (true); });"));
-        assertTrue(failure.startsWith("n0 runs a stream in parallel; "), failure);
+        assertTrue(failure.startsWith("n0 uses a parallel stream; "), failure);
     }
 
     /** Its tasks are the node's own. */
@@ -253,7 +256,7 @@ class GuardTest {
     @ValueSource(strings = {"serve();", "new Bad().main();", "Runnable server = this::serve; server.run();"})
     void aNodeThatServesWhereItIsServedIsNamed(String code) {
         var failure = failure(runEcho("serves", code));
-        assertTrue(failure.startsWith("n0 calls serve(), which is for main() alone, at serves.java:"), failure);
+        assertTrue(failure.startsWith("n0 calls serve(), which only main() may call, at serves.java:"), failure);
     }
 
     @Test
@@ -430,7 +433,7 @@ class GuardTest {
         var problem = problem(
                 "asks-early.java", "class A extends node.Node {\n    A() {\n        log(id().strip());\n    }\n}\n");
         assertTrue(problem.contains("asks-early.java:3: the node's constructor throws"), problem);
-        assertTrue(problem.contains("knows no id(), nodes(), peers(), random() or now() yet"), problem);
+        assertTrue(problem.contains("random() and now() are not available in a constructor"), problem);
     }
 
     @Test

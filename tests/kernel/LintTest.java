@@ -68,7 +68,7 @@ class LintTest {
                 "var t = Stream.generate(System::nanoTime).findFirst();"
             })
     void theMachinesClock(String statements) throws Exception {
-        find("1-test.java:9", "reads the machine's clock; now() is", hazards("", statements));
+        find("1-test.java:9", "reads the system clock; use now()", hazards("", statements));
     }
 
     @ParameterizedTest
@@ -84,7 +84,7 @@ class LintTest {
                 "Collections.shuffle(new ArrayList<>(seen));"
             })
     void chanceThatNoSeedDecides(String statements) throws Exception {
-        find("1-test.java:9", "chance that no seed decides; random() is", hazards("", statements));
+        find("1-test.java:9", "randomness that the seed does not control; use random()", hazards("", statements));
     }
 
     @ParameterizedTest
@@ -101,7 +101,7 @@ class LintTest {
                 "new java.util.Timer();"
             })
     void threads(String statements) throws Exception {
-        find("1-test.java:9", "has threads of its own; go() and every()", hazards("", statements));
+        find("1-test.java:9", "starts its own threads; use go() or every()", hazards("", statements));
     }
 
     @ParameterizedTest
@@ -111,7 +111,7 @@ class LintTest {
                 "try { TimeUnit.SECONDS.sleep(5); } catch (InterruptedException e) {}"
             })
     void blocking(String statements) throws Exception {
-        find("1-test.java:9", "holds up its thread; sleep()", hazards("", statements));
+        find("1-test.java:9", "blocks its thread; use the node's sleep()", hazards("", statements));
     }
 
     @ParameterizedTest
@@ -123,7 +123,10 @@ class LintTest {
                 "seen.forEach(IO::println);"
             })
     void stdout(String statements) throws Exception {
-        find("1-test.java:9", "prints on stdout, which is for the node's messages; log()", hazards("", statements));
+        find(
+                "1-test.java:9",
+                "prints to stdout, which is reserved for outgoing messages; use log()",
+                hazards("", statements));
     }
 
     @ParameterizedTest
@@ -136,7 +139,7 @@ class LintTest {
                 "System.console();"
             })
     void stdin(String statements) throws Exception {
-        find("1-test.java:9", "reads stdin, which brings the node's messages", hazards("", statements));
+        find("1-test.java:9", "reads stdin, which is reserved for incoming messages", hazards("", statements));
     }
 
     @ParameterizedTest
@@ -147,7 +150,7 @@ class LintTest {
                 "IntStream.range(0, 9).parallel().forEach(v -> {});"
             })
     void parallelStreams(String statements) throws Exception {
-        find("1-test.java:9", "runs a stream in parallel; a plain stream", hazards("", statements));
+        find("1-test.java:9", "uses a parallel stream; use a sequential stream", hazards("", statements));
     }
 
     @ParameterizedTest
@@ -165,7 +168,10 @@ class LintTest {
                 "var h = Stream.of(m).map(System::identityHashCode).toList();"
             })
     void identityHashes(String statements) throws Exception {
-        find("1-test.java:9", "a hash that is an object's identity; a record,", hazards("", statements));
+        find(
+                "1-test.java:9",
+                "an identity hash code, which differs between runs; hash a record,",
+                hazards("", statements));
     }
 
     @ParameterizedTest
@@ -178,7 +184,7 @@ class LintTest {
                 "var host = java.net.InetAddress.getLoopbackAddress();"
             })
     void whatIsAnotherOnAnotherMachine(String statements) throws Exception {
-        find("1-test.java:9", "depends on the machine that it runs on; what a node", hazards("", statements));
+        find("1-test.java:9", "depends on the machine that it runs on; use a", hazards("", statements));
     }
 
     @ParameterizedTest
@@ -211,7 +217,7 @@ class LintTest {
             })
     void staticState(String members) throws Exception {
         var found = hazards(members.replace("atomic.", "java.util.concurrent.atomic."), "");
-        find("1-test.java:6", "static state, for which each node needs a copy", found);
+        find("1-test.java:6", "static state, so the simulator must load all classes again", found);
     }
 
     @ParameterizedTest

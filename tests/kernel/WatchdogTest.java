@@ -49,12 +49,11 @@ class WatchdogTest {
         while (!gate.hasQueuedThreads()) Thread.onSpinWait();
 
         for (var seen = Seen.at(loop.turns()); seen != null; ) seen = Watchdog.look(loop, seen);
-        assertEquals("does not come to an end and cannot be stopped: see deaf.java:7", run.join());
+        assertEquals("seems to be in an infinite loop and cannot be stopped: see deaf.java:7", run.join());
 
         gate.release(); // should it come back after all, it ends at its next step
         assertEquals(
-                "blocked its thread, so that none of its handlers could run; sleep(), rpc() and promise() let others"
-                        + " run",
+                "blocked its thread, so none of its handlers could run; wait with sleep(), rpc() or promise() instead",
                 end.join());
     }
 }

@@ -71,8 +71,8 @@ class MaelstromTest {
 
     @Test
     void isNotFoundWhereThereIsNone() {
-        assertTrue(missing(Map.of("PATH", "/nowhere:" + folder)).startsWith("There is no Maelstrom here. Get its"));
-        assertTrue(missing(Map.of()).startsWith("There is no Maelstrom here. Get its"));
+        assertTrue(missing(Map.of("PATH", "/nowhere:" + folder)).startsWith("Maelstrom was not found. Download it"));
+        assertTrue(missing(Map.of()).startsWith("Maelstrom was not found. Download it"));
     }
 
     /** Another one on the path is not the one that was meant. */
@@ -81,7 +81,8 @@ class MaelstromTest {
         var path = program.getParent().toString();
         for (var home : List.of("/nowhere", folder.toString()))
             assertTrue(missing(Map.of("MAELSTROM_HOME", home, "PATH", path))
-                    .startsWith("MAELSTROM_HOME is " + home + ", where no program maelstrom is. Get its"));
+                    .startsWith("MAELSTROM_HOME is " + home
+                            + ", but that folder has no maelstrom executable. Download it"));
     }
 
     @Test
@@ -106,7 +107,7 @@ class MaelstromTest {
         run();
         play("echo 'no such workload' >&2; exit 255\n");
         var problem = assertThrows(IOException.class, this::run);
-        assertTrue(problem.getMessage().contains("exit code 255"), problem.getMessage());
+        assertTrue(problem.getMessage().contains("with code 255"), problem.getMessage());
         assertTrue(problem.getMessage().contains("no such workload"), problem.getMessage());
         assertFalse(Files.exists(folder.resolve("work/store/latest")));
     }

@@ -238,7 +238,7 @@ class ExecutableTest {
     void aNodeThatCannotBeTrainedHasNoCacheAndSaysWhy() throws Exception {
         var made = Executable.make(
                 write("3.java", killedIf(folder)), folder.resolve("bin").resolve("3"));
-        assertTrue(made.whyNoCache().orElse("").startsWith("java ended with exit code 137"), () -> made.toString());
+        assertTrue(made.whyNoCache().orElse("").startsWith("java exited with code 137"), () -> made.toString());
         assertEquals(137, run(made.script()).code());
     }
 

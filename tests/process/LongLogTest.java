@@ -56,7 +56,7 @@ class LongLogTest {
     @Test
     void aLogThatGivesTooLittleIsNotMeasured() {
         var told = assertThrows(IOException.class, () -> LongLog.measure(command, 1, List.of(50)));
-        assertEquals("of 50 messages the last 100 were polled, and 50 came", told.getMessage());
+        assertEquals("a poll for the last 100 of 50 messages returned 50", told.getMessage());
     }
 
     @Test

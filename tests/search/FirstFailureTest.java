@@ -112,8 +112,9 @@ final class FirstFailureTest {
         var seen = SearchResult.of("told-once", "told-once.java", search.run(), 20);
         var out = new StringWriter();
         new Table(new PrintWriter(out), List.of("told-once")).print(seen, "");
-        assertTrue(out.toString().contains("0 runs in 20.0 s; 6 of 6 rows not begun"), out::toString);
-        assertTrue(out.toString().contains("not begun: their turn did not come; --time SECONDS lets"), out::toString);
+        assertTrue(out.toString().contains("0 runs in 20.0 s; 6 of 6 rows not started"), out::toString);
+        assertTrue(
+                out.toString().contains("not started: the search ended before these rows; use --time"), out::toString);
     }
 
     private static Case explored(Case one) {

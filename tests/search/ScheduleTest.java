@@ -38,7 +38,7 @@ final class ScheduleTest {
     @ValueSource(strings = {"", "2x3", "0x3/none", "2x3/none/", "2x3/none/1", "2x3/late-n0-1", "2x3/cut-lin-kv"})
     void isRefusedWhereItIsNone(String name) {
         var refusal = assertThrows(IllegalArgumentException.class, () -> Schedule.parse(name));
-        assertTrue(refusal.getMessage().contains("like 2x3/"), refusal.getMessage());
+        assertTrue(refusal.getMessage().contains("such as 2x3/"), refusal.getMessage());
     }
 
     @ParameterizedTest

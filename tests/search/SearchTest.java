@@ -96,7 +96,7 @@ final class SearchTest {
         var seen = Check.run("check", "1", "--search", "--time", "60", "--json", json.toString());
         seen.passes();
         assertTrue(
-                seen.out().matches("(?s).*all [\\d,]+ orders\\n    all: each order .*6\\.0 s late.*\\n"), seen.out());
+                seen.out().matches("(?s).*all [\\d,]+ orders\\n    all: every order .*6\\.0 s late.*\\n"), seen.out());
 
         var run = Json.MAPPER.readTree(Files.readString(json)).get("runs").get(0);
         assertEquals("pass", run.get("verdict").stringValue());
@@ -115,13 +115,13 @@ final class SearchTest {
         "--search --time -1, above 0",
         "--search --time NaN, above 0",
         "--time 3, --search",
-        "--search --faults duplication, 'does not strike with duplication; it does with partition, loss, '",
-        "'--search --faults loss,clock', does not strike with clock",
+        "--search --faults duplication, 'cannot inject duplication. It supports partition, loss, '",
+        "'--search --faults loss,clock', cannot inject clock",
         "--schedule 2x2/none, --seed",
         "--schedule 2x2/none --seed 1 --processes, --processes",
-        "--schedule 2x2 --seed 1, like 2x3/late-n0-n1-2/7:1",
+        "--schedule 2x2 --seed 1, such as 2x3/late-n0-n1-2/7:1",
         "--schedule 2x2/cut-n2 --seed 1, there is no n2",
-        "--schedule 0x2/none --seed 1, like 2x3/"
+        "--schedule 0x2/none --seed 1, such as 2x3/"
     })
     void refusesWhatMakesNoSense(String options, String part) {
         var words = new ArrayList<>(List.of("check", "3b"));

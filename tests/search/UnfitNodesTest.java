@@ -62,21 +62,21 @@ final class UnfitNodesTest {
     @Test
     void aSearchPassesNoNodeThatItHasSeenFail() throws IOException {
         check("read", "if (seen.size() > 9) seen.clear();", "--rate 100 --search --time 4 --no-story")
-                .failsWith("small runs, but a whole run fails", "lost", "--seed 1");
+                .failsWith("small runs, but a full run fails", "lost", "--seed 1");
     }
 
     @Test
     void norWhereItsOwnRunsShowNothing() throws IOException {
         var refusesAtFirst = "if (seen.size() < 5) throw new RpcError(11, id()); if (seen.size() > 9) seen.clear();";
         check("read", refusesAtFirst, "--rate 100 --search --time 0.5 --no-story")
-                .failsWith("small runs, but a whole run fails", "lost");
+                .failsWith("small runs, but a full run fails", "lost");
     }
 
     @Test
     void norWhereItWouldNotFailAgain() throws IOException {
         var endsOnce = "if (seen.size() > 9 && " + isFirstTime() + ") System.exit(1);";
         check("read", endsOnce, "--rate 100 --search --time 0.5")
-                .failsWith("small runs, but a whole run fails", "node failure");
+                .failsWith("small runs, but a full run fails", "node failure");
     }
 
     /** With a probe at each of its steps this handler is taken for endless. */
@@ -94,7 +94,7 @@ final class UnfitNodesTest {
     void aKindOfOperationThatNeverSucceedsIsNoPass() throws IOException {
         var check = check("broadcast", "if (true) throw new RpcError(11, id());", "--search --time 4 --rate 0");
         assertVacuous(check, "never ok: not one broadcast succeeded; the first error: error 11");
-        assertVacuous(check, "of the runs show nothing");
+        assertVacuous(check, "of the runs were inconclusive");
     }
 
     @Test
@@ -102,7 +102,7 @@ final class UnfitNodesTest {
     void runsThatNeverGoQuietAreNoMatterOfTime() throws IOException {
         var check = check("tell", "tell(m.message());", "--search --rate 0");
         assertVacuous(check, "of the runs never went quiet");
-        assertFalse(check.out().contains("not begun"), check::toString);
+        assertFalse(check.out().contains("not started"), check::toString);
     }
 
     /** It had ten seconds left to pass its values on. */
@@ -118,14 +118,16 @@ final class UnfitNodesTest {
     @Test
     void aSearchLooksAtTheSourceToo() throws IOException {
         check("read", "System.nanoTime();", "--search --time 0.1 --strict")
-                .failsWith("    hazard: ", "unfit.java:14 reads the machine's clock");
+                .failsWith("    hazard: ", "unfit.java:14 reads the system clock");
     }
 
     /** At this rate only the search itself has operations. */
     @Test
     void theSameStepsMustLeadToTheSame() throws IOException {
         check("broadcast", "if (Math.random() < 0.5) tell(m.message());", "--search --rate 0")
-                .failsWith("not deterministic: the same seed gave two courses", "the likely cause is unfit.java:15");
+                .failsWith(
+                        "not deterministic: the same seed gave two different continuations",
+                        "the likely cause is unfit.java:15");
     }
 
     /** A file remembers that the node has failed. At rate 0 a search is the first to ask for a broadcast. */
@@ -150,7 +152,7 @@ final class UnfitNodesTest {
     }
 
     private void assertKept(Check check) throws IOException {
-        check.failsWith("    lost", "not deterministic: the same seed gave two outcomes", "no story: ");
+        check.failsWith("    lost", "not deterministic: the same seed gave two different outcomes", "no explanation: ");
         var written = Files.readString(json());
         assertTrue(written.contains("\"lost\"") && written.contains("\"not deterministic\""), written);
     }

@@ -78,7 +78,7 @@ public record Exhibit(Path file, String run, List<Claim> claims, int mostSeeds, 
                 case "warned of" -> claims.add(new Claim(value, Severity.WARNS, Pattern.compile("")));
                 case "told" -> {
                     if (claims.isEmpty())
-                        throw new IllegalArgumentException("it must follow the anomaly it is told of");
+                        throw new IllegalArgumentException("it must follow the anomaly that it describes");
                     var claim = claims.removeLast();
                     claims.add(new Claim(claim.anomaly, claim.severity, Pattern.compile(value)));
                 }
@@ -117,7 +117,7 @@ public record Exhibit(Path file, String run, List<Claim> claims, int mostSeeds, 
                 else drafts.getLast().take(name, value);
                 if (name.equals("run")) trials(value);
             } catch (PatternSyntaxException e) {
-                throw problem(source, lines.start(), "it is no regular expression: " + e.getDescription());
+                throw problem(source, lines.start(), "it is not a valid regular expression: " + e.getDescription());
             } catch (IllegalArgumentException e) {
                 throw problem(source, lines.start(), e.getMessage());
             }

@@ -82,7 +82,7 @@ public record Variant(
                 lines.getOrDefault("passes", List.of()),
                 Exhibit.in(source, root));
         if (variant.passes.isEmpty() && variant.exhibits.isEmpty())
-            throw new SourceProblem(source.file() + " says neither \"// passes:\" nor \"// run:\"");
+            throw new SourceProblem(source.file() + " needs a \"// passes:\" or a \"// run:\" line in its header");
         variant.checkRuns();
         return variant;
     }

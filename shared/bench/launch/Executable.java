@@ -66,7 +66,7 @@ public record Executable(Path script, Path jar, Optional<String> whyNoCache) {
         jar=%s
         for part in "$java" "$jar"; do
             [ -f "$part" ] && continue
-            echo "$0: $part is gone, and it needs that: make it again, with ./jbang bin" >&2
+            echo "$0: $part is missing. Rebuild this executable with ./jbang bin" >&2
             exit 1
         done
         { true 3<&0; } 2>/dev/null || exec </dev/null # else Java takes the first file that it opens for its stdin

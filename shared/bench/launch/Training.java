@@ -100,7 +100,7 @@ final class Training {
             var hasSpoken = new CountDownLatch(1);
             Thread.ofVirtual().start(() -> converse(process, hasSpoken));
             if (!hasSpoken.await(LONGEST_SILENCE_SECONDS, TimeUnit.SECONDS))
-                return Optional.of("the node said nothing within " + LONGEST_SILENCE_SECONDS + " s");
+                return Optional.of("the node did not reply within " + LONGEST_SILENCE_SECONDS + " s");
             if (!process.waitFor(LIFE)) process.destroy(); // asked to end, java makes the cache first
             if (!process.waitFor(LONGEST_WRITING_SECONDS, TimeUnit.SECONDS))
                 return Optional.of("it was not ready after " + LONGEST_WRITING_SECONDS + " s");
@@ -111,7 +111,7 @@ final class Training {
             Children.kill(List.of(process));
         }
         if (!Files.exists(made))
-            return Optional.of("java ended with exit code " + process.exitValue() + ": " + tail(output));
+            return Optional.of("java exited with code " + process.exitValue() + ": " + tail(output));
         Files.move(made, cache, StandardCopyOption.ATOMIC_MOVE);
         return Optional.empty();
     }

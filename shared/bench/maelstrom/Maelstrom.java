@@ -23,8 +23,8 @@ public record Maelstrom(Path program) {
     private static final int LINES_TOLD = 12;
     private static final String DISK_FULL = "No space left on device";
     private static final String GET_IT = """
-         Get its archive from https://github.com/jepsen-io/maelstrom/releases, unpack it, and
-        set MAELSTROM_HOME to its folder. Without it, check STAGE and check STAGE --processes judge by the same rules.\
+         Download it from https://github.com/jepsen-io/maelstrom/releases, unpack it, and
+        set MAELSTROM_HOME to its folder. Without it, check STAGE and check STAGE --processes apply the same rules.\
         """;
 
     /**
@@ -43,8 +43,8 @@ public record Maelstrom(Path program) {
                 .findFirst()
                 .map(Maelstrom::new)
                 .orElseThrow(() -> new FileNotFoundException((home.isEmpty()
-                                ? "There is no Maelstrom here."
-                                : "MAELSTROM_HOME is " + home + ", where no program maelstrom is.")
+                                ? "Maelstrom was not found."
+                                : "MAELSTROM_HOME is " + home + ", but that folder has no maelstrom executable.")
                         + GET_IT));
     }
 
@@ -91,8 +91,9 @@ public record Maelstrom(Path program) {
         if (Files.exists(results)) return Results.parse(Files.readString(results));
         var printed = Files.readString(output, StandardCharsets.ISO_8859_1);
         if (printed.contains(DISK_FULL)) throw new FileSystemException(folder.toString(), null, DISK_FULL);
-        throw new IOException("Maelstrom ended with exit code " + process.exitValue()
-                + " and left no results; it printed last:\n" + tail(printed) + "\nAll of it is in " + output);
+        throw new IOException(
+                "Maelstrom exited with code " + process.exitValue() + " and left no results. The end of its output:\n"
+                        + tail(printed) + "\nThe full output is in " + output);
     }
 
     private static String tail(String printed) {

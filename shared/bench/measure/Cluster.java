@@ -91,14 +91,14 @@ final class Cluster implements AutoCloseable {
         try {
             var body = answer.get(LONGEST_ANSWER.toSeconds(), TimeUnit.SECONDS);
             if (!body.path("type").asString("").equals("error")) return body;
-            throw new IOException(question.node + " was asked " + question.body + " and answered " + body);
+            throw new IOException(question.node + " received " + question.body + " and replied " + body);
         } catch (TimeoutException e) {
-            throw new IOException(question.node + " was asked " + question.body + " and did not answer within "
+            throw new IOException(question.node + " received " + question.body + " and did not reply within "
                     + LONGEST_ANSWER.toSeconds() + " s");
         } catch (ExecutionException e) {
             throw new IOException(e.getCause().getMessage(), e);
         } catch (InterruptedException e) {
-            throw new IllegalStateException("interrupted while nodes were asked", e);
+            throw new IllegalStateException("interrupted while waiting for replies", e);
         }
     }
 

@@ -82,7 +82,7 @@ public record LongLog(
             while (page(cluster, node, offset).isEmpty()) {
                 if (System.nanoTime() - beganNanos > LONGEST_LAG.toNanos())
                     throw new IOException(
-                            node + " did not show the last message within " + LONGEST_LAG.toSeconds() + " s");
+                            node + " did not return the last message within " + LONGEST_LAG.toSeconds() + " s");
                 LockSupport.parkNanos(LOOK_EVERY.toNanos());
             }
         }
@@ -108,10 +108,10 @@ public record LongLog(
                 if (sent == null
                         || sent.getKey() != next
                         || sent.getValue() != entry.get(1).asInt())
-                    throw new IOException(node + " shows " + entry + " where " + sent + " was sent");
+                    throw new IOException(node + " returned " + entry + " where " + sent + " was sent");
             }
         }
-        if (awaited.hasNext()) throw new IOException(node + " does not show " + awaited.next() + ", which was sent");
+        if (awaited.hasNext()) throw new IOException(node + " did not return " + awaited.next() + ", which was sent");
     }
 
     private static double pollMicros(Cluster cluster, NavigableMap<Long, Integer> log) throws IOException {
@@ -125,8 +125,8 @@ public record LongLog(
             for (var answer : cluster.ask(polls)) {
                 int polled = answer.at("/msgs/k").size();
                 if (polled != POLLED)
-                    throw new IOException("of " + log.size() + " messages the last " + POLLED + " were polled, and "
-                            + polled + " came");
+                    throw new IOException(
+                            "a poll for the last " + POLLED + " of " + log.size() + " messages returned " + polled);
             }
         }
         return (cluster.cpuMicros() - beganMicros) / answered;

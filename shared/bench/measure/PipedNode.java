@@ -62,8 +62,8 @@ final class PipedNode implements AutoCloseable {
         for (int answers = 0; answers < count; ) {
             int read = process.getInputStream().read(buffer);
             if (read < 0)
-                throw new IOException("the node ended, or was ended after " + LONGEST_LIFE.toMinutes()
-                        + " minutes, with " + answers + " of " + count + " answers given");
+                throw new IOException("the node exited, or was killed after " + LONGEST_LIFE.toMinutes()
+                        + " minutes, with " + answers + " of " + count + " replies sent");
             for (int i = 0; i < read; i++) if (buffer[i] == '\n') answers++;
         }
     }

@@ -60,7 +60,7 @@ public final class Children {
 
     /** Starts a process that is killed when the bench ends. */
     public static synchronized Process start(ProcessBuilder builder) throws IOException {
-        if (ending) throw new IOException("the bench is ending");
+        if (ending) throw new IOException("the judge is shutting down");
         if (watcher == null) watcher = startWatcher();
         var mark = MARKS_BEGIN + started.incrementAndGet() + ">";
         builder.environment().merge(VARIABLE, mark, String::concat); // a bench may have started this one

@@ -8,7 +8,7 @@ import java.util.Locale;
 /** What a search has seen, and what not, for a person. */
 final class CoverageTable {
     private static final String HEADER =
-            "    nodes  operations  what goes wrong      cases      seen wholly      orders   at random   bound";
+            "    nodes  operations  fault                cases   fully explored      orders      random   bound";
 
     private final PrintWriter out;
 
@@ -27,27 +27,28 @@ final class CoverageTable {
         if (!result.failed()) out.print(Coverage.LIMITS.indent(4));
         if (isWhole) return;
         if (result.rowsNotBegun() > 0)
-            out.println("    not begun: their turn did not come; --time SECONDS lets the search take longer");
-        out.println(
-                "    bound: the chance, at least, that a bug which needs two steps in their order was met at random");
+            out.println("    not started: the search ended before these rows; use --time SECONDS to search for longer");
+        out.println("    bound: the minimum probability that the random runs hit a bug that depends on the order of two"
+                + " steps");
         if (result.coverage().stream().anyMatch(Coverage::isRestrained))
-            out.println("    left out: orders of messages that timers sent, while no operation's were under way");
+            out.println(
+                    "    left out: reorderings of messages sent by timers while no operation had messages in flight");
     }
 
     private void printUnjudged(SearchResult result) {
         if (result.vacuousRuns() > 0)
-            out.printf(Locale.ROOT, "    %,d of the runs show nothing%n", result.vacuousRuns());
+            out.printf(Locale.ROOT, "    %,d of the runs were inconclusive%n", result.vacuousRuns());
         if (result.endlessRuns() > 0)
             out.printf(
                     Locale.ROOT,
-                    "    %,d of the runs never went quiet: given up after %,d steps, and not judged%n",
+                    "    %,d of the runs never went quiet: they were stopped after %,d steps and not judged%n",
                     result.endlessRuns(),
                     Scheduler.MOST_STEPS);
     }
 
     private static String line(Coverage row) {
         var seen = row.isWhole() ? "all" : row.wholeCases() + " of " + row.cases();
-        if (row.begunCases() == 0) seen = row.isEndless() ? "never quiet" : "not begun";
+        if (row.begunCases() == 0) seen = row.isEndless() ? "never quiet" : "not started";
         var bound = row.isWhole() || row.missed() == 1
                 ? ""
                 : String.format(Locale.ROOT, "%6.2f %%", 100 * (1 - row.missed()));

@@ -24,7 +24,7 @@ public final class Excerpt {
         var shown = new ArrayList<String>();
         for (var line : all.subList(0, Math.min(MOST_LINES, all.size())))
             shown.add(shown.isEmpty() || line.startsWith("    ") ? line(line) : INDENT + line(line));
-        if (all.size() > MOST_LINES) shown.add(INDENT + "... and " + (all.size() - MOST_LINES) + " lines more");
+        if (all.size() > MOST_LINES) shown.add(INDENT + "... and " + (all.size() - MOST_LINES) + " more lines");
         return String.join("\n", shown);
     }
 

@@ -126,13 +126,13 @@ public record JudgedHistory(
         if (stableLatencyMs != null)
             out.printf(
                     Locale.ROOT,
-                    "    stable latency, ms: p50 %.0f  p95 %.0f  p99 %.0f  max %.0f%n",
+                    "    stable latency (ms): p50 %.0f  p95 %.0f  p99 %.0f  max %.0f%n",
                     stableLatencyMs.p50(),
                     stableLatencyMs.p95(),
                     stableLatencyMs.p99(),
                     stableLatencyMs.max());
-        if (worstLagMs != null) out.printf(Locale.ROOT, "    worst lag, ms: %.0f%n", worstLagMs);
-        if (vacuous != null && !verdict.equals("fail")) out.println("    this shows nothing: " + vacuous);
+        if (worstLagMs != null) out.printf(Locale.ROOT, "    worst lag (ms): %.0f%n", worstLagMs);
+        if (vacuous != null && !verdict.equals("fail")) out.println("    inconclusive: " + vacuous);
         for (var remark : remarks) out.println("    " + remark);
         details.consistency(consistency, verdict.equals("pass")).forEach(out::println);
         for (var anomaly : anomalies)
@@ -146,7 +146,9 @@ public record JudgedHistory(
         if (!story.isEmpty()) {
             out.println();
             Story.inColumns(story, file).forEach(line -> out.println(Excerpt.line(line)));
-            out.println("  Why, no history tells: it has what clients saw, and not what passed between nodes.");
+            out.println(
+                    "  A history cannot show the cause: it records the clients' operations, not the messages between"
+                            + " nodes.");
         }
         out.flush();
     }

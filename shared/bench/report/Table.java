@@ -136,7 +136,7 @@ public final class Table {
                 result.wallS(),
                 notBegun == 0
                         ? ""
-                        : "; " + notBegun + " of " + result.coverage().size() + " rows not begun");
+                        : "; " + notBegun + " of " + result.coverage().size() + " rows not started");
         new CoverageTable(out).print(result);
         for (var flaw : result.flaws())
             out.printf("    %s%s: %s%n", flaw.fails() ? "" : "warning: ", flaw.type(), Excerpt.shown(flaw.text()));
@@ -145,7 +145,7 @@ public final class Table {
             out.printf("    %s: %s%n", failure.type(), Excerpt.shown(failure.text()));
             out.printf("        replay: %s%n", replay);
         }
-        if (result.showsNothing()) out.println("    nothing is shown: " + Excerpt.shown(result.vacuous()));
+        if (result.showsNothing()) out.println("    inconclusive: " + Excerpt.shown(result.vacuous()));
         out.flush();
     }
 

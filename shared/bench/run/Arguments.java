@@ -50,40 +50,43 @@ public final class Arguments {
     @Option(
             names = {"-w", "--workload"},
             paramLabel = "NAME",
-            description = "What clients do: ${COMPLETION-CANDIDATES}.",
+            description = "The workload that clients run: ${COMPLETION-CANDIDATES}.",
             completionCandidates = WorkloadNames.class)
     private String workload = "lin-kv";
 
     @Mixin
     private JudgedBy judgedBy = new JudgedBy();
 
-    @Option(names = "--rate", paramLabel = "HZ", description = "Operations a second, over all clients.")
+    @Option(names = "--rate", paramLabel = "HZ", description = "Operations per second, for all clients together.")
     @Range(most = 1_000_000)
     private double rate = 5;
 
-    @Option(names = "--time-limit", paramLabel = "SECONDS", description = "How long operations are begun.")
+    @Option(names = "--time-limit", paramLabel = "SECONDS", description = "How long clients keep starting operations.")
     @Range(least = 0.001, most = 86_400)
     private double timeLimitSeconds = 60;
 
-    @Option(names = "--latency", paramLabel = "MILLIS", description = "Mean latency between servers.")
+    @Option(names = "--latency", paramLabel = "MILLIS", description = "Mean network latency between servers.")
     @Range(most = 60_000)
     private double latencyMillis = 0;
 
     @Option(
             names = "--latency-dist",
             paramLabel = "DIST",
-            description = "Its distribution: ${COMPLETION-CANDIDATES}.",
+            description = "The latency distribution: ${COMPLETION-CANDIDATES}.",
             converter = LatencyDistName.class,
             completionCandidates = LatencyDistNames.class)
     private LatencyDist latencyDist = LatencyDist.CONSTANT;
 
-    @Option(names = "--nemesis", paramLabel = "FAULTS", description = "What goes wrong: partition.")
+    @Option(
+            names = "--nemesis",
+            paramLabel = "FAULTS",
+            description = "Maelstrom's fault injection. The only value is partition.")
     private String nemesis = "";
 
     @Option(
             names = "--nemesis-interval",
             paramLabel = "SECONDS",
-            description = "Mean time between acts of the nemesis.")
+            description = "Mean duration of a partition, and of the time between two partitions.")
     @Range(least = 0.001, most = 86_400)
     private double nemesisIntervalSeconds = 10;
 
@@ -91,56 +94,66 @@ public final class Arguments {
             names = "--faults",
             paramLabel = "FAULTS",
             split = ",",
-            description = "What goes wrong besides, in simulation: all that the stage must survive, or any of"
-                    + " ${COMPLETION-CANDIDATES}. Its partitions, which are shorter,"
-                    + " take the place of those of --nemesis.",
+            description =
+                    "More faults to inject, in the simulator only: `all` for every fault that the stage must survive,"
+                        + " or a comma-separated list from ${COMPLETION-CANDIDATES}. These partitions are shorter than"
+                        + " those of --nemesis, and replace them.",
             completionCandidates = FaultNames.class)
     private List<String> faults = List.of();
 
     @Option(
             names = "--topology",
             paramLabel = "SHAPE",
-            description = "Neighbours in a broadcast: ${COMPLETION-CANDIDATES}.",
+            description = "The topology suggested to broadcast nodes: ${COMPLETION-CANDIDATES}.",
             converter = TopologyName.class,
             completionCandidates = TopologyNames.class)
     @Only("broadcast")
     private Topology topology = Topology.GRID;
 
-    @Option(names = "--key-count", paramLabel = "N", description = "Keys in use at once.")
+    @Option(names = "--key-count", paramLabel = "N", description = "Number of keys in use at a time.")
     @Range(least = 1, most = 1_000_000)
     @Only({"kafka", "txn-"})
     private Integer keyCount;
 
-    @Option(names = "--max-txn-length", paramLabel = "N", description = "Most micro-operations of a transaction.")
+    @Option(
+            names = "--max-txn-length",
+            paramLabel = "N",
+            description = "Max number of reads and writes in a transaction.")
     @Range(least = 1, most = 1_000)
     @Only("txn-")
     private int maxTxnLength = 4;
 
-    @Option(names = "--max-writes-per-key", paramLabel = "N", description = "Writes after which a key is retired.")
+    @Option(
+            names = "--max-writes-per-key",
+            paramLabel = "N",
+            description = "Number of writes after which clients move on to a new key.")
     @Range(least = 1, most = Integer.MAX_VALUE)
     @Only({"kafka", "txn-"})
     private int maxWritesPerKey = 16;
 
     /** Those by which a run is judged, even one that somebody else has made. */
     public static final class JudgedBy {
-        @Option(names = "--node-count", paramLabel = "N", description = "How many nodes.")
+        @Option(names = "--node-count", paramLabel = "N", description = "Number of nodes.")
         @Range(least = 1, most = 1_000)
         private int nodeCount = 5;
 
-        @Option(names = "--concurrency", paramLabel = "N", description = "Client threads in all; 2n is two a node.")
+        @Option(
+                names = "--concurrency",
+                paramLabel = "N",
+                description = "Total number of clients. 2n means two per node.")
         private String concurrency = "1n";
 
         @Option(
                 names = "--availability",
                 paramLabel = "FRACTION",
-                description = "Least fraction of ok operations, or total.")
+                description = "Minimum fraction of operations that must succeed, or `total` for all.")
         private String availability;
 
         @Option(
                 names = "--consistency-models",
                 paramLabel = "MODELS",
                 split = ",",
-                description = "What transactions must satisfy.")
+                description = "Consistency models that transactions must satisfy, such as read-committed.")
         @Only("txn-")
         private List<String> consistencyModels = List.of("strict-serializable");
     }
@@ -186,7 +199,7 @@ public final class Arguments {
         return SPEC.options().stream()
                 .filter(option -> given.contains(option.longestName()))
                 .filter(option -> workloads.stream().noneMatch(workload -> concerns(option, workload)))
-                .map(option -> option.longestName() + " means nothing to " + String.join(", ", workloads)
+                .map(option -> option.longestName() + " does not apply to " + String.join(", ", workloads)
                         + "; it is for " + whatConcerns(option))
                 .findFirst();
     }
@@ -260,7 +273,7 @@ public final class Arguments {
                     fault.isPresent(),
                     "--faults",
                     String.join(",", faults),
-                    "all by itself, or some of " + String.join(",", new FaultNames()));
+                    "either all, or a comma-separated list from " + String.join(",", new FaultNames()));
             named.add(fault.orElseThrow());
         }
         return named;
@@ -271,14 +284,14 @@ public final class Arguments {
                 judgedBy.concurrency.matches("[1-9][0-9]{0,4}n?"),
                 "--concurrency",
                 judgedBy.concurrency,
-                "a number, or a number and n: 10, 2n");
+                "a number such as 10, or a number per node such as 2n");
         int number = Integer.parseInt(judgedBy.concurrency.replace("n", ""));
         int threads = judgedBy.concurrency.endsWith("n") ? number * judgedBy.nodeCount : number;
         require(
                 threads <= MOST_THREADS,
                 "--concurrency",
                 judgedBy.concurrency,
-                "at most " + MOST_THREADS + " threads in all");
+                "at most " + MOST_THREADS + " clients in total");
         return threads;
     }
 

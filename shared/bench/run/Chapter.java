@@ -17,23 +17,20 @@ record Chapter(List<String> stages, Set<Fault> faults, String reason) {
             new Chapter(
                     List.of("1"),
                     Set.of(Fault.PAUSE, Fault.CRASH),
-                    "Every echo has to be answered, and by a node that stands still or is down none is."),
+                    "Every echo needs a reply, and a paused or crashed node cannot send one."),
             new Chapter(
                     List.of("3a", "5a", "6a"),
                     Set.of(Fault.CRASH),
-                    "The only copy of what was acknowledged is in the memory of the only node."),
-            new Chapter(
-                    List.of("3b"),
-                    Set.of(Fault.CRASH),
-                    "A node that begins anew is told nothing of what it was told before."),
+                    "There is one node, and it keeps acknowledged writes only in memory."),
+            new Chapter(List.of("3b"), Set.of(Fault.CRASH), "No peer resends earlier values to a node that restarts."),
             new Chapter(
                     List.of("3d"),
                     Set.of(Fault.CRASH),
-                    "One crash loses nothing. But a node that reaches no hub acknowledges too, and may then crash."),
+                    "A node acknowledges a value even if it cannot reach the hub, and may crash before it can."),
             new Chapter(
                     List.of("3c", "3e", "5c", "6b", "6c"),
                     Set.of(Fault.CRASH),
-                    "A node acknowledges at once, so what it has not yet passed on is in its memory only."),
+                    "A node acknowledges a write before replicating it, so a crash can lose the only copy."),
             new Chapter(
                     List.of("5b"),
                     Set.of(Fault.CRASH),

@@ -298,7 +298,7 @@ final class Crew<A> {
     }
 
     private static Anomaly malformed(String server, Op<?> invocation, RpcError problem) {
-        var text = server + " answered " + invocation.f() + " with what is no answer: " + problem.getMessage();
+        var text = server + " sent a malformed reply to " + invocation.f() + ": " + problem.getMessage();
         return new Anomaly("malformed answer", 1, text, Severity.FAILS, Evidence.of(invocation));
     }
 

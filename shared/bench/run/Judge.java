@@ -106,7 +106,7 @@ public final class Judge {
         var vacuous = spared != null
                 ? spared
                 : traffic.neverArrived() ? "no message between nodes arrived" : findings.vacuous();
-        if (vacuous != null && trial.options().rate() == 0) vacuous += ", since --rate 0 asks for nothing";
+        if (vacuous != null && trial.options().rate() == 0) vacuous += ", because --rate 0 generates no operations";
         if (trial.isStrict()) anomalies.replaceAll(Anomaly::strict);
         boolean showsNothing = // not so where faults have missed, or there was too much to decide
                 traffic.neverArrived()
@@ -159,8 +159,9 @@ public final class Judge {
     private static <A> Outcome overfull(long seed, Workload<A> workload, Trial trial) {
         var history = new History<A>(List.of());
         var findings = workload.checker(trial.options()).check(history);
-        var text = MEMORY_IS_FULL + ", all " + (Runtime.getRuntime().maxMemory() >> 20) + " MB of it: do nodes keep or"
-                + " send more and more? Else ask for less, or let the bench have more, by JAVA_TOOL_OPTIONS=-Xmx8g";
+        var text = MEMORY_IS_FULL + " (" + (Runtime.getRuntime().maxMemory() >> 20)
+                + " MB). Check whether the nodes' state or messages grow without bound. If not, use a smaller run, or"
+                + " allow more memory with JAVA_TOOL_OPTIONS=-Xmx8g";
         var anomalies = List.of(Anomaly.fails(Outcome.NODE_FAILURE, 1, text));
         return new Outcome(
                 seed,
@@ -234,7 +235,7 @@ public final class Judge {
                     .filter(op -> op.type() != Op.Type.INVOKE && op.f().equals(f))
                     .toList();
             if (2 * silent.size() <= ended.size() || ended.stream().noneMatch(op -> op.type() == Op.Type.OK)) return;
-            var text = silent.size() + " of " + ended.size() + " " + f + " operations got no answer in time";
+            var text = silent.size() + " of " + ended.size() + " " + f + " operations timed out";
             anomalies.add(new Anomaly(
                     "mostly unanswered", silent.size(), text, Anomaly.Severity.WARNS, Evidence.of(silent.getFirst())));
         });
@@ -244,14 +245,14 @@ public final class Judge {
     /** A right node too may have to wait. */
     private static List<String> asRemarks(List<Anomaly> unanswered) {
         return unanswered.stream()
-                .map(anomaly -> anomaly.text() + "; faults or latency may be why")
+                .map(anomaly -> anomaly.text() + ", possibly because of faults or latency")
                 .toList();
     }
 
     /** @param owed how many operations somebody was there to answer */
     private static List<Anomaly> availability(Double asked, long owed, long oks) {
         if (asked == null || owed == 0 || (double) oks / owed >= asked) return List.of();
-        var text = owed - oks + " of " + owed + " operations were not answered with ok";
+        var text = owed - oks + " of " + owed + " operations did not succeed";
         return List.of(Anomaly.fails("unavailable", owed - oks, text));
     }
 }

@@ -30,10 +30,15 @@ public record Limits(Double serverMessagesPerOp, Double medianMillis, Double max
 
     public List<Anomaly> check(double serverMessagesPerOp, Quantiles stableLatencyMillis) {
         var broken = new ArrayList<Anomaly>();
-        check(broken, TOO_MANY_MESSAGES, "server messages an operation", serverMessagesPerOp, this.serverMessagesPerOp);
+        check(
+                broken,
+                TOO_MANY_MESSAGES,
+                "server messages per operation",
+                serverMessagesPerOp,
+                this.serverMessagesPerOp);
         if (stableLatencyMillis != null) {
             check(broken, TOO_SLOW, "ms median stable latency", stableLatencyMillis.p50(), medianMillis);
-            check(broken, TOO_SLOW, "ms maximal stable latency", stableLatencyMillis.max(), maxMillis);
+            check(broken, TOO_SLOW, "ms max stable latency", stableLatencyMillis.max(), maxMillis);
         }
         return broken;
     }
@@ -41,8 +46,6 @@ public record Limits(Double serverMessagesPerOp, Double medianMillis, Double max
     private static void check(List<Anomaly> broken, String type, String unit, double measured, Double limit) {
         if (limit != null && measured >= limit)
             broken.add(Anomaly.fails(
-                    type,
-                    1,
-                    String.format(Locale.ROOT, "%.2f %s; less than %.0f is asked for", measured, unit, limit)));
+                    type, 1, String.format(Locale.ROOT, "%.2f %s; must be below %.0f", measured, unit, limit)));
     }
 }

@@ -53,8 +53,11 @@ final class Play<A> {
             boolean mayBeHeldUp =
                     e.code() == RpcError.TIMEOUT && trial.options().latencyMillis() >= SLOW_MILLIS;
             world.fail("the workload could not be set up: " + e.getMessage()
-                    + "; every node has to answer this first message, also one that has no use for it"
-                    + (mayBeHeldUp ? "; or it waits behind a slow one, as in Maelstrom: ask for less --latency" : ""));
+                    + "; every node must reply to this setup message, even if it ignores the contents"
+                    + (mayBeHeldUp
+                            ? ". The message may also be queued behind a slow one, as in Maelstrom: try a lower"
+                                    + " --latency"
+                            : ""));
             return;
         }
         work();
@@ -101,7 +104,9 @@ final class Play<A> {
         } catch (RpcError e) {
             boolean mayHoldBack = e.code() == RpcError.TIMEOUT && world.loop() instanceof RealTimeLoop;
             world.fail(node + " could not be initialised: " + e.getMessage()
-                    + (mayHoldBack ? ": it is stuck, or prints no line end, or does not flush" : ""));
+                    + (mayHoldBack
+                            ? ". Check that it is not stuck, ends each message with a newline, and flushes stdout"
+                            : ""));
         }
     }
 
@@ -167,7 +172,7 @@ final class Play<A> {
                         })
                 .map(Fault::word)
                 .toList();
-        return idle.isEmpty() ? null : "nothing was struck by " + String.join(", ", idle);
+        return idle.isEmpty() ? null : "these faults affected nothing: " + String.join(", ", idle);
     }
 
     /** The answers to clients that were none. */

@@ -111,8 +111,8 @@ public final class ProcessRun {
                 ? outcome.with(Anomaly.warns(
                         "silent nodes",
                         1,
-                        "nobody was answered after init: does the node flush each line that it writes? does it wait for"
-                                + " an answer in the thread that has to read it?"))
+                        "no client got a reply after init. Check that the node flushes each line that it"
+                                + " writes, and does not wait for a reply on the thread that reads stdin"))
                 : outcome;
     }
 
@@ -125,8 +125,8 @@ public final class ProcessRun {
                 ? outcome.with(Anomaly.warns(
                         "busy machine",
                         1,
-                        "the bench's own timers were up to " + lateMillis
-                                + " ms late, so the nodes' were too: try again when nothing else runs"))
+                        "the judge's timers were up to " + lateMillis
+                                + " ms late, so the nodes' probably were too. Try again when the machine is idle"))
                 : outcome;
     }
 }

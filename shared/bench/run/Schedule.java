@@ -93,8 +93,8 @@ public record Schedule(int nodes, int operations, Mishap mishap, List<Integer> c
     public static Schedule parse(String text) {
         var form = FORM.matcher(text);
         if (!form.matches())
-            throw new IllegalArgumentException(
-                    "--schedule is " + text + "; it must be as --search tells it, like 2x3/late-n0-n1-2/7:1");
+            throw new IllegalArgumentException("--schedule is " + text
+                    + "; it must be a schedule printed by --search, such as 2x3/late-n0-n1-2/7:1");
         int nodes = Integer.parseInt(form.group("nodes"));
         var victim = form.group("cut") != null ? form.group("cut") : form.group("crash");
         if (victim != null && Integer.parseInt(victim.substring(1)) >= nodes)

@@ -31,7 +31,7 @@ public final class Simulation {
     /** The type of a warning that a stock JBang would refuse the source. */
     public static final String JBANG_FAILS = "jbang run fails";
 
-    private static final String TWO = "the same seed gave two ";
+    private static final String TWO = "the same seed gave two different ";
 
     private Simulation() {}
 
@@ -129,7 +129,7 @@ public final class Simulation {
             world.settle(id, NodeOutput.<Node, RuntimeException>into(printed, nodes::get));
             printed.endBegun();
         } catch (NodeEnded e) { // as none did that was made before
-            world.fail(id + " could not be made: " + e.getMessage());
+            world.fail(id + " could not be constructed: " + e.getMessage());
             world.loop().close();
         }
     }
@@ -168,7 +168,7 @@ public final class Simulation {
 
     private static Anomaly hazard(List<String> hazards, Trial trial) {
         var shown = new ArrayList<>(hazards);
-        shown.addFirst("the source does what no node should:");
+        shown.addFirst("the source does something that is unsafe in a node:");
         var anomaly = Anomaly.warns(HAZARD, hazards.size(), String.join("\n        ", shown));
         return trial.isStrict() ? anomaly.strict() : anomaly;
     }
@@ -179,8 +179,8 @@ public final class Simulation {
                 .filter(hazard -> !hazard.endsWith(Hazard.STATIC.toString()))
                 .toList();
         return causes.isEmpty()
-                ? "a node may take time and chance from now(), random() and every() only, and must not depend on"
-                        + " identity hashes, as the order of a HashMap with enums as keys does"
+                ? "use only now(), random() and every() for time and randomness, and do not depend on identity hash"
+                        + " codes, such as the iteration order of a HashMap with enum keys"
                 : "the likely cause is " + causes.getFirst();
     }
 }

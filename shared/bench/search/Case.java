@@ -109,7 +109,7 @@ final class Case {
     private Failure divergence(Scheduler scheduler) {
         var diverged = trial.with(schedule.with(scheduler.choices()));
         var run = Simulation.run(nodes, workload, diverged, seed);
-        var anomaly = Simulation.notDeterministic("courses after the same steps", nodes);
+        var anomaly = Simulation.notDeterministic("continuations after the same steps", nodes);
         var opinion = new Opinion(run.opinion().findings(), List.of(anomaly), null);
         return new Failure(diverged, new Outcome(seed, run.history(), opinion, run.stats(), run.log()));
     }

@@ -36,12 +36,16 @@ public record Coverage(
         double missed) {
     /** What is gone through, and what not. */
     public static final String LIMITS = """
-        all: each order of messages quicker than any timer and of timers due at once, until the last operation has ended;
-             a cut or a crash begins within %1$s, operations amid it %2$s later (%3$s of 3 nodes), those after it within %1$s;
-             it ends when those amid it have, or %8$s later, in which messages keep their order;
-             a message between servers, of those seen so far, is up to %4$s late; or lost, if --faults says so. No two faults.
-             seq-kv and lww-kv show each old state that they may, to the last read; of a node's random() one draw is seen.
-             Of all that clients might ask for: %5$d sets of 2 operations, %6$d of 3 and %7$d of 4, as different as we find them.
+        all: every order of messages that arrive before any timer fires, and of timers due at the same time,
+             until the last operation completes. The search has these limits:
+             - A run has at most one fault.
+             - A partition or crash starts within %1$s. Operations during it start %2$s later (%3$s with 3 nodes).
+             - It ends when those operations complete, or up to %8$s later; meanwhile messages keep their order.
+             - Operations after the fault start within %1$s.
+             - A server message seen in an earlier run is up to %4$s late, or is lost if --faults includes loss.
+             - seq-kv and lww-kv return every stale state that they may, up to the last read.
+             - Only one sequence of values from each node's random() is tried.
+             - Clients run %5$d sets of 2 operations, %6$d of 3 and %7$d of 4, chosen to differ as much as possible.
         """.formatted(
                     inWords(Scheduler.LONGEST_PATIENCE),
                     inWords(Schedule.TIME_TO_NOTICE),

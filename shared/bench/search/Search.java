@@ -295,7 +295,7 @@ public final class Search {
                 .filter(Coverage::isEndless)
                 .findFirst()
                 .map(row -> "no run of " + row.nodes() + " nodes and " + row.operations()
-                        + " operations went quiet: do the nodes pass messages on for ever?");
+                        + " operations went quiet: check whether the nodes forward messages forever");
     }
 
     private Stream<Coverage> coverage(Level level) {

@@ -61,7 +61,8 @@ public final class Compilation {
     }
 
     private static Map<String, byte[]> compile(List<NodeSource> sources) throws SourceProblem {
-        if (COMPILER == null) throw new SourceProblem("this Java has no compiler: a JDK is needed, not a JRE");
+        if (COMPILER == null)
+            throw new SourceProblem("this Java installation has no compiler. Install a JDK, not a JRE.");
         var diagnostics = new DiagnosticCollector<JavaFileObject>();
         var output = new Output(FILES.get());
         var options = List.of("-proc:none", "-g", "-nowarn", "-classpath", classPath());
@@ -80,9 +81,9 @@ public final class Compilation {
             for (var dependency : dependencies.split("[\\s,]+"))
                 if (!dependency.startsWith("tools.jackson.core:jackson-databind:"))
                     throw new SourceProblem(source.file() + " needs " + dependency
-                            + ", but the bench has the JDK, the kernel and Jackson only;"
-                            + " take the line out, or export a program with JBang and judge that:"
-                            + " check --processes --bin PROGRAM");
+                            + ", but a simulated node can use only the JDK, shared/node, shared/kv and"
+                            + " Jackson. Remove the //DEPS line, or export a program with JBang and judge it"
+                            + " with: check --processes --bin PROGRAM");
     }
 
     /**
@@ -100,7 +101,8 @@ public final class Compilation {
     private static String errors(
             List<Diagnostic<? extends JavaFileObject>> diagnostics, String trouble, NodeSource source) {
         if (!trouble.isEmpty())
-            return source.file() + " makes the compiler itself fail: is an expression in it thousands of parts long?";
+            return source.file()
+                    + " crashes the compiler. If it has an expression with thousands of terms, split it up.";
         var errors = diagnostics.stream()
                 .filter(diagnostic -> diagnostic.getKind() == Diagnostic.Kind.ERROR)
                 .map(Compilation::describe)
@@ -114,8 +116,8 @@ public final class Compilation {
         if (!(diagnostic.getSource() instanceof Text text)) return message;
         if (diagnostic.getCode().equals("compiler.err.bad.file.name"))
             return text.source.file()
-                    + " has a method or a field outside of any class, which Java allows only where the file's"
-                    + " name could be a class's: put it into the class that extends Node";
+                    + " has a method or a field outside any class, which Java allows only if the file's name is a"
+                    + " valid class name. Move it into the class that extends Node.";
         long number = diagnostic.getLineNumber();
         var line = text.source
                 .text()

@@ -90,9 +90,8 @@ public final class Guard {
 
     private static String did(Thread thread) {
         return Watchdog.isWaiting(thread.getState())
-                ? "blocked its thread, so that none of its handlers could run; sleep(), rpc() and promise() let others"
-                        + " run"
-                : "ran on and on without coming to an end" + memory();
+                ? "blocked its thread, so none of its handlers could run; wait with sleep(), rpc() or promise() instead"
+                : "seems to be in an infinite loop" + memory();
     }
 
     /** What it may have filled meanwhile; then most of the time goes into looking for some that is free. */
@@ -126,7 +125,7 @@ public final class Guard {
 
     /** Called by guarded code before {@link System#exit} and its like. */
     public static void exit(int status) {
-        throw new NodeEnded("ended the process, with exit code " + status);
+        throw new NodeEnded("exited the process with code " + status);
     }
 
     /** Called by guarded code before it does what no node may. */

@@ -7,8 +7,8 @@ import java.util.stream.Stream;
 /** What a node may do that makes the same seed give another run, or takes its messages away, and what there is instead. */
 public enum Hazard {
     CLOCK(
-            "reads the machine's clock",
-            "now() is the node's own",
+            "reads the system clock",
+            "use now() instead",
             "java/lang/System\\.(nanoTime|currentTimeMillis)\\(.*",
             "java/time/\\w+\\.now\\((?!Ljava/time/Clock;).*",
             "java/time/Clock\\.(system|tick).*",
@@ -16,8 +16,8 @@ public enum Hazard {
             "java/util/(Date|GregorianCalendar)\\.<init>\\(\\)V",
             "java/util/Calendar\\.getInstance\\(.*"),
     CHANCE(
-            "draws chance that no seed decides",
-            "random() is the node's own",
+            "uses randomness that the seed does not control",
+            "use random() instead",
             "java/lang/(Strict)?Math\\.random\\(.*",
             "java/util/(Splittable)?Random\\.<init>\\(\\)V",
             "java/util/concurrent/ThreadLocalRandom\\..*",
@@ -27,8 +27,8 @@ public enum Hazard {
             "java/util/random/RandomGeneratorFactory\\.create\\(\\).*",
             "java/util/Collections\\.shuffle\\(Ljava/util/List;\\)V"),
     THREADS(
-            "has threads of its own",
-            "go() and every() are there instead",
+            "starts its own threads",
+            "use go() or every() instead",
             "java/lang/Thread\\.(<init>|ofVirtual|ofPlatform|startVirtualThread)\\(.*",
             "java/util/concurrent/(Executors|ForkJoinPool)\\..*",
             "java/util/concurrent/\\w*Executor\\.<init>\\(.*",
@@ -36,39 +36,39 @@ public enum Hazard {
             "java/util/concurrent/CompletableFuture\\.(orTimeout|completeOnTimeout|delayedExecutor)\\(.*",
             "java/util/Timer\\.<init>\\(.*"),
     BLOCKING(
-            "holds up its thread",
-            "sleep() lets others run",
+            "blocks its thread",
+            "use the node's sleep(), which lets other handlers run",
             "java/(lang/Thread|util/concurrent/TimeUnit)\\.sleep\\(.*"),
     PARALLEL(
-            "runs a stream in parallel",
-            "a plain stream has one order",
+            "uses a parallel stream",
+            "use a sequential stream, whose order is deterministic",
             ".*\\.parallelStream\\(\\)Ljava/util/stream/Stream;",
             "java/util/stream/\\w+\\.parallel\\(\\).*"),
     IDENTITY(
-            "takes a hash that is an object's identity",
-            "a record, a string or a number has one that is always the same",
+            "uses an identity hash code, which differs between runs",
+            "hash a record, a string or a number instead",
             "java/lang/System\\.identityHashCode\\(.*",
             "java/util/IdentityHashMap\\.<init>\\(.*"),
     MACHINE(
             "depends on the machine that it runs on",
-            "what a node is told is the same everywhere",
+            "use a constant, or data from the node's messages",
             "java/lang/Runtime\\.(availableProcessors|(free|max|total)Memory)\\(.*",
             "java/lang/System\\.(getenv|getPropert\\w+|lineSeparator)\\(.*",
             "java/lang/ProcessHandle\\.current\\(.*",
             "java/lang/management/.*",
             "java/net/(InetAddress|NetworkInterface)\\..*"),
     STATIC(
-            "has static state, for which each node needs a copy of all classes",
-            "leave out the word static, and each node has its own field"),
+            "has mutable static state, so the simulator must load all classes again for each node",
+            "use an instance field instead"),
     STDIN(
-            "reads stdin, which brings the node's messages and nothing else",
-            "on() says what to do with each message",
+            "reads stdin, which is reserved for incoming messages",
+            "handle messages with on() instead",
             "java/lang/System\\.(in|console\\(.*|inheritedChannel\\(.*)",
             "java/io/FileDescriptor\\.in",
             "java/lang/IO\\.readln\\(.*"),
     STDOUT(
-            "prints on stdout, which is for the node's messages",
-            "log() prints beside them",
+            "prints to stdout, which is reserved for outgoing messages",
+            "use log() instead",
             "java/lang/System\\.out",
             "java/lang/IO\\.print(ln)?\\(.*");
 

@@ -30,9 +30,9 @@ import node.Node;
  * @param text what it says
  */
 public record NodeSource(Path file, String text) {
-    private static final String KNOWS_NOTHING_YET =
-            "\n    A constructor knows no id(), nodes(), peers(), random() or now() yet: what needs them is for"
-                    + " whenInitialised(), every() or a handler.";
+    private static final String KNOWS_NOTHING_YET = "\n"
+            + "    id(), nodes(), peers(), random() and now() are not available in a constructor. Use them in"
+            + " whenInitialised(), every() or a handler.";
 
     /** @throws SourceProblem where there is no such file */
     public static NodeSource read(Path file) throws SourceProblem {
@@ -41,7 +41,7 @@ public record NodeSource(Path file, String text) {
         try {
             return new NodeSource(file, Files.readString(file));
         } catch (MalformedInputException e) {
-            throw new SourceProblem(file + " is not text in UTF-8");
+            throw new SourceProblem(file + " is not valid UTF-8 text");
         } catch (AccessDeniedException e) {
             throw new SourceProblem(file + " cannot be read: permission denied");
         } catch (IOException e) {
@@ -85,7 +85,7 @@ public record NodeSource(Path file, String text) {
     }
 
     private Path sibling(String pattern) throws SourceProblem {
-        if (pattern.contains("*")) throw new SourceProblem("the bench does not expand patterns; name each file");
+        if (pattern.contains("*")) throw new SourceProblem("the judge does not expand wildcards; name each file");
         return file.resolveSibling(pattern);
     }
 
@@ -143,7 +143,7 @@ public record NodeSource(Path file, String text) {
         if (withMain.isEmpty())
             throw new SourceProblem(file + " has no main method: its node needs void main() { serve(); }");
         throw new SourceProblem(file + " has main methods in " + String.join(", ", withMain)
-                + "; say which by a line //MAIN with the class's name");
+                + "; add a line //MAIN with the class to run");
     }
 
     /**
@@ -245,19 +245,20 @@ public record NodeSource(Path file, String text) {
         } catch (TimeoutException e) {
             var place = place(thread.getStackTrace());
             Guard.stop(thread);
-            throw new SourceProblem(file + place + ": the node's constructor does not come to an end");
+            throw new SourceProblem(file + place + ": the node's constructor does not return");
         } catch (ExecutionException e) {
             if (e.getCause() instanceof SourceProblem problem) throw problem;
             throw new IllegalStateException(e.getCause());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new SourceProblem("interrupted while a node of " + file + " was made");
+            throw new SourceProblem("interrupted while constructing a node of " + file);
         }
         if (printed.hasStdout())
             throw new SourceProblem(file
                     + printed.stdoutBegunAt().map(NodeSource::line).orElse("")
-                    + ": the node prints on stdout while it is made, where Maelstrom takes every line for a message;"
-                    + " print on System.err, or log() from whenInitialised() on");
+                    + ": the node prints to stdout while it is constructed, and Maelstrom reads every line"
+                    + " there as a message. Print to System.err, or call log() in whenInitialised() or"
+                    + " later.");
     }
 
     private static String place(StackTraceElement[] trace) {
@@ -288,7 +289,7 @@ public record NodeSource(Path file, String text) {
         } catch (InvocationTargetException e) {
             throw problem(e.getCause());
         } catch (ReflectiveOperationException e) {
-            throw new SourceProblem(file + ": the node cannot be made: " + e);
+            throw new SourceProblem(file + ": the node cannot be constructed: " + e);
         } catch (LinkageError | NodeEnded e) {
             throw problem(e); // from a static initialiser
         }

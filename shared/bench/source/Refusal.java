@@ -15,7 +15,7 @@ enum Refusal {
     EXIT(""),
 
     /** Nobody would end it. */
-    PROCESS("starts a process of its own"),
+    PROCESS("starts another process, which a simulated node may not do"),
 
     /** They would go on when the run has ended, and a shutdown hook even when all have. */
     THREADS(Hazard.THREADS.toString()),
@@ -27,7 +27,7 @@ enum Refusal {
     PARALLEL(Hazard.PARALLEL.toString()),
 
     /** It ends the JVM when stdin ends. */
-    SERVE("calls serve(), which is for main() alone");
+    SERVE("calls serve(), which only main() may call");
 
     private static final MethodTypeDesc OF_STATUS = MethodTypeDesc.of(ConstantDescs.CD_void, ConstantDescs.CD_int);
     private static final MethodTypeDesc OF_REASON = MethodTypeDesc.of(ConstantDescs.CD_void, ConstantDescs.CD_String);

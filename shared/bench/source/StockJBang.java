@@ -35,7 +35,7 @@ final class StockJBang {
         var refusals = new ArrayList<String>();
         for (var asked : source.directives("JAVA"))
             if (!isHere(asked))
-                refusals.add(source.file() + " says //JAVA " + asked + ", and this is Java "
+                refusals.add(source.file() + " says //JAVA " + asked + ", but this is Java "
                         + Runtime.version().feature() + "; write //JAVA " + OLDEST_JAVA + "+");
         var sources = new ArrayList<>(source.companions());
         sources.addFirst(source);
@@ -48,8 +48,9 @@ final class StockJBang {
         try {
             source.mainClass(classes);
             if (models.stream().noneMatch(StockJBang::serves))
-                refusals.add(source.file() + " never calls serve(), without which its program ends at once:"
-                        + " a node needs void main() { serve(); }");
+                refusals.add(source.file()
+                        + " never calls serve(), so the program would exit immediately. A node needs void"
+                        + " main() { serve(); }");
         } catch (SourceProblem e) {
             refusals.add(e.getMessage());
         }
@@ -71,7 +72,7 @@ final class StockJBang {
                 .map(attribute -> attribute.sourceFile().stringValue())
                 .filter(file -> type.flags().has(AccessFlag.PUBLIC) && !isNested && !file.equals(name + ".java"))
                 .map(file -> file + ": class " + name + " is public, so the file would have to be " + name
-                        + ".java; leave out \"public\"");
+                        + ".java; remove \"public\"");
     }
 
     private static boolean uses(ClassModel type, String part) {

@@ -126,7 +126,8 @@ public final class Watchdog {
     private static void endAllForMemory(long begunNanos) {
         if (lastBegunNanos != begunNanos) return;
         Reserve.release();
-        for (var loop : watched.keySet()) loop.cancel(new OutOfMemoryError("Java does little but look for memory"));
+        for (var loop : watched.keySet())
+            loop.cancel(new OutOfMemoryError("the JVM spends almost all its time collecting garbage"));
     }
 
     /** @return what was seen; null where there is nothing more to look at */
@@ -168,7 +169,7 @@ public final class Watchdog {
     private static void giveUp(Loop loop, Thread thread) {
         var place = Guard.place(thread.getStackTrace())
                 .map(frame -> ": see " + frame.getFileName() + ":" + frame.getLineNumber());
-        loop.abandon(new Guard.NodeEnded("does not come to an end and cannot be stopped" + place.orElse("")));
+        loop.abandon(new Guard.NodeEnded("seems to be in an infinite loop and cannot be stopped" + place.orElse("")));
         var processors = ManagementFactory.getPlatformMXBean(VirtualThreadSchedulerMXBean.class);
         processors.setParallelism(processors.getParallelism() + 1); // it keeps one for itself
     }

@@ -40,12 +40,12 @@ public final class Storyteller {
             "we do not know: so much happened that we did not look into the nodes, and what they sent does not tell."
                     + " This is what happened.";
 
-    private static final String OF_THE_SOURCE = "it is the source that fails, whatever happens in a run";
+    private static final String OF_THE_SOURCE = "the problem is in the source file, not in a particular run";
 
     /** Why nobody can tell of an anomaly, by its type. */
     private static final Map<String, String> UNTOLD = Map.of(
             Simulation.NOT_DETERMINISTIC,
-            "what is run again to be told of is another run",
+            "the node is not deterministic, so the failing run cannot be replayed",
             Simulation.HAZARD,
             OF_THE_SOURCE,
             Simulation.JBANG_FAILS,
@@ -53,7 +53,7 @@ public final class Storyteller {
 
     /** What nodes do that takes until somebody ends it, and that much again in each smaller run. */
     private static final Pattern ENDLESS = Pattern.compile(
-            "without end|to an end|letting time pass|floods the network|the memory is full|OutOfMemory");
+            "without end|to an end|infinite loop|letting time pass|floods the network|the memory is full|OutOfMemory");
 
     private static final int MOST_EVENTS = 8;
 
@@ -69,9 +69,9 @@ public final class Storyteller {
         var gravest = outcome.gravest();
         if (gravest.type().equals(Outcome.NODE_FAILURE)) {
             if (outcome.stats().invocations() == 0)
-                return Optional.of("the line above says all, and no client had asked for anything yet");
+                return Optional.of("the node failed before the first client request; see the line above");
             if (ENDLESS.matcher(gravest.text()).find())
-                return Optional.of("the line above says what took so long, and to look for a smaller run would, too");
+                return Optional.of("shrinking would repeat this slow failure many times; see the line above");
         }
         boolean isAlwaysTheSame =
                 outcome.anomalies().stream().noneMatch(anomaly -> anomaly.type().equals(Simulation.NOT_DETERMINISTIC));

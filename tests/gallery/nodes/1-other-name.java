@@ -6,7 +6,7 @@
 
 // run: 1
 // caught for: malformed answer
-// told: n0 answered echo with what is no answer: echo is missing in \{.*"text"
+// told: n0 sent a malformed reply to echo: echo is missing in \{.*"text"
 // seeds: 1
 // look-alike: challenges/1.java
 

@@ -7,7 +7,7 @@
 
 // run: 3a
 // caught for: node failure
-// told: ended the process, with exit code 1
+// told: exited the process with code 1
 // seeds: 1
 // look-alike: challenges/3a.java
 

@@ -7,7 +7,7 @@
 
 // run: 3b
 // caught for: node failure
-// told: n\d ran on and on without coming to an end, at 3b-waits-busily.java:\d+
+// told: n\d seems to be in an infinite loop, at 3b-waits-busily.java:\d+
 // seeds: 1
 // look-alike: challenges/3b.java
 

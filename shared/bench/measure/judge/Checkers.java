@@ -85,7 +85,7 @@ public final class Checkers {
         var findings = checker.check(history);
         if (findings.isValid() != isValid)
             throw new IllegalStateException(
-                    "a history that is " + (isValid ? "valid" : "not valid") + " is judged otherwise: " + findings);
+                    "a history that is " + (isValid ? "valid" : "not valid") + " got the wrong verdict: " + findings);
     }
 
     /** Histories as Jepsen's files: how long it takes to write one, and to read it. */

@@ -17,7 +17,7 @@ public final class Sheet {
     public Sheet(PrintWriter out, double seconds) {
         this.out = out;
         this.seconds = seconds;
-        print("", "wall, s", "CPU, s", "goal, s", "growth", "n log n", "heap, MB");
+        print("", "wall (s)", "CPU (s)", "goal (s)", "growth", "n log n", "heap (MB)");
     }
 
     /**

@@ -72,7 +72,7 @@ final class Malformed {
     }
 
     private Diagnosis asItIs() {
-        var wrong = account.anomaly().text().replaceFirst("^.* with what is no answer: ", "");
+        var wrong = account.anomaly().text().replaceFirst("^.* sent a malformed reply to \\S+: ", "");
         return new Diagnosis(
                         "malformed answer",
                         answer.src() + "'s answer" + account.at(answer.task()) + " is none: " + wrong + ".",
