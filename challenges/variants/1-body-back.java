@@ -4,7 +4,7 @@
 //SOURCES ../../shared/node/*.java
 //MAIN EchoNode
 
-// idea: the whole body goes back, with another type
+// idea: Return the request body as a map
 // source: fly.io/dist-sys/1, and nearly everybody after it
 // passes: 1
 // survives: slow, clock

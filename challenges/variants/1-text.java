@@ -4,7 +4,7 @@
 //SOURCES ../../shared/node/*.java
 //MAIN EchoNode
 
-// idea: the payload is a text
+// idea: Payload typed as a string
 // source: github.com/jonhoo/rustengan, src/bin/echo.rs
 // passes: 1
 // survives: slow, clock

@@ -5,7 +5,7 @@
 //SOURCES ../../shared/kv/*.java
 //MAIN UniqueIdsNode
 
-// idea: blocks of a thousand from a counter in lin-kv
+// idea: Blocks of 1,000 IDs from a counter in lin-kv
 // source: the hi/lo algorithm; Meituan's Leaf, 2017
 // passes: 2
 // survives: partition, loss, duplication, reordering, service-timeout, spike, slow, pause, crash, clock

@@ -5,7 +5,7 @@
 //SOURCES ../../shared/kv/*.java
 //MAIN UniqueIdsNode
 
-// idea: a counter in lin-kv
+// idea: Shared counter in lin-kv
 // source: folklore
 // passes: 2
 // survives: partition, loss, duplication, reordering, service-timeout, pause, crash, clock

@@ -5,7 +5,7 @@
 //SOURCES ../../shared/kv/*.java
 //MAIN UniqueIdsNode
 
-// idea: the next number of lin-tso
+// idea: Timestamps from lin-tso
 // source: folklore; Percolator's timestamp oracle, 2010
 // passes: 2
 // survives: partition, loss, duplication, reordering, service-timeout, spike, pause, crash, clock

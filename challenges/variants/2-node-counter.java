@@ -4,7 +4,7 @@
 //SOURCES ../../shared/node/*.java
 //MAIN UniqueIdsNode
 
-// idea: the node's name and a counter
+// idea: Node name and counter
 // source: folklore; github.com/denpeshkov/gossip-glomers names it
 // passes: 2
 // survives: partition, one-way, link, loss, duplication, reordering, spike, slow, pause, clock

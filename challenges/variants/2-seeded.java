@@ -4,7 +4,7 @@
 //SOURCES ../../shared/node/*.java
 //MAIN UniqueIdsNode
 
-// idea: time and a random number, from the same seed at every node
+// idea: Time and a random number, same seed on every node
 // source: github.com/teivah/gossip-glomers, which found this one not to pass
 // run: 2
 // caught for: duplicated

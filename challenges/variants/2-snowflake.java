@@ -4,7 +4,7 @@
 //SOURCES ../../shared/node/*.java
 //MAIN UniqueIdsNode
 
-// idea: milliseconds, node, and a counter within the millisecond
+// idea: Snowflake: time, node and counter
 // source: Twitter's Snowflake, 2010; github.com/mchernyakov/gossip-glomers
 // passes: 2
 // survives: partition, one-way, link, loss, duplication, reordering, spike, slow, pause
@@ -21,7 +21,7 @@ import node.Request;
  * by time, and small enough for a database's integer.
  *
  * <p>It fails when the clock goes back: the milliseconds come a second time, and with them the counters. The published code
- * does not look; Twitter's refused to serve until the clock had caught up, which is safe and not available. 2.java goes on
+ * does not look; Twitter's refused to serve until the clock had caught up, which is safe and not available. 2-hardened.java goes on
  * counting from the latest millisecond it has seen.
  */
 final class UniqueIdsNode extends Node {

@@ -4,7 +4,7 @@
 //SOURCES ../../shared/node/*.java
 //MAIN UniqueIdsNode
 
-// idea: time and a random number
+// idea: Time and a random number
 // source: github.com/teivah/gossip-glomers
 // passes: 2
 // survives: partition, one-way, link, loss, duplication, reordering, spike, slow, pause, crash, clock

@@ -5,7 +5,7 @@
 //MAIN UniqueIdsNode
 
 // tag::header[]
-// idea: 122 random bits
+// idea: Random UUID
 // source: RFC 9562, version 4; github.com/denpeshkov/gossip-glomers and many others
 // passes: 2
 // survives: partition, one-way, link, loss, duplication, reordering, spike, slow, pause, crash, clock

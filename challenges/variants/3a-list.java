@@ -4,7 +4,7 @@
 //SOURCES ../../shared/node/*.java
 //MAIN BroadcastNode
 
-// idea: a list in place of the set
+// idea: List instead of a set
 // source: github.com/teivah/gossip-glomers, 3a
 // passes: 3a
 // survives: slow, pause, clock

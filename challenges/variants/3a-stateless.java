@@ -5,7 +5,7 @@
 //SOURCES ../../shared/kv/*.java
 //MAIN BroadcastNode
 
-// idea: the values are in lin-kv, and the node keeps nothing
+// idea: Stateless node, values in lin-kv
 // source: every service that has a database
 // passes: 3a
 // survives: one-way, link, loss, duplication, reordering, service-timeout, spike, slow, pause, crash, clock

@@ -6,7 +6,7 @@
 //SOURCES 3d-grid.java
 //MAIN SmallGridNode
 
-// idea: along the suggested topology, a grid; each new value to all neighbours until acknowledged
+// idea: Flood the suggested grid, with retries
 // source: jepsen-io/maelstrom, doc/03-broadcast
 // passes: 3b
 // survives: partition, one-way, link, loss, duplication, reordering, spike, slow, pause, clock

@@ -5,7 +5,7 @@
 //SOURCES parts/BroadcastNode.java
 //MAIN OnceNode
 
-// idea: to everybody once, without acknowledgements
+// idea: Send to every peer once
 // source: folklore
 // passes: 3b
 // survives: duplication, reordering, spike, slow, pause, clock
@@ -17,7 +17,7 @@ import node.Notice;
 import tools.jackson.databind.JsonNode;
 
 /**
- * 3b.java without the acknowledgements, and so without a second try. It costs half, n - 1 messages a broadcast, and that is the
+ * 3b.java without the periodic resend. It costs n - 1 messages per broadcast, and that is the lower
  * bound as long as each carries one value.
  *
  * <p>The network of this stage loses nothing, so it passes. It has no way to notice a loss either: each message that does not

@@ -6,7 +6,7 @@
 //SOURCES parts/BroadcastNode.java
 //MAIN DeadlineNode
 
-// idea: to all, repeated until acknowledged or twenty attempts have failed
+// idea: Give up after 20 attempts in 10 s
 // source: github.com/punchanabu/glossim-glomers and others, with various numbers
 // passes: 3b
 // run: 3c

@@ -5,7 +5,7 @@
 //SOURCES parts/BroadcastNode.java
 //MAIN FloodNode
 
-// idea: everybody passes every new value to everybody, once
+// idea: Flood once, without retries
 // source: github.com/teivah/gossip-glomers, challenge 3c; taken for partition tolerant there
 // passes: 3b
 // run: 3c

@@ -7,7 +7,7 @@
 //SOURCES parts/BroadcastNode.java
 //MAIN UnhurriedNode
 
-// idea: as many attempts, over twenty seconds
+// idea: Give up after 20 attempts in 20 s
 // source: 3c-deadline.java, with other numbers
 // passes: 3b
 // run: 3c

@@ -7,7 +7,7 @@
 //SOURCES parts/BroadcastNode.java
 //MAIN StubbornNode
 
-// idea: twice as many attempts in the same ten seconds
+// idea: Give up after 40 attempts in 10 s
 // source: 3c-deadline.java, with other numbers
 // passes: 3b
 // run: 3c

@@ -5,7 +5,7 @@
 //SOURCES parts/BroadcastNode.java
 //MAIN AskHubNode
 
-// idea: nobody is told; who is to be read asks a hub what is new
+// idea: Pull from a hub on each read
 // source: polling in the place of pushing
 // passes: 3d
 // survives: partition, one-way, link, loss, duplication, reordering, spike, slow, pause, clock
@@ -22,7 +22,7 @@ import tools.jackson.databind.JsonNode;
  * Each node tells a hub at once what its clients tell it, and asks it for the rest when a client reads, unless it has asked just
  * before. A value is there for all as soon as the hub has it, one hop after its broadcast, and who is not read gets no messages.
  *
- * <p>It costs what 3d.java costs, and is faster by the official measure, which counts from the broadcast to the last read that
+ * <p>It costs what 3d-hardened.java costs, and is faster by the official measure, which counts from the broadcast to the last read that
  * misses the value. The price is in no limit: a read waits for the way to the hub and back. Where the hub is cut off it waits for
  * PATIENCE in vain and shows what is here, and no other node takes the hub's place.
  */

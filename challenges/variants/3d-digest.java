@@ -6,7 +6,7 @@
 //SOURCES parts/BroadcastNode.java
 //MAIN DigestNode
 
-// idea: to all at once without acknowledgements; now and then a digest to one of them
+// idea: Full mesh without acknowledgements, repair by digest
 // source: rumours and anti-entropy: Demers et al., 1987
 // passes: 3d --node-count 3
 // run: 3d

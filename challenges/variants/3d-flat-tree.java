@@ -8,7 +8,7 @@
 //SOURCES parts/BroadcastNode.java
 //MAIN FlatTreeNode
 
-// idea: a flat tree: one root, all others its leaves
+// idea: Star without batching
 // source: github.com/teivah/gossip-glomers, 3d
 // passes: 3d
 // survives: partition, one-way, link, loss, duplication, reordering, spike, slow, pause, clock

@@ -5,7 +5,7 @@
 //SOURCES parts/BroadcastNode.java
 //MAIN MeshNode
 
-// idea: to all at once, repeated until acknowledged
+// idea: Full mesh
 // source: github.com/denpeshkov/gossip-glomers, 3d
 // passes: 3d
 // survives: partition, one-way, link, loss, duplication, reordering, spike, slow, pause, clock
@@ -14,7 +14,7 @@ import node.Request;
 import tools.jackson.databind.JsonNode;
 
 /**
- * 3b.java under the load of 3d: the node that a client tells sends the value to all others, and repeats it until each has
+ * 3c.java under the load of 3d: the node that a client tells sends the value to all others, and repeats it until each has
  * acknowledged. One hop, so the least latency there is, and nobody's failure holds up anybody else.
  *
  * <p>It costs n - 1 messages and as many acknowledgements a broadcast, 24 an operation here, which leaves a fifth to the

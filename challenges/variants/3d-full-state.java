@@ -5,7 +5,7 @@
 //SOURCES parts/BroadcastNode.java
 //MAIN FullStateNode
 
-// idea: everybody tells everybody all it knows, every half second
+// idea: Whole set to every peer every 500 ms
 // source: github.com/mdvsh/gossip-glomers, 3c and 3d; github.com/elh/gossip-glomers, 3d
 // passes: 3c
 // passes: 3d

@@ -5,7 +5,7 @@
 //SOURCES parts/BroadcastNode.java
 //MAIN GridNode
 
-// idea: the suggested topology, a grid; each new value to all neighbours until acknowledged
+// idea: Flood the suggested grid
 // source: jepsen-io/maelstrom, doc/03-broadcast; brunocalza.me/blog, 2026-04-09
 // passes: 3c
 // survives: partition, one-way, link, loss, duplication, reordering, spike, slow, pause, clock

@@ -5,7 +5,7 @@
 //SOURCES parts/BroadcastNode.java
 //MAIN HubNode
 
-// idea: a hub that is told at once and tells all three times a second; nothing is repeated
+// idea: Star with batching, without retries
 // source: a sketch of 3d.java
 // run: 3d
 // caught for: lost
@@ -23,7 +23,7 @@ import tools.jackson.databind.JsonNode;
  * That is 48 messages a second up and 73 down, 1.2 an operation, and most of what can be saved.
  *
  * <p>What it lacks is everything else: the first run of 3d is passed with ease, and the second, with partitions, shows that a
- * message that is sent once arrives at most once. All that 3d.java adds is for that.
+ * message that is sent once arrives at most once. 3d.java adds acknowledgements and retries.
  */
 final class HubNode extends BroadcastNode {
     record Up(JsonNode message) implements Notice {}

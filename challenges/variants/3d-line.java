@@ -6,7 +6,7 @@
 //SOURCES parts/BroadcastNode.java
 //MAIN LineNode
 
-// idea: a line
+// idea: Line
 // source: jepsen-io/maelstrom, doc/03-broadcast
 // passes: 3c
 // survives: partition, one-way, link, loss, duplication, reordering, spike, slow, pause, clock

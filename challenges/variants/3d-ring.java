@@ -6,7 +6,7 @@
 //SOURCES parts/BroadcastNode.java
 //MAIN RingNode
 
-// idea: a ring
+// idea: Ring
 // source: github.com/king-11/gossip-glomers tried it before a tree
 // passes: 3c
 // survives: partition, one-way, link, loss, duplication, reordering, spike, slow, pause, clock

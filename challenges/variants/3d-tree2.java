@@ -7,7 +7,7 @@
 //SOURCES parts/BroadcastNode.java
 //MAIN TreeNode
 
-// idea: a tree of fan-out 2
+// idea: Tree with fan-out 2
 // source: jepsen-io/maelstrom, doc/03-broadcast
 // passes: 3c
 // survives: partition, one-way, link, loss, duplication, reordering, spike, slow, pause, clock

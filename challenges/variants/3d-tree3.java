@@ -8,7 +8,7 @@
 //SOURCES parts/BroadcastNode.java
 //MAIN Tree3Node
 
-// idea: a tree of fan-out 3
+// idea: Tree with fan-out 3
 // source: jepsen-io/maelstrom, doc/03-broadcast
 // passes: 3c
 // survives: partition, one-way, link, loss, duplication, reordering, spike, slow, pause, clock

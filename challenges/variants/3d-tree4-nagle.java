@@ -7,7 +7,7 @@
 //SOURCES parts/BroadcastNode.java
 //MAIN NagleNode
 
-// idea: a tree of fan-out 4; every 15 ms what has come goes in one message
+// idea: Tree with fan-out 4 and 15 ms batches
 // source: github.com/Tejas242/distributed-broadcast
 // passes: 3d
 // survives: partition, one-way, link, loss, duplication, reordering, spike, slow, pause, clock

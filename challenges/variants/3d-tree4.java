@@ -8,7 +8,7 @@
 //SOURCES parts/BroadcastNode.java
 //MAIN Tree4Node
 
-// idea: a tree of fan-out 4
+// idea: Tree with fan-out 4
 // source: jepsen-io/maelstrom, doc/03-broadcast; many published answers
 // passes: 3d
 // survives: partition, one-way, link, loss, duplication, reordering, spike, slow, pause, clock

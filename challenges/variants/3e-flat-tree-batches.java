@@ -7,7 +7,7 @@
 //SOURCES parts/BroadcastNode.java
 //MAIN FlatTreeBatchNode
 
-// idea: a flat tree; every half second what is new goes in one message, which is acknowledged
+// idea: Star, batches every 500 ms at leaves and hub
 // source: github.com/teivah/gossip-glomers, 3e
 // passes: 3e
 // survives: partition, one-way, link, loss, duplication, reordering, spike, slow, pause, clock

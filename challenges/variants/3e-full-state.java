@@ -6,7 +6,7 @@
 //SOURCES parts/BroadcastNode.java
 //MAIN SlowFullStateNode
 
-// idea: everybody tells everybody all it knows, every second
+// idea: Whole set to every peer every second
 // source: github.com/mdvsh/gossip-glomers, 3e
 // passes: 3e
 // survives: partition, one-way, link, loss, duplication, reordering, spike, slow, pause, clock

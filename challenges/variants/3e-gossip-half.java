@@ -6,7 +6,7 @@
 //SOURCES parts/BroadcastNode.java
 //MAIN HalfStateNode
 
-// idea: everybody tells about half of the others all it knows, every half second
+// idea: Whole set to half of the peers every 500 ms
 // source: github.com/elh/gossip-glomers, 3e
 // passes: 3e
 // survives: partition, one-way, link, loss, duplication, reordering, spike, slow, pause, clock

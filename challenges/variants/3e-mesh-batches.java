@@ -6,7 +6,7 @@
 //SOURCES parts/BroadcastNode.java
 //MAIN MeshBatchNode
 
-// idea: to all every half second what clients have told, until acknowledged
+// idea: Full mesh with 500 ms batches
 // source: github.com/denpeshkov/gossip-glomers, 3e
 // passes: 3e
 // survives: partition, one-way, link, loss, duplication, reordering, spike, slow, pause, clock

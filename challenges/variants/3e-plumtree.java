@@ -5,7 +5,7 @@
 //SOURCES parts/BroadcastNode.java
 //MAIN PlumtreeNode
 
-// idea: an epidemic tree that finds itself; the other links carry announcements, and values to whoever misses them
+// idea: Plumtree: epidemic broadcast tree
 // source: Plumtree: Leitão, Pereira, Rodrigues, 2007
 // passes: 3e
 // survives: partition, one-way, link, loss, duplication, reordering, spike, slow, pause, clock

@@ -6,7 +6,7 @@
 //SOURCES parts/BroadcastNode.java
 //MAIN PushPullNode
 
-// idea: five times a second each node compares with a random other one, and both give what the other lacks
+// idea: Push-pull gossip with a random peer every 200 ms
 // source: push-pull anti-entropy: Demers et al., 1987
 // passes: 3e
 // survives: partition, one-way, link, loss, duplication, reordering, spike, slow, pause, clock

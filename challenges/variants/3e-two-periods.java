@@ -8,7 +8,7 @@
 //SOURCES parts/BroadcastNode.java
 //MAIN TwoPeriodsNode
 
-// idea: a flat tree with batches; the leaves every 100 ms, the root every 500 ms
+// idea: Star, batches every 100 ms at leaves, 500 ms at hub
 // source: published in Rust: 1.99 messages an operation, median 339 ms, at most 678 ms
 // passes: 3e
 // survives: partition, one-way, link, loss, duplication, reordering, spike, slow, pause, clock
