@@ -75,8 +75,8 @@ record Exhibition(Path book, Playwright playwright, Browser browser) implements 
     static Path build(Path root) throws IOException, InterruptedException, Closed {
         if (chromium().isEmpty())
             throw new Closed(
-                    "there is no Chromium here: install it (Debian: apt install chromium) or Google Chrome, or name one"
-                            + " in the variable CHROMIUM",
+                    "Chromium was not found: install it (Debian: apt install chromium) or Google Chrome, or set"
+                            + " CHROMIUM to its path",
                     UNAVAILABLE);
         var book = root.resolve("build/exhibition");
         boolean isWindows = System.getProperty("os.name").startsWith("Windows");

@@ -189,17 +189,17 @@ final class Visitor {
     void clickOnEverything() {
         try (var context = context(1000, ColorScheme.LIGHT)) {
             var page = context.newPage();
-            test("the ways on lead through all pages of the map", page, this::walk);
-            test("the map leads to a chapter", page, this::useMap);
-            test("a search by keys leads to a section", page, this::search);
-            test("a search leads to the very word", page, this::searchForNamed);
-            test("a search finds words with signs in them", page, this::searchWithSigns);
-            test("a search that finds nothing says so, and Escape ends it", page, this::searchInVain);
+            test("the Next links visit every page in the contents", page, this::walk);
+            test("the contents link to a chapter", page, this::useMap);
+            test("a keyboard search opens a section", page, this::search);
+            test("a search opens the exact term", page, this::searchForNamed);
+            test("a search finds words with punctuation", page, this::searchWithSigns);
+            test("a search that finds nothing says so, and Escape closes it", page, this::searchInVain);
             test("code is copied as it is", page, this::copy);
-            test("of a command and what it prints the command is copied", page, this::copyCommand);
+            test("copying a console block copies only the command", page, this::copyCommand);
             test("a heading's anchor is a link to it", page, this::useAnchor);
-            test("code leads to its lines", page, this::goToSource);
-            test("a tap enlarges a picture on a phone, and another one ends it", page, this::enlarge);
+            test("a listing links to its source lines", page, this::goToSource);
+            test("a tap enlarges a picture on a phone, and a second tap shrinks it", page, this::enlarge);
         }
     }
 
@@ -228,7 +228,7 @@ final class Visitor {
         open(page, "index.html");
         follow(
                 page,
-                page.locator("#map a", new Page.LocatorOptions().setHasText("Few messages"))
+                page.locator("#map a", new Page.LocatorOptions().setHasText("3d"))
                         .first());
         require(page.url().endsWith("/3d.html"), "leads to " + page.url());
     }
@@ -330,7 +330,7 @@ final class Visitor {
 
     private void enlarge(Page page) throws Wrong {
         page.setViewportSize(400, HEIGHT);
-        open(page, "2.html");
+        open(page, "3d.html");
         var picture = page.locator(".imageblock .content").first();
         picture.click();
         require((Boolean) picture.evaluate("each => each.scrollWidth > each.clientWidth"), "stays small");

@@ -34,7 +34,7 @@ import picocli.CommandLine.ScopeType;
 /** The verbs that show the course. */
 @Command(
         name = "jbang",
-        description = "Shows the course.",
+        description = "Read the course, in a browser or in the terminal.",
         subcommands = {BookCommand.class, ReadCommand.class, ListCommand.class},
         synopsisSubcommandLabel = "VERB")
 public final class Book {
@@ -46,7 +46,7 @@ public final class Book {
             names = {"-h", "--help"},
             usageHelp = true,
             scope = ScopeType.INHERIT,
-            description = "Shows this.")
+            description = "Show this help.")
     private boolean help;
 
     private Book() {}
@@ -69,7 +69,7 @@ public final class Book {
                     return USAGE;
                 }
                 case IOException _, UncheckedIOException _ -> {
-                    command.getErr().println("a file cannot be read or written: " + problem);
+                    command.getErr().println("cannot read or write a file: " + problem);
                     return IO_ERROR;
                 }
                 default -> throw problem;
@@ -92,6 +92,7 @@ public final class Book {
         return Stream.iterate(Path.of("").toAbsolutePath(), folder -> folder != null, Path::getParent)
                 .filter(folder -> Files.exists(folder.resolve("jbang-catalog.json")))
                 .findFirst()
-                .orElseThrow(() -> new Refusal("run this in the clone, or by its ./jbang"));
+                .orElseThrow(
+                        () -> new Refusal("cannot find the repository: run this inside it, or through its ./jbang"));
     }
 }

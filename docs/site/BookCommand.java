@@ -16,11 +16,8 @@ import picocli.CommandLine.Spec;
 /** Builds the course as a site, from the chapters beside the answers and the pages in {@code docs/}. */
 @Command(
         name = "book",
-        description = "Builds the course as a site that works from a folder, offline.",
-        footer = {
-            "",
-            "There is no --pdf: asciidoctorj-pdf draws our pictures black. To have one, print a page from the browser."
-        },
+        description = "Build the course as a static website that works offline.",
+        footer = {"", "For a PDF, print a page from the browser."},
         exitCodeOnInvalidInput = Book.USAGE,
         sortOptions = false,
         usageHelpAutoWidth = true)
@@ -30,24 +27,21 @@ final class BookCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;
 
-    @Option(
-            names = "--out",
-            paramLabel = "DIR",
-            description = "Where the site goes; build/book in the clone where not given.")
+    @Option(names = "--out", paramLabel = "DIR", description = "Write the site to this folder (default: build/book).")
     private Path out;
 
-    @Option(names = "--open", description = "Opens it in the browser.")
+    @Option(names = "--open", description = "Open the site in a browser.")
     private boolean open;
 
     @Option(
             names = "--serve",
-            description = "Shows it to this machine only, and anew when a file changes; Ctrl-C ends it.")
+            description = "Serve the site on localhost and reload it when a file changes. Stop with Ctrl-C.")
     private boolean serve;
 
     @Option(
             names = "--port",
             paramLabel = "N",
-            description = "Of --serve; ${DEFAULT-VALUE} where not given, 0 for any that is free.",
+            description = "The port for --serve (default: ${DEFAULT-VALUE}). Use 0 for any free port.",
             defaultValue = "8425")
     private int port;
 
@@ -80,13 +74,14 @@ final class BookCommand implements Callable<Integer> {
         var stdout = spec.commandLine().getOut();
         if (measure || real || failures || redraw) {
             if (out != null || open || serve)
-                throw new Book.Refusal("--measure writes into the clone: leave out --out, --open and --serve");
+                throw new Book.Refusal("--measure does not build the site: leave out --out, --open and --serve");
             new Measurement(root, stdout).run(Course.named(root, pages), scope());
             return 0;
         }
-        if (!pages.isEmpty()) throw new Book.Refusal("the whole book is built: leave out " + String.join(" ", pages));
+        if (!pages.isEmpty())
+            throw new Book.Refusal("pages can be named only with --measure: leave out " + String.join(" ", pages));
         if (!serve && spec.commandLine().getParseResult().hasMatchedOption("--port"))
-            throw new Book.Refusal("--port is for --serve: add that, or leave out --port");
+            throw new Book.Refusal("--port needs --serve: add --serve, or leave out --port");
         if (serve) serve(root);
         else build(root);
         return 0;
@@ -144,7 +139,7 @@ final class BookCommand implements Callable<Integer> {
             if (opening.waitFor(MOST_SECONDS_TO_OPEN, TimeUnit.SECONDS) && opening.exitValue() != 0)
                 tell(command.getFirst() + " found no browser: open " + url);
         } catch (IOException e) {
-            tell("there is no " + command.getFirst() + " to open a browser: open " + url);
+            tell("cannot start a browser without " + command.getFirst() + ": open " + url);
         }
     }
 

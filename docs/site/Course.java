@@ -35,6 +35,11 @@ public final class Course {
             return Path.of("challenges", name + ".java");
         }
 
+        @Override
+        public String toString() {
+            return name;
+        }
+
         boolean isWritten(Path root) {
             return Files.exists(root.resolve(source));
         }
@@ -42,100 +47,109 @@ public final class Course {
 
     public static final List<Part> PARTS = List.of(
             new Part(
-                    "Begin",
-                    List.of(page("index", "The course"), page("setup", "Set up"), page("reading-a-run", "Read a run"))),
+                    "Start here",
+                    List.of(
+                            page("index", "Introduction"),
+                            page("setup", "Setup"),
+                            page("reading-a-run", "Reading a run"))),
             new Part(
                     "Echo",
                     List.of(stage(
                             "1",
                             "Echo",
-                            "Say back what was said.",
-                            "what a node is: a loop that takes messages one by one"))),
+                            "Reply with the value that the client sent.",
+                            "a node is a set of message handlers"))),
             new Part(
                     "Unique IDs",
                     List.of(stage(
-                            "2",
-                            "Unique IDs",
-                            "Give out IDs, none of them twice, in spite of cuts.",
-                            "what can be decided without asking anybody"))),
+                            "2", "Unique IDs", "Generate unique IDs, even during partitions.", "avoid coordination"))),
             new Part(
                     "Broadcast",
                     List.of(
-                            stage("3a", "One node", "Keep what is broadcast.", "a set: to add twice is to add once"),
                             stage(
-                                    "3b",
-                                    "Many nodes",
-                                    "Bring each value to five nodes.",
-                                    "who tells whom, how often, and when it is enough"),
+                                    "3a",
+                                    "Single node",
+                                    "Store broadcast values and return them.",
+                                    "a set makes adding idempotent"),
+                            stage("3b", "Multiple nodes", "Deliver every value to five nodes.", "send to every peer"),
                             stage(
                                     "3c",
-                                    "Partitions",
-                                    "The same while the network is cut.",
-                                    "retries without a deadline; why a deadline loses data"),
+                                    "Fault tolerance",
+                                    "Deliver every value despite partitions.",
+                                    "retry until acknowledged"),
                             stage(
                                     "3d",
-                                    "Few messages",
-                                    "25 nodes, soon, below 30 messages an operation.",
-                                    "many values in a message; anti-entropy; what bounds messages and latency"),
+                                    "Efficiency I",
+                                    "Reach 25 nodes quickly, with under 30 messages per operation.",
+                                    "a star, with batching at the hub"),
                             stage(
                                     "3e",
-                                    "Fewer messages",
-                                    "The same with fewer, a little later.",
-                                    "what a second of waiting buys"))),
+                                    "Efficiency II",
+                                    "Use under 20 messages per operation, with more time.",
+                                    "batch at the leaves too"))),
             new Part(
                     "Counter",
                     List.of(stage(
                             "4",
                             "Grow-only counter",
-                            "Count together by a store that may show the past.",
-                            "sequential consistency; counters that merge"))),
+                            "Keep a shared counter in a store that may return stale values.",
+                            "a G-counter, merged by maximum"))),
             new Part(
                     "Log",
                     List.of(
-                            stage("5a", "One node", "A log with offsets.", "an offset is a promise to a reader"),
+                            stage(
+                                    "5a",
+                                    "Single node",
+                                    "Keep Kafka-style logs on one node.",
+                                    "an offset is a position in a list"),
                             stage(
                                     "5b",
-                                    "An owner a key",
-                                    "One order of each log on two nodes.",
-                                    "owners instead of locks"),
+                                    "Multiple nodes",
+                                    "Keep each log in the same order on two nodes.",
+                                    "one owner per key"),
                             stage(
                                     "5c",
-                                    "No owner at all",
-                                    "The same with as few messages as one can.",
-                                    "Lamport time and the stable prefix"))),
+                                    "Efficiency",
+                                    "Keep the same logs with as few messages as possible.",
+                                    "Lamport offsets and a stable prefix"))),
             new Part(
                     "Transactions",
                     List.of(
-                            stage("6a", "One node", "Transactions.", "isolation for nothing, and how to lose it"),
+                            stage(
+                                    "6a",
+                                    "Single node",
+                                    "Run read and write transactions on one node.",
+                                    "run one transaction at a time"),
                             stage(
                                     "6b",
                                     "Read uncommitted",
-                                    "Transactions that answer in spite of cuts.",
-                                    "total availability; whole states that merge"),
+                                    "Replicate transactions and stay available during partitions.",
+                                    "last-writer-wins replication"),
                             stage(
                                     "6c",
                                     "Read committed",
-                                    "The same without dirty reads.",
-                                    "what a model permits; deltas that keep causes before effects"))),
+                                    "Stay available and prevent dirty reads.",
+                                    "install writes atomically, with their causes"))),
             new Part(
-                    "Ideas",
+                    "Concepts",
                     List.of(
                             page("time-and-clocks", "Time and clocks"),
                             page("networks-and-faults", "Networks and faults"),
                             page("consistency-models", "Consistency models"))),
             new Part(
-                    "Inside",
+                    "Internals",
                     List.of(
                             page("the-kernel", "The kernel"),
                             page("how-the-judge-works", "How the judge works"),
                             page("other-languages", "Other languages"),
-                            page("carrying-on", "Carry on"))),
+                            page("carrying-on", "Extending the project"))),
             new Part(
                     "Reference",
                     List.of(
-                            page("results", "Results"),
+                            page("commands", "Commands"),
+                            page("results", "Result formats"),
                             page("measured/scores", "Scores"),
-                            page("measured/three-judges", "Three judges"),
+                            page("measured/three-judges", "Simulator and Maelstrom"),
                             page("measured/capacity", "Capacity"),
                             page("gallery", "The gallery"),
                             page("glossary", "Glossary"),
@@ -159,7 +173,7 @@ public final class Course {
         return PARTS.stream().filter(part -> part.entries().contains(entry)).findFirst();
     }
 
-    /** With the part that it belongs to: {@code Broadcast: Few messages}. */
+    /** With the part that it belongs to: {@code Broadcast: Single node}. */
     static String fullTitle(Entry entry) {
         var part = part(entry).orElseThrow().title();
         return entry.isChapter() && !part.equals(entry.title()) ? part + ": " + entry.title() : entry.title();
@@ -186,7 +200,7 @@ public final class Course {
         var chapters = written(root);
         for (var name : names)
             if (chapters.stream().noneMatch(chapter -> chapter.name().equals(name)))
-                throw new Book.Refusal("there is no page " + name + "; there are "
+                throw new Book.Refusal("there is no page " + name + "; choose one of "
                         + String.join(", ", chapters.stream().map(Entry::name).toList()));
         return chapters.stream()
                 .filter(chapter -> names.isEmpty() || names.contains(chapter.name()))

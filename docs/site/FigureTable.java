@@ -1,97 +1,82 @@
 package site;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.DoubleSummaryStatistics;
 import java.util.List;
-import java.util.function.Predicate;
-import tools.jackson.databind.JsonNode;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
-/** The answers to a stage as its chapter shows them: what was measured, and how much there is to read in each. */
+/** The metrics table of a chapter: one row for each solution that the chapter compares. */
 final class FigureTable {
-    /** @param heading above the {@code field} of a row */
-    private record Column(String field, String heading) {}
+    private static final Pattern IDEA = Pattern.compile("^// idea: (.+)$", Pattern.MULTILINE);
 
-    private static final List<Column> NUMBERS = List.of(
-            new Column("servers", "server msgs/op"),
-            new Column("all", "all msgs/op"),
-            new Column("p50", "median, ms"),
-            new Column("p95", "95 %, ms"),
-            new Column("max", "most, ms"),
-            new Column("lag", "worst lag, ms"),
-            new Column("ok", "done, %"),
-            new Column("ops", "operations"));
+    /** A client that waits less than this has waited for nothing but the network between it and its node. */
+    private static final double NOTABLE_WAIT_MILLIS = 10;
 
-    private final String stage;
-    private final JsonNode figures;
-    private final JsonNode scores;
+    private static final double NOTABLE_SUCCESS_PERCENT = 99.95;
 
-    /**
-     * @param figures as {@link Figures#document} has them
-     * @param scores rows of {@code score --json}
-     */
-    FigureTable(String stage, JsonNode figures, JsonNode scores) {
-        this.stage = stage;
-        this.figures = figures;
-        this.scores = scores;
+    private final Path root;
+    private final StageScores compared;
+
+    FigureTable(Path root, StageScores compared) {
+        this.root = root;
+        this.compared = compared;
     }
 
-    /** In AsciiDoc, the cheapest first, then what is warned of, and what fails last. */
-    String adoc() {
-        var rows = figures.get("rows").valueStream().toList();
-        var columns = NUMBERS.stream()
-                .filter(column -> rows.stream().anyMatch(row -> row.has(column.field)))
-                .filter(column -> !column.field.equals("ok") || rows.stream().anyMatch(row -> number(row, "ok") < 100))
-                .filter(column -> !column.field.equals("ops") || rows.stream().anyMatch(isIdler(rows)))
-                .toList();
-        var table = new StringBuilder();
-        table.append("// written by ./jbang book --measure\n");
-        table.append(".Measured over ")
-                .append(figures.get("command").stringValue().replaceFirst(".* --seeds ", ""))
-                .append(" seeds\n");
-        table.append("[caption=\"\",cols=\"<8,<3")
-                .append(",>2".repeat(columns.size() + 1))
-                .append("\",options=\"header\"]\n|===\n");
-        table.append("|answer |verdict");
-        columns.forEach(column -> table.append(" |").append(column.heading));
-        table.append(" |lines of code");
-        rows.stream().sorted((a, b) -> Double.compare(order(a), order(b))).forEach(row -> {
-            boolean isAnswer = row.get("name").stringValue().equals("answer");
-            var file = row.get("file").stringValue().replaceFirst(".*/", "");
-            table.append("\n\n|")
-                    .append(isAnswer ? "*the answer*" : row.get("idea").stringValue());
-            table.append(" +\n`").append(file).append("`\n|").append(verdict(row));
-            for (var column : columns)
-                table.append("\n|").append(row.path(column.field).asString(""));
-            table.append("\n|").append(lines(file.replace(".java", "")));
-        });
+    String adoc() throws IOException {
+        List<Figure> columns = Stream.of(Figure.values()).filter(this::isShown).toList();
+        var table = new StringBuilder("// written by ./jbang book --measure\n");
+        table.append(".The official run, simulated with %d seeds.".formatted(compared.seeds()));
+        table.append(" The xref:../docs/measured/scores.adoc#stage-%s[full scores]".formatted(compared.stage()));
+        table.append(" include every variant and the faults that break it.\n");
+        table.append("[caption=\"\",cols=\"<8,<3%s\",options=\"header\"]\n".formatted(",>2".repeat(columns.size())));
+        table.append("|===\n|design |verdict");
+        columns.forEach(column -> table.append(" |").append(column.heading()));
+        for (Score score : compared.scores()) {
+            table.append("\n\n|").append(design(score)).append("\n|").append(verdict(score));
+            columns.forEach(column -> table.append("\n|").append(score.formatted(column)));
+        }
         return table.append("\n|===\n").toString();
     }
 
-    /** Whoever does less than half of what others do. */
-    private static Predicate<JsonNode> isIdler(List<JsonNode> rows) {
-        double most = rows.stream().mapToDouble(row -> number(row, "ops")).max().orElseThrow();
-        return row -> number(row, "ops") < most / 2;
+    /** Some columns appear only where they show a difference between the rows. */
+    private boolean isShown(Figure figure) {
+        DoubleSummaryStatistics values = compared.scores().stream()
+                .filter(score -> score.figures().containsKey(figure))
+                .mapToDouble(score -> score.figures().get(figure))
+                .summaryStatistics();
+        if (values.getCount() == 0) {
+            return false;
+        }
+        return switch (figure) {
+            case SERVERS, ALL, LINES -> true;
+            case P50, MAX, LAG -> values.getMax() >= 1;
+            case WAIT -> values.getMax() > NOTABLE_WAIT_MILLIS;
+            case OK -> values.getMin() < NOTABLE_SUCCESS_PERCENT;
+            case OPS -> values.getMin() < values.getMax() / 2;
+            case BUSIEST, P95 -> false;
+        };
     }
 
-    private static double number(JsonNode row, String field) {
-        return Double.parseDouble(row.path(field).asString("0"));
+    /** Returns the variant's {@code // idea:} line, with the file's name below it. */
+    private String design(Score score) throws IOException {
+        if (score.isAnswer()) {
+            return "*This chapter's solution* +\n`" + compared.stage() + ".java`";
+        }
+        String file = compared.stage() + "-" + score.name() + ".java";
+        Matcher idea = IDEA.matcher(
+                Files.readString(root.resolve("challenges/variants").resolve(file)));
+        String label = idea.find() ? idea.group(1).replace("|", "\\|") : score.name();
+        return label + " +\n`" + file + "`";
     }
 
-    private static String verdict(JsonNode row) {
-        if (row.has("fails")) return "_" + row.get("fails").stringValue() + "_";
-        var warning = row.has("warned") ? ", warned: _" + row.get("warned").stringValue() + "_" : "";
-        return row.get("verdict").stringValue() + warning;
-    }
-
-    private static double order(JsonNode row) {
-        if (!row.get("verdict").stringValue().equals("pass")) return number(row, "servers") + 2e6;
-        return number(row, "servers") + (row.has("warned") ? 1e6 : 0);
-    }
-
-    /** Those of the files that it builds on are counted with it; nothing where it has no score yet. */
-    private String lines(String name) {
-        return scores.valueStream()
-                .filter(row -> row.path("name").asString("").equals(name))
-                .map(row -> row.path("code_lines").asString(""))
-                .findFirst()
-                .orElse("");
+    private static String verdict(Score score) {
+        if (score.problem().isEmpty()) {
+            return score.verdict();
+        }
+        return score.verdict() + " (_" + score.problem() + "_)";
     }
 }

@@ -92,7 +92,7 @@ public final class Growth implements RunPicture {
                 solution,
                 row.get("value").asString(),
                 row.get("verdict").stringValue() + (problem.isEmpty() ? "" : " (" + problem + ")"),
-                Figures.number(row.at("/cost/server_msgs_per_op/mean").asDouble(), "%.2f"),
-                slowest.isNumber() ? Figures.number(slowest.asDouble(), "%.0f") : "");
+                Figure.SERVERS.format(row.at("/cost/server_msgs_per_op/mean").asDouble()),
+                slowest.isNumber() ? Figure.MAX.format(slowest.asDouble()) : "");
     }
 }

@@ -95,9 +95,9 @@ public final class Lattice {
                         + " width=\"%1$.0f\" height=\"%2$.0f\">\n<title>The lattice of consistency models</title>\n"
                         + "<rect class=\"paper\" width=\"100%%\" height=\"100%%\"/>\n",
                 width, height);
-        family("transactions alone", LEFT + COLUMN);
-        family("and each client's order", LEFT + 3 * COLUMN);
-        family("and the clock's", LEFT + 4 * COLUMN);
+        family("transactions only", LEFT + COLUMN);
+        family("with session order", LEFT + 3 * COLUMN);
+        family("with real-time order", LEFT + 4 * COLUMN);
         for (var step : steps) {
             var from = places.get(step.weaker);
             var to = places.get(step.stronger);

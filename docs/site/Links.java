@@ -72,14 +72,13 @@ final class Links {
             if (isElsewhere(target) || target.startsWith("#")) continue;
             var resolved = resolve(source, target);
             if (resolved == null)
-                problems.add(place(source, target, target.replace(".html", ".adoc")) + "the link to " + target
-                        + " leads nowhere");
+                problems.add(place(source, target, target.replace(".html", ".adoc")) + "broken link to " + target);
             else link.attr("href", resolved);
         }
         for (var image : page.select("img[src]")) {
             var file = file(source, image.attr("src"));
             if (Files.isRegularFile(root.resolve(file))) images.add(file);
-            else problems.add(place(source, image.attr("src")) + "there is no image " + file);
+            else problems.add(place(source, image.attr("src")) + "image not found: " + file);
             image.attr("src", imageFile(file));
         }
         return problems;
@@ -146,7 +145,7 @@ final class Links {
                 var parts = link.attr("href").split("#", 2);
                 var other = parts[0].isEmpty() ? page : byName.get(parts[0]);
                 if (other != null && other.getElementById(parts[1]) == null)
-                    problems.add(place(entry.source(), "<<" + parts[1], "#" + parts[1]) + "there is no place \""
+                    problems.add(place(entry.source(), "<<" + parts[1], "#" + parts[1]) + "there is no anchor \""
                             + parts[1] + "\" in " + (parts[0].isEmpty() ? "this page" : parts[0]));
             }
         });

@@ -2,6 +2,7 @@ package site;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -11,7 +12,7 @@ import picocli.CommandLine.Spec;
 /** Shows the course as a table. */
 @Command(
         name = "list",
-        description = "Shows the stages: what each asks and teaches, and what was measured of its answer.",
+        description = "List the stages, with the task, the main idea and the measured cost of each solution.",
         exitCodeOnInvalidInput = Book.USAGE,
         usageHelpAutoWidth = true)
 final class ListCommand implements Callable<Integer> {
@@ -23,28 +24,30 @@ final class ListCommand implements Callable<Integer> {
         var out = spec.commandLine().getOut();
         table(Book.root()).lines(Terminal.width(spec)).forEach(out::println);
         out.println();
-        out.println("server, all: messages an operation; ms: a value's median way to all, or a log's worst lag");
-        out.println("./jbang read 3d    the chapter      ./jbang check 3d    judges the answer");
+        out.println("server, all: messages per operation, between servers and in total");
+        out.println("ms: median broadcast latency, or max lag of a log");
+        out.println("Read a chapter with ./jbang read 3d. Test its solution with ./jbang check 3d.");
         out.flush();
         return 0;
     }
 
+    private static List<String> cost(Score score) {
+        Figure time = score.figures().containsKey(Figure.LAG) ? Figure.LAG : Figure.P50;
+        return List.of(score.formatted(Figure.SERVERS), score.formatted(Figure.ALL), score.formatted(time));
+    }
+
     private static TextTable table(Path root) throws IOException {
         var table = new TextTable(List.of(false, false, false, true, true, true));
-        table.add(List.of("stage", "title", "asks, and teaches", "server", "all", "ms"));
+        table.add(List.of("stage", "title", "task and idea", "server", "all", "ms"));
         for (var part : Course.PARTS)
             for (var entry : part.entries()) {
                 if (!entry.isChapter()) continue;
-                var answer = Measured.rows(root, entry.name()).path(0);
-                var time = answer.path("p50").asString(answer.path("lag").asString(""));
-                table.add(List.of(
-                        entry.name(),
-                        Course.fullTitle(entry),
-                        entry.asks(),
-                        answer.path("servers").asString(""),
-                        answer.path("all").asString(""),
-                        time));
-                table.add(List.of("", "", "- " + entry.teaches(), "", "", ""));
+                var row = new ArrayList<>(List.of(entry.name(), Course.fullTitle(entry), entry.asks()));
+                row.addAll(StageScores.read(root, entry.name())
+                        .map(measured -> cost(measured.scores().getFirst()))
+                        .orElse(List.of("", "", "")));
+                table.add(row);
+                table.add(List.of("", "", "Idea: " + entry.teaches(), "", "", ""));
             }
         return table;
     }

@@ -54,10 +54,10 @@ public record Losses(List<String> nodes, List<Row> rows) implements RunPicture {
                 .max(Double::compare)
                 .orElse(1d);
         var chart = new Chart(
-                "Lost updates against the rate",
-                Chart.Axis.logarithmic("transactions a second", rows.stream().mapToDouble(Row::rate)),
+                "Lost updates against the transaction rate",
+                Chart.Axis.logarithmic("transactions per second", rows.stream().mapToDouble(Row::rate)),
                 new Chart.Axis(
-                        "updates lost in a thousand transactions",
+                        "lost updates per 1,000 transactions",
                         "limits: [0.0, " + 1.1 * most + "], expand: [0.02, 0.0]"));
         var mapping = "mapping: {x: 'rate', y: 'lost', color: 'colour'}, size: ";
         var ends = new ArrayList<Point>();
@@ -77,7 +77,7 @@ public record Losses(List<String> nodes, List<Row> rows) implements RunPicture {
     @Override
     public String table() {
         return RunPicture.table(
-                Stream.concat(Stream.of("transactions a second"), nodes.stream())
+                Stream.concat(Stream.of("transactions per second"), nodes.stream())
                         .toList(),
                 rows.stream()
                         .map(row -> Stream.concat(

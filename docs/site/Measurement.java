@@ -7,15 +7,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.SerializationFeature;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Refreshes {@code docs/measured}: scores each chapter's stage and runs each page's {@linkplain Recipe recipes}.
@@ -129,31 +126,6 @@ public final class Measurement {
 
     private void score(Course.Entry chapter) throws IOException {
         checks.run(List.of("score", chapter.name(), "--quick", "--keep"), List.of(), Checks.PASS);
-        measureFigures(chapter);
-    }
-
-    private void measureFigures(Course.Entry chapter) throws IOException {
-        int seeds = 5;
-        var files = new ArrayList<String>();
-        files.add(chapter.answer().toString());
-        try (Stream<Path> variants = Files.list(root.resolve("challenges/variants"))) {
-            variants.map(path -> "challenges/variants/" + path.getFileName())
-                    .filter(path -> path.matches(".*/" + chapter.name() + "-[\\w-]+\\.java"))
-                    .sorted()
-                    .forEach(files::add);
-        }
-        var words = new ArrayList<>(files);
-        words.addAll(List.of("--seeds", String.valueOf(seeds), "--no-story"));
-        JsonNode runs = checks.results(words).get("runs");
-        var rows = new ArrayList<Map<String, Object>>();
-        for (int i = 0; i < files.size(); i++) {
-            rows.add(Figures.row(runs.get(i), files.get(i), Files.readString(root.resolve(files.get(i)))));
-        }
-        var json =
-                JsonMapper.builder().enable(SerializationFeature.INDENT_OUTPUT).build();
-        write(
-                STAGES.resolve(chapter.name() + ".json"),
-                json.writeValueAsString(new Figures(chapter.name(), seeds, rows).document()));
     }
 
     private void follow(Recipe recipe) throws IOException {

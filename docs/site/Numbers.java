@@ -3,169 +3,181 @@ package site;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.IntUnaryOperator;
+import java.util.TreeSet;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import tools.jackson.databind.JsonNode;
+import java.util.stream.Stream;
 
 /**
- * The numbers that a chapter names: what was measured, as {@code {answer-servers}} or {@code {tree4-p50}}; constants of the
- * answer's own code, as {@code {answer-period}}, times in milliseconds; and what follows from them.
- * The book takes them from where they are. A page has them in its head as well, so that a forge shows them too.
+ * Supplies the numbers that pages refer to as AsciiDoc attributes, so that no page holds a typed-in measurement.
+ *
+ * <ul>
+ *   <li>{@code {answer-servers}}, {@code {tree4-p50}}: a {@link Figure} of the chapter's solution or of a variant.
+ *   <li>{@code {answer-batch-interval}}: the constant {@code BATCH_INTERVAL} in that file. Durations are in ms.
+ *   <li>{@code {bound}}: the lower bound on server messages per operation.
+ *   <li>{@code {3d-answer-servers}}: any of these for another stage. This form works on every page.
+ * </ul>
+ *
+ * <p>The site reads the values from the scores and the code. A forge cannot, so {@link #written} also copies them into
+ * the page's header.
  */
 public final class Numbers {
-    private static final String BEGIN = "// numbers: written by ./jbang book --measure, as all to the next comment";
-    private static final String END = "// end of the numbers";
+    private static final String BEGIN = "// numbers: written by ./jbang book --measure; do not edit\n";
+    private static final String END = "// end of the numbers\n";
     private static final Pattern WRITTEN =
-            Pattern.compile("^" + Pattern.quote(BEGIN) + "\n(.*?)^" + END + "\n", Pattern.MULTILINE | Pattern.DOTALL);
+            Pattern.compile("^// numbers: .*?^// end of the numbers\\R", Pattern.MULTILINE | Pattern.DOTALL);
 
-    private static final Pattern NAME = Pattern.compile("^:([\\w-]+):", Pattern.MULTILINE);
+    private static final Pattern DEFINITION = Pattern.compile("^:([\\w-]+):", Pattern.MULTILINE);
+    private static final Pattern REFERENCE = Pattern.compile("\\{([\\w-]+)}");
+    private static final Pattern WITH_STAGE = Pattern.compile("(\\d[a-z]?)-(.+)");
 
-    /** A field with a number, or a time of so many seconds or milliseconds. */
+    /** A field whose initial value is an integer literal, or a duration in seconds or milliseconds. */
     private static final Pattern CONSTANT = Pattern.compile(
-            "^    [\\w ]+ (\\w+?)(?:Millis)? = (?:Duration\\.of(Seconds|Millis)\\()?([\\d_]+)\\)?;", Pattern.MULTILINE);
+            "^ {4}\\w[\\w ]* (\\w+) = (?:Duration\\.of(Seconds|Millis)\\()?(\\d[\\d_]*)L?\\)?;", Pattern.MULTILINE);
 
-    /** How many messages so many nodes of an answer send one another in each of its periods, as the chapter explains. */
-    private static final Map<String, IntUnaryOperator> MESSAGES_A_PERIOD = Map.of(
-            "3d", nodes -> nodes - 1, // the hub to all others
-            "3e", nodes -> 2 * (nodes - 1), // and they to the hub
-            "4", nodes -> 2 * nodes, // each to one, and an acknowledgement
-            "5c", nodes -> 2 * (nodes - 1), // the hub's question to each other, and the answer
-            "6b", nodes -> 2 * nodes, // each that is busy to one other, and an acknowledgement
-            "6c", nodes -> 2 * nodes);
-
-    /** The part of all operations that change a counter: a third are adds, and one of five adds nothing. */
-    private static final double COUNTS = 1 / 3d * 4 / 5;
+    /** An attribute as the page writes it, split into the stage and the name within that stage. */
+    private record Reference(String attribute, String stage, String name) {}
 
     private Numbers() {}
 
-    /** The files that the numbers of a page are from. */
-    static List<Path> sources(Path page) {
-        var answer = Course.answerOf(page);
-        if (answer.isEmpty()) return List.of();
-        var stage = stage(answer.get());
-        return List.of(
-                answer.get(),
-                Measurement.STAGES.resolve(stage + ".json"),
-                scores(stage),
-                scores("5b")); // what was published before 5c's
-    }
-
-    static Path scores(String stage) {
-        return Pictures.SCORES.resolve(stage + ".json");
-    }
-
-    private static String stage(Path answer) {
-        return answer.getFileName().toString().replace(".java", "");
-    }
-
     /**
-     * All that there are for a page, by their names.
+     * Returns the values of the numbers that a page refers to, by attribute name.
      *
-     * @param root the clone's top folder
-     * @throws BrokenBook where the data are of another version
+     * @throws BrokenBook if the scores cannot be read
      */
     public static Map<String, String> of(Path root, Path page) throws IOException {
-        var numbers = new TreeMap<String, String>();
-        var answer = Course.answerOf(page);
-        if (answer.isEmpty()) return numbers;
-        var stage = stage(answer.get());
-        for (var row : Measured.rows(root, stage)) {
-            var name = row.path("name").asString("");
-            for (var figure : row.properties())
-                numbers.put(name + "-" + figure.getKey(), figure.getValue().asString());
-            if (row.path("fails").asString("").equals("lost")) lost(name, row, numbers);
+        var byStage = new HashMap<String, Map<String, String>>();
+        for (String stage : stages(root, page)) {
+            byStage.put(stage, ofStage(root, stage));
         }
-        constants(root, answer.get(), numbers);
-        if (Files.exists(root.resolve(scores(stage)))) {
-            var run = OfficialRun.of(root, stage);
-            if (run.bound() > 0) put(numbers, "bound", "%.2f", run.bound());
-            if (run.arguments().contains("--latency")) hubBounds(run, numbers);
-            paced(stage, run, numbers);
-            if (stage.equals("4")) put(numbers, "store-bound", "%.2f", 2 * COUNTS); // a write and its answer
-            if (stage.equals("5c"))
-                put(numbers, "cache-saved", "%.0f", 100 * (1 - published(root, "5c") / published(root, "5b")));
+        var numbers = new TreeMap<String, String>();
+        for (Reference reference : references(root, page)) {
+            String value = byStage.get(reference.stage).get(reference.name);
+            if (value != null) {
+                numbers.put(reference.attribute, value);
+            }
         }
         return numbers;
     }
 
-    private static void put(Map<String, String> numbers, String name, String format, double value) {
-        numbers.put(name, Figures.number(value, format));
-    }
-
-    /** About how many values there were, and one of how many an answer lost. */
-    private static void lost(String name, JsonNode row, Map<String, String> numbers) {
-        double values =
-                OfficialRun.BROADCASTS * Double.parseDouble(row.path("ops").asString());
-        put(numbers, name + "-values", "%.0f", 100 * Math.rint(values / 100));
-        put(
-                numbers,
-                name + "-one-in",
-                "%.0f",
-                values / Double.parseDouble(row.path("cases").asString()));
-    }
-
-    private static void constants(Path root, Path answer, Map<String, String> numbers) throws IOException {
-        var file = root.resolve(answer);
-        var measured = Set.copyOf(numbers.keySet());
-        for (var constant : CONSTANT.matcher(Files.readString(file)).results().toList()) {
-            var name = "answer-" + constant.group(1).toLowerCase(Locale.ROOT);
-            if (measured.contains(name))
-                throw new BrokenBook(List.of(answer + ":" + Press.lineWith(constant.group(), file) + ": {" + name
-                        + "} is measured, and this constant would take its place: give it another name"));
-            long value = Long.parseLong(constant.group(3).replace("_", ""));
-            numbers.put(name, String.valueOf("Seconds".equals(constant.group(2)) ? 1000 * value : value));
+    /** Returns the files that a page's numbers come from, relative to the repository. */
+    static List<Path> sources(Path root, Path page) throws IOException {
+        var sources = new ArrayList<Path>();
+        for (String stage : stages(root, page)) {
+            sources.add(StageScores.file(stage));
+            sources.addAll(solutions(root, stage));
         }
+        return sources;
     }
 
-    /** With a hub: what it says at least, what the others say if each value sets out at once, and the least of both together. */
-    private static void hubBounds(OfficialRun run, Map<String, String> numbers) {
-        put(numbers, "hub-says", "%.2f", run.hubSays());
-        put(numbers, "leaves-say", "%.2f", run.leavesSay());
-        put(numbers, "hub-bound", "%.2f", 2 * run.hubSays());
+    private static Optional<String> ownStage(Path page) {
+        return Course.answerOf(page).map(Numbers::withoutExtension);
     }
 
-    /** What an answer that speaks once a period sends in a second, and for an operation. */
-    private static void paced(String stage, OfficialRun run, Map<String, String> numbers) {
-        var messages = MESSAGES_A_PERIOD.get(stage);
-        var period = numbers.get("answer-period");
-        if (messages == null || period == null) return;
-        double aSecond = messages.applyAsInt(run.argument("--node-count")) * 1000 / Double.parseDouble(period);
-        put(numbers, "paced-a-second", "%.0f", aSecond);
-        put(numbers, "paced-servers", "%.2f", aSecond / run.argument("--rate"));
+    private static Set<String> stages(Path root, Path page) throws IOException {
+        var stages = new TreeSet<String>();
+        ownStage(page).ifPresent(stages::add);
+        references(root, page).forEach(reference -> stages.add(reference.stage));
+        return stages;
     }
 
-    /** All messages an operation, as the author of an answer has published them. */
-    private static double published(Path root, String stage) throws IOException {
-        return Measured.read(root.resolve(scores(stage)), "/stages/0/published/0/all_msgs_per_op")
-                .doubleValue();
+    private static List<Reference> references(Path root, Path page) throws IOException {
+        var references = new ArrayList<Reference>();
+        String text = Files.readString(root.resolve(page));
+        for (MatchResult found : REFERENCE.matcher(text).results().toList()) {
+            String attribute = found.group(1);
+            Matcher withStage = WITH_STAGE.matcher(attribute);
+            if (withStage.matches()) {
+                references.add(new Reference(attribute, withStage.group(1), withStage.group(2)));
+            } else {
+                ownStage(page).ifPresent(stage -> references.add(new Reference(attribute, stage, attribute)));
+            }
+        }
+        return references;
     }
 
-    /** For Asciidoctor: what the page's head has and is no number any more is taken from it, and so is told as missing. */
-    static Map<String, Object> attributes(Path root, Path page) throws IOException {
-        var attributes = new TreeMap<String, Object>();
-        var written = WRITTEN.matcher(Files.readString(root.resolve(page)));
-        if (written.find())
-            NAME.matcher(written.group(1)).results().forEach(name -> attributes.put(name.group(1), null));
+    /** Measured figures come last, so that a constant named {@code MAX} cannot replace {@code {answer-max}}. */
+    private static Map<String, String> ofStage(Path root, String stage) throws IOException {
+        var numbers = new HashMap<String, String>();
+        for (Path solution : solutions(root, stage)) {
+            String prefix = Score.nameOf(withoutExtension(solution)) + "-";
+            String code = Files.readString(root.resolve(solution));
+            CONSTANT.matcher(code).results().forEach(constant -> {
+                long value = Long.parseLong(constant.group(3).replace("_", ""));
+                long factor = "Seconds".equals(constant.group(2)) ? 1000 : 1;
+                numbers.put(prefix + kebabCase(constant.group(1)), String.valueOf(factor * value));
+            });
+        }
+        StageScores.read(root, stage).ifPresent(measured -> {
+            for (Score score : measured.scores()) {
+                for (Figure figure : score.figures().keySet()) {
+                    numbers.put(score.name() + "-" + figure.key(), score.formatted(figure));
+                }
+            }
+            if (measured.bound() > 0) {
+                numbers.put("bound", Figure.SERVERS.format(measured.bound()));
+            }
+        });
+        return numbers;
+    }
+
+    /** Returns the stage's solution and its variants, relative to the repository. */
+    private static List<Path> solutions(Path root, String stage) throws IOException {
+        var solutions = new ArrayList<Path>();
+        for (Path folder : List.of(Path.of("challenges"), Path.of("challenges", "variants"))) {
+            if (!Files.isDirectory(root.resolve(folder))) {
+                continue;
+            }
+            try (Stream<Path> files = Files.list(root.resolve(folder))) {
+                files.map(Path::getFileName)
+                        .filter(name -> name.toString().matches(stage + "(-[\\w-]+)?\\.java"))
+                        .sorted()
+                        .forEach(name -> solutions.add(folder.resolve(name)));
+            }
+        }
+        return solutions;
+    }
+
+    private static String withoutExtension(Path javaFile) {
+        return javaFile.getFileName().toString().replace(".java", "");
+    }
+
+    private static String kebabCase(String identifier) {
+        return identifier.replaceAll("_|(?<=\\p{Lower})(?=\\p{Upper})", "-").toLowerCase(Locale.ROOT);
+    }
+
+    /**
+     * Returns the attributes to pass to Asciidoctor. They override the copies in the header. A copy whose source is
+     * gone maps to null, which unsets it, so the page reports a missing attribute instead of showing a stale value.
+     */
+    static Map<String, String> attributes(Path root, Path page) throws IOException {
+        var attributes = new TreeMap<String, String>();
+        Matcher written = WRITTEN.matcher(Files.readString(root.resolve(page)));
+        if (written.find()) {
+            DEFINITION.matcher(written.group()).results().forEach(name -> attributes.put(name.group(1), null));
+        }
         attributes.putAll(of(root, page));
         return attributes;
     }
 
-    /** A chapter with the numbers that it names in its head, in place of those that were there. */
-    public static String written(String chapter, Map<String, String> numbers) {
-        var text = WRITTEN.matcher(chapter).replaceFirst("");
-        var head = new StringBuilder(BEGIN).append('\n');
-        numbers.forEach((name, value) -> {
-            if (text.contains("{" + name + "}"))
-                head.append(':').append(name).append(": ").append(value).append('\n');
-        });
-        if (head.indexOf("\n:") < 0) return text;
-        head.append(END).append('\n');
-        int title = text.indexOf('\n') + 1;
-        return text.substring(0, title) + head + text.substring(title);
+    /** Returns the page's text with these numbers below its title, replacing the ones that were there. */
+    public static String written(String page, Map<String, String> numbers) {
+        String text = WRITTEN.matcher(page).replaceFirst("");
+        if (numbers.isEmpty()) {
+            return text;
+        }
+        var header = new StringBuilder(BEGIN);
+        numbers.forEach((name, value) -> header.append(":%s: %s\n".formatted(name, value)));
+        int afterTitle = text.indexOf('\n') + 1;
+        return text.substring(0, afterTitle) + header + END + text.substring(afterTitle);
     }
 }

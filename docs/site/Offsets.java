@@ -50,8 +50,8 @@ public final class Offsets implements RunPicture {
     @Override
     public String svg() {
         var chart = new Chart(
-                "A log and its readers",
-                new Chart.Axis("time, s", "limits: [0.0, " + seconds + ".0], expand: [0.0, 0.0]"),
+                "A log and its consumers",
+                new Chart.Axis("time (s)", "limits: [0.0, " + seconds + ".0], expand: [0.0, 0.0]"),
                 new Chart.Axis(
                         "next offset", "limits: [0.0, " + 1.1 * log.getLast().offset + "], expand: [0.02, 0.0]"));
         var mapping = "mapping: {x: 'second', y: 'offset', color: 'colour'}, size: ";
@@ -67,7 +67,7 @@ public final class Offsets implements RunPicture {
     }
 
     private Stream<String> names() {
-        return IntStream.rangeClosed(1, readers.size()).mapToObj(number -> "reader " + number);
+        return IntStream.rangeClosed(1, readers.size()).mapToObj(number -> "consumer " + number);
     }
 
     @Override

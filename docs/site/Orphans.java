@@ -22,7 +22,7 @@ public final class Orphans {
         for (Course.Entry page : Course.written(root)) {
             used.add(page.source());
             used.addAll(referencedBy(root, page.source()));
-            used.addAll(Numbers.sources(page.source()));
+            used.addAll(Numbers.sources(root, page.source()));
         }
         if (Files.exists(root.resolve(README))) {
             used.addAll(referencedBy(root, README));

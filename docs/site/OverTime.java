@@ -49,10 +49,11 @@ public final class OverTime implements RunPicture {
     public String svg() {
         int most = answered.values().stream().flatMapToInt(IntStream::of).max().orElse(1);
         var chart = new Chart(
-                "Operations answered in each second of a run of " + stage,
-                new Chart.Axis("time, s", "limits: [0.0, " + MOST_SECONDS + ".0], expand: [0.0, 0.0]"),
+                "Successful operations per second in a run of " + stage,
+                new Chart.Axis("time (s)", "limits: [0.0, " + MOST_SECONDS + ".0], expand: [0.0, 0.0]"),
                 new Chart.Axis(
-                        "operations answered in a second", "limits: [0.0, " + 1.1 * most + "], expand: [0.0, 0.0]"));
+                        "successful operations per second (shaded: partitions)",
+                        "limits: [0.0, " + 1.1 * most + "], expand: [0.0, 0.0]"));
         chart.add(
                 "geom: 'rect', mapping: {xmin: 'begin', xmax: 'end'}, ymin: 0.0, ymax: " + 1.1 * most
                         + ", fill: '--fault', alpha: 0.1, size: 0.0",
@@ -78,7 +79,7 @@ public final class OverTime implements RunPicture {
                         .toList(),
                 IntStream.range(0, MOST_SECONDS)
                         .mapToObj(second -> Stream.concat(
-                                        Stream.of(second + 1, isCut(second) ? "cut" : "whole"),
+                                        Stream.of(second + 1, isCut(second) ? "partitioned" : "connected"),
                                         answered.values().stream().map(counts -> counts[second]))
                                 .toList()));
     }

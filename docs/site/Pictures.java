@@ -3,84 +3,94 @@ package site;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import tools.jackson.databind.JsonNode;
 
-/** The pictures and tables that take no run: they are drawn from what was measured, and the lattice from its page. */
+/** Draws the tables and pictures that need no run: those made from stored scores, and the lattice of models. */
 public final class Pictures {
-    /** The colours of the book, and how pictures look. */
-    static final String STYLE = "docs/theme/pictures.css";
-
-    /** Where {@code score --keep} leaves its data. */
-    static final Path SCORES = Path.of("docs", "measured", "score");
-
-    private static final String END = "(<style>[^<]*</style>\n)?</svg>\\s*$";
+    private static final Path DOCS = Path.of("docs");
+    private static final Path STYLE = DOCS.resolve("theme/pictures.css");
+    private static final Pattern END = Pattern.compile("(<style>[^<]*</style>\\s*)?</svg>\\s*$");
 
     private final Path root;
 
-    /** @param root the clone's top folder */
+    /** @param root the repository's top folder */
     public Pictures(Path root) {
         this.root = root;
     }
 
+    /**
+     * Writes everything, and embeds the style sheet in every picture.
+     *
+     * @throws BrokenBook if some chapters lack their scores; the others have still been drawn
+     */
     void draw() throws IOException {
-        for (var picture : drawn().entrySet()) Files.writeString(root.resolve(picture.getKey()), picture.getValue());
-        for (var folder : List.of(Measurement.STAGES, Measurement.FAILURES, Path.of("docs/images"))) dress(folder);
-    }
-
-    /** They as the data of now have them, pictures without their style, by the files that they belong to. */
-    public Map<Path, String> drawn() throws IOException {
-        var docs = Path.of("docs");
-        var lattice = new Lattice(Files.readString(root.resolve(docs).resolve(Lattice.PAGE + ".adoc")));
-        var pictures = new TreeMap<>(Map.of(docs.resolve(Lattice.PICTURE), lattice.svg()));
-        for (var figures : files(Measurement.STAGES, ".json")) {
-            var stage = figures.getFileName().toString().replace(".json", "");
-            pictures.putAll(plots(stage));
-            var table =
-                    new FigureTable(stage, read(Measurement.STAGES, stage, ""), read(SCORES, stage, "/stages/0/rows"));
-            pictures.put(Measurement.STAGES.resolve(stage + ".adoc"), table.adoc());
+        var problems = new ArrayList<String>();
+        for (Course.Entry page : Course.written(root)) {
+            try {
+                for (Map.Entry<Path, String> file : drawn(page).entrySet()) {
+                    Files.writeString(root.resolve(file.getKey()), file.getValue());
+                }
+            } catch (BrokenBook e) {
+                problems.addAll(e.problems());
+            }
         }
-        return pictures;
+        embedStyle();
+        if (!problems.isEmpty()) {
+            throw new BrokenBook(problems);
+        }
     }
 
-    /** The plots that the stage's chapter shows: each says something of some stages only. */
-    private Map<Path, String> plots(String stage) throws IOException {
-        var chapter = Files.readString(root.resolve("challenges").resolve(stage + ".adoc"));
-        var plot = new Plot(stage, read(Measurement.STAGES, stage, "/rows"));
-        var survival = new Survival(stage, read(SCORES, stage, "/stages/0/rows"));
-        Map<String, Supplier<String>> known = Map.of(
+    /** Returns the contents of the derived files that a page shows, without the style sheet, by their paths. */
+    public Map<Path, String> drawn(Course.Entry page) throws IOException {
+        String text = Files.readString(root.resolve(page.source()));
+        if (page.name().equals(Lattice.PAGE)) {
+            return Map.of(DOCS.resolve(Lattice.PICTURE), new Lattice(text).svg());
+        }
+        if (!page.isChapter()) {
+            return Map.of();
+        }
+        String stage = page.name();
+        StageScores compared = StageScores.read(root, stage)
+                .orElseThrow(() -> new BrokenBook(
+                        List.of("stage " + stage + " has no scores yet: run ./jbang book --measure " + stage)))
+                .only(StageScores.comparedIn(text));
+        var plot = new Plot(stage, compared.scores());
+        String table = new FigureTable(root, compared).adoc();
+        Map<String, Supplier<String>> bySuffix = Map.of(
+                ".adoc", () -> table,
                 ".svg", plot::front,
                 "-durations.svg", plot::durations,
                 "-messages.svg", plot::messages,
-                "-survival.svg", survival::svg);
-        var plots = new TreeMap<Path, String>();
-        for (var each : known.entrySet()) {
-            var name = stage + each.getKey();
-            if (chapter.contains("/" + name + "["))
-                plots.put(Measurement.STAGES.resolve(name), each.getValue().get());
+                "-survival.svg", new Survival(stage, compared.scores())::svg);
+        Set<Path> shown = Orphans.referencedBy(root, page.source());
+        var files = new TreeMap<Path, String>();
+        bySuffix.forEach((suffix, content) -> {
+            Path file = Measurement.STAGES.resolve(stage + suffix);
+            if (shown.contains(file)) {
+                files.put(file, content.get());
+            }
+        });
+        return files;
+    }
+
+    /** A forge shows each picture by itself, without the site's style sheets. */
+    private void embedStyle() throws IOException {
+        String end = "<style>\n" + Files.readString(root.resolve(STYLE)) + "</style>\n</svg>\n";
+        List<Path> pictures;
+        try (Stream<Path> files = Files.walk(root.resolve(DOCS))) {
+            pictures = files.filter(file -> file.toString().endsWith(".svg")).toList();
         }
-        return plots;
-    }
-
-    private JsonNode read(Path folder, String name, String place) throws IOException {
-        return Measured.read(root.resolve(folder).resolve(name + ".json"), place);
-    }
-
-    /** On a forge a picture stands by itself, so each has the style in it. */
-    private void dress(Path folder) throws IOException {
-        var end = "<style>\n" + Files.readString(root.resolve(STYLE)) + "</style>\n</svg>\n";
-        for (var picture : files(folder, ".svg"))
-            Files.writeString(picture, Files.readString(picture).replaceFirst(END, Matcher.quoteReplacement(end)));
-    }
-
-    private List<Path> files(Path folder, String ending) throws IOException {
-        try (Stream<Path> files = Files.list(root.resolve(folder))) {
-            return files.filter(file -> file.toString().endsWith(ending)).toList();
+        for (Path picture : pictures) {
+            String svg = Files.readString(picture);
+            Files.writeString(picture, END.matcher(svg).replaceFirst(Matcher.quoteReplacement(end)));
         }
     }
 }

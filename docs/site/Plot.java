@@ -3,14 +3,14 @@ package site;
 import com.fasterxml.jackson.annotation.JsonValue;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.DoubleStream;
-import tools.jackson.databind.JsonNode;
 
 /** Answers to a stage by what they cost and how long they take; the table has the same figures for who cannot see it. */
 public final class Plot {
     private static final double LEAST_MILLIS = 1;
     private static final double LEAST_MESSAGES = 0.001;
-    private static final String MESSAGES = "messages between servers an operation";
+    private static final String MESSAGES = "server messages per operation";
 
     /** What an answer is to the reader, which its colour tells. */
     private enum Kind {
@@ -52,25 +52,23 @@ public final class Plot {
     private final boolean isOfLogs;
     private final List<Answer> answers;
 
-    /** @param rows as {@link Figures} has them */
-    public Plot(String stage, JsonNode rows) {
+    public Plot(String stage, List<Score> scores) {
         this.stage = stage;
-        this.isOfLogs = rows.valueStream().anyMatch(row -> row.has("lag"));
-        var time = isOfLogs ? "lag" : "p50";
-        this.answers = rows.valueStream().map(row -> answer(row, time)).toList();
+        this.isOfLogs = scores.stream().anyMatch(score -> score.figures().containsKey(Figure.LAG));
+        Figure time = isOfLogs ? Figure.LAG : Figure.P50;
+        this.answers = scores.stream().map(score -> answer(score, time)).toList();
     }
 
-    private static Answer answer(JsonNode row, String time) {
-        var name = row.get("name").stringValue();
-        boolean isOurs = name.equals("answer");
-        boolean isRight = row.get("verdict").stringValue().equals("pass") && !row.has("warned");
+    private static Answer answer(Score score, Figure time) {
+        Map<Figure, Double> figures = score.figures();
+        Kind ofVariant = score.isCorrect() ? Kind.RIGHT : Kind.WRONG;
         return new Answer(
-                isOurs ? "the answer" : name,
-                isOurs ? Kind.OURS : isRight ? Kind.RIGHT : Kind.WRONG,
-                row.has(time) ? Math.max(LEAST_MILLIS, row.get(time).asDouble()) : Double.NaN,
-                row.path("p95").asDouble(LEAST_MILLIS),
-                row.path("max").asDouble(LEAST_MILLIS),
-                Math.max(LEAST_MESSAGES, row.get("servers").asDouble()));
+                score.label(),
+                score.isAnswer() ? Kind.OURS : ofVariant,
+                Math.max(LEAST_MILLIS, figures.getOrDefault(time, Double.NaN)),
+                Math.max(LEAST_MILLIS, figures.getOrDefault(Figure.P95, 0d)),
+                Math.max(LEAST_MILLIS, figures.getOrDefault(Figure.MAX, 0d)),
+                Math.max(LEAST_MESSAGES, figures.get(Figure.SERVERS)));
     }
 
     private static List<String> names(List<Answer> answers) {
@@ -79,14 +77,14 @@ public final class Plot {
 
     /** Messages against time. The line is the Pareto front: right answers beat whatever is above it. */
     public String front() {
-        var time = isOfLogs ? "worst lag" : "median latency";
+        var time = isOfLogs ? "max lag" : "median latency";
         var timed = answers.stream()
                 .filter(Answer::isTimed)
                 .sorted(Comparator.comparing(Answer::isOurs)) // what comes last is on top
                 .toList();
         var chart = new Chart(
-                "Answers to " + stage + ": messages against " + time,
-                Chart.Axis.logarithmic(time + ", ms", timed.stream().mapToDouble(Answer::millis)),
+                "Solutions to " + stage + ": messages against " + time,
+                Chart.Axis.logarithmic(time + " (ms)", timed.stream().mapToDouble(Answer::millis)),
                 Chart.Axis.logarithmic(MESSAGES, timed.stream().mapToDouble(Answer::messages)));
         var front = timed.stream()
                 .filter(answer -> answer.isRight() && timed.stream().noneMatch(answer::isBeatenBy))
@@ -105,8 +103,8 @@ public final class Plot {
                 .toList();
         var times = slowestFirst.stream().flatMapToDouble(answer -> DoubleStream.of(answer.millis, answer.slowest));
         var chart = new Chart(
-                "Answers to " + stage + ": how long values take",
-                Chart.Axis.logarithmic("median, 95 % and slowest, ms", times),
+                "Solutions to " + stage + ": latency",
+                Chart.Axis.logarithmic("latency (ms): dot = median, thick line = p95, thin line = max", times),
                 new Chart.Axis("", "breaks: []"));
         var line = "geom: 'segment', mapping: {x: 'millis', xend: '%s', y: 'name', yend: 'name', color: 'kind'}, size:"
                 + " %s";
@@ -124,7 +122,7 @@ public final class Plot {
                 .sorted(Comparator.comparingDouble(Answer::messages).reversed())
                 .toList();
         var chart = new Chart(
-                "Answers to " + stage + ": messages",
+                "Solutions to " + stage + ": messages per operation",
                 Chart.Axis.logarithmic(MESSAGES, dearestFirst.stream().mapToDouble(Answer::messages)),
                 new Chart.Axis("", "breaks: []"));
         chart.add("geom: 'point', mapping: {x: 'messages', y: 'name', color: 'kind'}, size: 3.5", dearestFirst);

@@ -48,8 +48,8 @@ public final class Press implements AutoCloseable {
             return Asciidoctor.Factory.create();
         } catch (ServiceConfigurationError e) {
             if (!System.getProperty("java.class.path").matches(".*[#!].*")) throw e;
-            throw new BrokenBook(List.of("Asciidoctor does not start where a folder's name has a # or a ! in it:"
-                    + " move this clone, or rename the folder"));
+            throw new BrokenBook(List.of("Asciidoctor cannot start from a path that contains # or !:"
+                    + " move the repository or rename the folder"));
         }
     }
 
@@ -97,10 +97,10 @@ public final class Press implements AutoCloseable {
         for (var picture : body.select("svg[width], img[width]"))
             if (!picture.attr("width").matches("[\\d.]+(%|px)?"))
                 problems.add(source + ":" + lineWith(picture.attr("width"), file)
-                        + ": put the words of a picture in quotes: after a comma comes its width");
+                        + ": put the image's alt text in quotes, or what follows a comma is read as its width");
         var heading = body.selectFirst("h1");
-        if (heading == null) problems.add(source + ":1: a page begins with its title, \"= ...\"");
-        return new Sheet(heading == null ? "" : heading.text(), body, problems, material(source, file));
+        if (heading == null) problems.add(source + ":1: the page has no title: begin it with \"= Title\"");
+        return new Sheet(heading == null ? "" : heading.text(), body, problems, material(root, source, file));
     }
 
     private static void requireText(Path source, Path file) throws IOException {
@@ -108,7 +108,8 @@ public final class Press implements AutoCloseable {
             Files.readString(file);
         } catch (CharacterCodingException e) {
             int line = lineWith(StandardCharsets.UTF_8.newDecoder().replacement(), file);
-            throw new BrokenBook(List.of(source + ":" + line + ": this is not text in UTF-8: save the file as such"));
+            throw new BrokenBook(
+                    List.of(source + ":" + line + ": this line is not valid UTF-8: save the file as UTF-8"));
         }
     }
 
@@ -120,9 +121,9 @@ public final class Press implements AutoCloseable {
         }
     }
 
-    private List<Path> material(Path source, Path file) throws IOException {
+    private List<Path> material(Path root, Path source, Path file) throws IOException {
         var material = new ArrayList<>(List.of(source));
-        material.addAll(Numbers.sources(source));
+        material.addAll(Numbers.sources(root, source));
         material.addAll(images(source, Files.readString(file)));
         for (var target : sources.targets())
             material.add(source.resolveSibling(target).normalize());

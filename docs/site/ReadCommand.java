@@ -11,14 +11,14 @@ import picocli.CommandLine.Spec;
 /** Shows a page of the book on the terminal. */
 @Command(
         name = "read",
-        description = "Shows a chapter (5c), or another page (setup), on the terminal.",
+        description = "Show a chapter or another page of the course in the terminal.",
         exitCodeOnInvalidInput = Book.USAGE,
         usageHelpAutoWidth = true)
 final class ReadCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;
 
-    @Parameters(paramLabel = "PAGE", description = "Its name; ./jbang list has the stages.")
+    @Parameters(paramLabel = "PAGE", description = "A stage (5c) or a page (setup). ./jbang list shows the stages.")
     private String name;
 
     @Override

@@ -45,10 +45,10 @@ public final class Reads implements RunPicture {
     public String svg() {
         var last = seconds.getLast();
         var chart = new Chart(
-                "Values that reads have carried",
-                new Chart.Axis("time, s", "limits: [0.0, " + last.second + ".0], expand: [0.0, 0.0]"),
+                "Values returned by reads",
+                new Chart.Axis("time (s)", "limits: [0.0, " + last.second + ".0], expand: [0.0, 0.0]"),
                 new Chart.Axis(
-                        "values in the answers to all reads so far",
+                        "values returned by all reads so far",
                         "limits: [0.0, " + 1.1 * last.carried + "], expand: [0.0, 0.0]"));
         var all = seconds.stream()
                 .map(each -> new Point(each.second, each.carried, "--link"))
@@ -60,13 +60,13 @@ public final class Reads implements RunPicture {
         chart.add("geom: 'line', " + mapping + 1.2, all);
         chart.add("geom: 'line', " + mapping + 0.8, fresh);
         chart.add("geom: 'point', " + mapping + 3.0, List.of(all.getLast(), fresh.getLast()));
-        return chart.svg(List.of("all", "new ones"));
+        return chart.svg(List.of("all values", "new values"));
     }
 
     @Override
     public String table() {
         return RunPicture.table(
-                List.of("second", "values broadcast", "values in all reads", "new to the reader"),
+                List.of("second", "values broadcast", "values returned by reads", "new to the client"),
                 seconds.stream().map(each -> List.of(each.second, each.broadcast, each.carried, each.fresh)));
     }
 }

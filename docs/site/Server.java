@@ -74,7 +74,8 @@ public final class Server implements AutoCloseable {
         try {
             http = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), 0);
         } catch (BindException e) {
-            throw new Book.Refusal("port " + port + " cannot be had (" + e.getMessage() + "); name another by --port");
+            throw new Book.Refusal(
+                    "cannot listen on port " + port + " (" + e.getMessage() + "); choose another with --port");
         }
         http.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
         http.createContext("/", this::answer);

@@ -64,7 +64,7 @@ public final class Site {
             shown.addAll(sheet.material());
             pages.put(entry, template.page(entry, sheet));
         }
-        if (pages.isEmpty()) throw new BrokenBook(List.of(root + ": there is no chapter"));
+        if (pages.isEmpty()) throw new BrokenBook(List.of(root + ": no pages found; run this in the repository"));
         var links = new Links(root, pages);
         problems.addAll(links.resolve());
         var files = new TreeMap<String, byte[]>();
@@ -134,7 +134,7 @@ public final class Site {
                         .filter(file -> file.toString().matches(".*\\.(svg|png|jpe?g|gif|webp|avif|txt)"))
                         .filter(file -> !shown.contains(file))
                         .sorted()
-                        .forEach(file -> problems.add(file + ":1: no page shows it"));
+                        .forEach(file -> problems.add(file + ":1: no page shows this file: use it or delete it"));
             }
         return problems;
     }

@@ -23,14 +23,13 @@ public final class SiteFolder {
         if (Files.exists(folder) && !Files.isDirectory(folder))
             throw new Book.Refusal("--out " + folder + " is a file; name a folder");
         if (Files.exists(folder) && !isEmpty(folder) && !Files.exists(folder.resolve(MARKER)))
-            throw new Book.Refusal(
-                    "--out " + folder + " has files that are not ours; name a new folder or an empty one");
+            throw new Book.Refusal("--out " + folder + " already contains other files; name a new or empty folder");
         try {
             Files.createDirectories(folder);
         } catch (IOException e) {
-            throw new Book.Refusal("--out " + folder + " cannot be made: " + e.getMessage());
+            throw new Book.Refusal("--out " + folder + " cannot be created: " + e.getMessage());
         }
-        if (!Files.isWritable(folder)) throw new Book.Refusal("--out " + folder + " cannot be written to");
+        if (!Files.isWritable(folder)) throw new Book.Refusal("--out " + folder + " is not writable");
         return new SiteFolder(folder);
     }
 

@@ -59,9 +59,11 @@ public record Sizes(Map<String, Transcript> runs, int seconds) implements RunPic
                 .max()
                 .orElse(1);
         var chart = new Chart(
-                "The longest message between nodes in each second",
-                new Chart.Axis("time, s", "limits: [0.0, " + seconds + ".0], expand: [0.0, 0.0]"),
-                new Chart.Axis("characters in it", "limits: [0.0, " + 1.1 * most + "], expand: [0.0, 0.0]"));
+                "The largest server message in each second",
+                new Chart.Axis("time (s)", "limits: [0.0, " + seconds + ".0], expand: [0.0, 0.0]"),
+                new Chart.Axis(
+                        "largest server message (characters)",
+                        "limits: [0.0, " + 1.1 * most + "], expand: [0.0, 0.0]"));
         var mapping = "mapping: {x: 'second', y: 'characters', color: 'colour'}, size: ";
         for (var line : points) chart.add("geom: 'line', " + mapping + (line == points.getFirst() ? 1.2 : 0.8), line);
         chart.add(
@@ -72,7 +74,7 @@ public record Sizes(Map<String, Transcript> runs, int seconds) implements RunPic
 
     @Override
     public String table() {
-        var heads = Stream.concat(Stream.of("second"), runs.keySet().stream().map(node -> node + ", characters"));
+        var heads = Stream.concat(Stream.of("second"), runs.keySet().stream().map(node -> node + " (characters)"));
         var rows = IntStream.range(0, seconds)
                 .mapToObj(second -> Stream.concat(
                                 Stream.of(second + 1), runs.values().stream().map(run -> longest(run, second)))

@@ -51,7 +51,7 @@ public final class SourceIncludes extends IncludeProcessor {
         var file = page.resolveSibling(target).normalize();
         var place = relative(page) + ":" + (reader.getLineNumber() - 1) + ": ";
         if (!Set.of("tag").containsAll(attributes.keySet())) {
-            problems.add(place + "code is included whole or by one tag=, and not by " + attributes);
+            problems.add(place + "include a whole file or one tag=; not supported: " + attributes);
             return;
         }
         try {
@@ -60,10 +60,10 @@ public final class SourceIncludes extends IncludeProcessor {
             int begin = tag == null ? 0 : lines.indexOf(withTag(lines, "// tag::" + tag + "[]")) + 1;
             int end = tag == null ? lines.size() : lines.indexOf(withTag(lines, "// end::" + tag + "[]"));
             if (tag != null && (begin == 0 || end < begin))
-                problems.add(place + "there is no whole tag \"" + tag + "\" in " + relative(file));
+                problems.add(place + "tag \"" + tag + "\" is missing or not closed in " + relative(file));
             else reader.pushInclude(excerpt(file, lines, begin, end), target, target, begin + 1, attributes);
         } catch (IOException e) {
-            problems.add(place + "there is no " + relative(file));
+            problems.add(place + "file not found: " + relative(file));
         }
     }
 

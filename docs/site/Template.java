@@ -23,17 +23,17 @@ final class Template {
         <script src="book.js" defer></script>
         </head>
         <body>
-        <a class="skip" href="#text">To the text</a>
+        <a class="skip" href="#text">Skip to the content</a>
         <header>
         <a class="home">Gossip Glomers<span> in Java</span></a>
         <div role="search" hidden>
-        <input type="search" aria-label="Search the course" aria-keyshortcuts="/" placeholder="Search: /" autocomplete="off">
+        <input type="search" aria-label="Search the course" aria-keyshortcuts="/" placeholder="Search (press /)" autocomplete="off">
         <div class="found" hidden><p role="status"></p><ol></ol></div>
         </div>
-        <a class="to-map" href="#map">Map</a>
+        <a class="to-map" href="#map">Contents</a>
         </header>
         <main id="text"></main>
-        <nav id="map" aria-label="Map of the course"></nav>
+        <nav id="map" aria-label="Contents"></nav>
         </body>
         </html>
         """;
@@ -92,7 +92,7 @@ final class Template {
         boolean isWritten = written.contains(entry);
         var link = item.appendElement("a").attr("href", "/" + (isWritten ? entry.source() : entry.answer()));
         if (isHere) link.attr("aria-current", "page");
-        if (!isWritten) link.addClass("unwritten").attr("title", "No chapter yet: its answer");
+        if (!isWritten) link.addClass("unwritten").attr("title", "No chapter yet; this link shows the solution");
         else if (entry.isChapter()) link.attr("title", entry.asks());
         if (entry.isChapter()) link.appendElement("b").text(entry.name());
         link.appendElement("span").text(entry.title());
@@ -108,14 +108,14 @@ final class Template {
         var prose = sheet.body().clone();
         prose.select("pre, table, svg").remove();
         long minutes = Math.max(1, Math.round((double) prose.text().split("\\s+").length / WORDS_A_MINUTE));
-        facts.appendElement("span").text(minutes == 1 ? "1 minute" : minutes + " minutes");
+        facts.appendElement("span").text(minutes + " min read");
         return facts;
     }
 
     private Element ways(Course.Entry entry) {
         var ways = new Element("p").addClass("ways");
         int place = written.indexOf(entry);
-        if (place > 0) way(ways, "prev", "Before", written.get(place - 1));
+        if (place > 0) way(ways, "prev", "Previous", written.get(place - 1));
         if (place + 1 < written.size()) way(ways, "next", "Next", written.get(place + 1));
         return ways;
     }

@@ -55,6 +55,7 @@ public final class TerminalPage {
 
     private void block(Element block, String indent) {
         if (block.hasClass("imageblock")) picture(block, indent);
+        else if (block.hasClass("solution-begins")) solutionNotice(block);
         else
             switch (block.tagName()) {
                 case "h1", "h2", "h3", "h4" -> heading(block);
@@ -69,6 +70,14 @@ public final class TerminalPage {
                     else blocks(block, indent);
                 }
             }
+    }
+
+    private void solutionNotice(Element notice) {
+        String rule = "~".repeat(Math.min(WIDEST_PROSE, width));
+        begin();
+        lines.add(rule);
+        lines.addAll(Words.wrap(styled(BOLD, notice.text()), rule.length()));
+        lines.add(rule);
     }
 
     /** An empty line between two blocks. */
@@ -143,7 +152,7 @@ public final class TerminalPage {
         var drawn = block.selectFirst("svg");
         var words =
                 drawn != null ? drawn.attr("aria-label") : block.select("img").attr("alt");
-        paragraph(styled(SOFT, "[picture: " + words + "; ./jbang book has it]"), indent, indent);
+        paragraph(styled(SOFT, "[picture: " + words + "; see ./jbang book]"), indent, indent);
     }
 
     private void table(Element table) {

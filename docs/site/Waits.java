@@ -47,9 +47,9 @@ public final class Waits implements RunPicture {
         double longest =
                 nodes.stream().mapToDouble(node -> within(100, node)).max().orElse(1);
         var chart = new Chart(
-                "How long clients wait for an echo",
-                new Chart.Axis("time since the request, ms", "limits: [0.0, " + longest + "], expand: [0.02, 0.0]"),
-                new Chart.Axis("answered by then, %", "limits: [0.0, 105.0], expand: [0.0, 0.0]"));
+                "How long clients wait for a reply",
+                new Chart.Axis("time since the request (ms)", "limits: [0.0, " + longest + "], expand: [0.02, 0.0]"),
+                new Chart.Axis("replies received (%)", "limits: [0.0, 105.0], expand: [0.0, 0.0]"));
         var mapping = "mapping: {x: 'millis', y: 'percent', color: 'colour'}, size: ";
         var marks = new ArrayList<Point>();
         var names = new ArrayList<String>();
@@ -63,7 +63,7 @@ public final class Waits implements RunPicture {
                             .toList());
             for (int percent : isFirst ? List.of(50, 95, 100) : List.of(100)) {
                 marks.add(new Point(within(percent, node), percent, colour));
-                names.add(!isFirst ? node : percent == 50 ? node + ": median" : percent == 95 ? "95 %" : "longest");
+                names.add(!isFirst ? node : percent == 50 ? node + ": median" : percent == 95 ? "p95" : "max");
             }
         }
         chart.add("geom: 'point', " + mapping + 3.0, marks);
@@ -73,7 +73,7 @@ public final class Waits implements RunPicture {
     @Override
     public String table() {
         var heads =
-                Stream.concat(Stream.of("answered, %"), waits.keySet().stream().map(node -> node + ", ms"));
+                Stream.concat(Stream.of("percentile"), waits.keySet().stream().map(node -> node + " (ms)"));
         var rows = Stream.of(10, 25, 50, 75, 90, 95, 99, 100)
                 .map(percent -> Stream.concat(
                                 Stream.of(String.valueOf(percent)),

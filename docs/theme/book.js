@@ -96,7 +96,7 @@ for (const picture of document.querySelectorAll(".imageblock .content")) {
       .filter(each => each.score > 0)
       .sort((a, b) => b.score - a.score);
     found.querySelector("p").textContent =
-      places.length === 0 ? "Nothing has all of these words." : places.length === 1 ? "1 place" : places.length + " places";
+      places.length === 0 ? "No results." : places.length === 1 ? "1 result" : places.length + " results";
     list.replaceChildren(...places.slice(0, mostShown).map(({ place }) => {
       const item = document.createElement("li");
       const link = document.createElement("a");

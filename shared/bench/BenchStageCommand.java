@@ -57,6 +57,13 @@ final class BenchStageCommand implements Callable<Integer> {
                             + " Takes minutes.")
     private boolean longLog;
 
+    @Option(
+            names = "--variants",
+            paramLabel = "NAME",
+            split = ",",
+            description = "Measure only these variants beside the solution, as in hardened,majority (default: all).")
+    private List<String> variants = List.of();
+
     @Override
     public Integer call() throws SourceProblem {
         var stage = Target.named(id)
@@ -136,11 +143,27 @@ final class BenchStageCommand implements Callable<Integer> {
                 .toList();
     }
 
+    /** Returns the stage's solution, followed by the variants that were asked for. */
+    private List<Entrant> entrants(Stage stage) throws SourceProblem {
+        List<Entrant> all = Entrant.of(stage, Repository.root());
+        if (variants.isEmpty()) {
+            return all;
+        }
+        var chosen = new ArrayList<>(List.of(all.getFirst()));
+        for (String variant : variants) {
+            String name = stage.id() + "-" + variant;
+            chosen.add(all.stream()
+                    .filter(entrant -> entrant.name().equals(name))
+                    .findFirst()
+                    .orElseThrow(() -> new UserError("--variants: there is no challenges/variants/" + name + ".java")));
+        }
+        return chosen;
+    }
+
     /** What starts each node, by its name. All are made before the first one is measured. */
     private SequencedMap<String, List<String>> commands(Stage stage) throws SourceProblem {
         var commands = new LinkedHashMap<String, List<String>>();
-        for (var entrant : Entrant.of(stage, Repository.root()))
-            commands.put(entrant.name(), BinCommand.command(entrant.file()));
+        for (var entrant : entrants(stage)) commands.put(entrant.name(), BinCommand.command(entrant.file()));
         for (var program : programs) commands.put(program.getFileName().toString(), BinCommand.command(program));
         return commands;
     }

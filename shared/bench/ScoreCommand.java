@@ -32,11 +32,11 @@ import picocli.CommandLine.Spec;
 /** Puts the stages' answers beside all other known ones, or shows how their cost grows. */
 @Command(
         name = "score",
-        description = "Measures the stages' answers and all their variants on the same seeds.",
+        description = "Measure each stage's solution and its variants on the same seeds.",
         exitCodeListHeading = Bench.EXIT_CODES,
         exitCodeList = {
-            "0:all are measured, whatever came of it",
-            "1:an answer does not compile, or its constructor throws",
+            "0:every solution was measured, whatever its verdict",
+            "1:a solution does not compile, or its constructor throws",
             Bench.USAGE_TEXT,
             Bench.IO_ERROR_TEXT
         },
@@ -52,21 +52,20 @@ final class ScoreCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;
 
-    @Parameters(paramLabel = "STAGE", description = "A stage (3c); all stages where none is named.")
+    @Parameters(paramLabel = "STAGE", description = "A stage, such as 3c (default: all stages).")
     private List<String> words = List.of();
 
     @Option(
             names = "--seeds",
             paramLabel = "N",
-            description =
-                    "How many seeds of each run; " + SEEDS + " where not given, and " + SWEEP_SEEDS + " in a sweep.")
+            description = "Seeds per run (default: " + SEEDS + ", or " + SWEEP_SEEDS + " with --sweep).")
     private Integer givenSeeds;
 
     @Option(
             names = "--fault-seeds",
             paramLabel = "N",
-            description = "How many seeds under each fault, a fifth as many of runs of more than 10,000 operations; "
-                    + FAULT_SEEDS + " where not given.")
+            description = "Seeds per fault (default: " + FAULT_SEEDS
+                    + "). Runs of over 10,000 operations use a fifth as many.")
     private Integer givenFaultSeeds;
 
     @Option(
@@ -79,7 +78,7 @@ final class ScoreCommand implements Callable<Integer> {
             names = "--compare",
             paramLabel = "A,B",
             split = ",",
-            description = "Only these two answers, and what the second costs more or less: 4,4-in-memory.")
+            description = "Measure only these two solutions and show the differences, as in 4,4-in-memory.")
     private List<String> compared = List.of();
 
     @Option(
@@ -87,20 +86,21 @@ final class ScoreCommand implements Callable<Integer> {
             paramLabel = "RANGES",
             split = ",",
             description =
-                    "Instead: how an answer's cost grows, one table each: rate=10..100000,nodes=2..50,latency=1..1000,"
-                            + " in steps of 1, 2, 5, 10; nodes=9,nodes=49 is these two. Needs a STAGE, or --compare.")
+                    "Show how the cost grows with rate, nodes or latency, as in rate=10..1000,nodes=2..50. Values step"
+                            + " through 1, 2, 5, 10 and so on; nodes=9,nodes=49 runs just those two. Needs a STAGE or"
+                            + " --compare.")
     private List<String> ranges = List.of();
 
-    @Option(names = "--keep", description = "Writes each stage's tables and data to docs/measured/score as well.")
+    @Option(names = "--keep", description = "Also write each stage's tables and data to docs/measured/score.")
     private boolean keep;
 
-    @Option(names = "--json", paramLabel = "OUT", description = "Writes the scores to this file.")
+    @Option(names = "--json", paramLabel = "OUT", description = "Write the scores to this file as JSON.")
     private Path json;
 
-    @Option(names = "--markdown", paramLabel = "OUT", description = "Writes the tables to this file, in Markdown.")
+    @Option(names = "--markdown", paramLabel = "OUT", description = "Write the tables to this file as Markdown.")
     private Path markdown;
 
-    @Option(names = "--adoc", paramLabel = "OUT", description = "Writes the tables to this file, in AsciiDoc.")
+    @Option(names = "--adoc", paramLabel = "OUT", description = "Write the tables to this file as AsciiDoc.")
     private Path adoc;
 
     private Stamp stamp;
@@ -118,14 +118,15 @@ final class ScoreCommand implements Callable<Integer> {
         UserError.unlessBetween("--seeds", seeds, 1, 1_000_000);
         UserError.unlessBetween("--fault-seeds", faultSeeds, 1, 1_000_000);
         if (!compared.isEmpty() && (compared.size() != 2 || compared.getFirst().equals(compared.getLast())))
-            throw new UserError("--compare takes two answers: 4,4-in-memory");
+            throw new UserError("--compare takes two different solutions, as in --compare 4,4-in-memory");
         if (!compared.isEmpty() && !words.isEmpty())
-            throw new UserError("--compare names the stage itself: leave out " + String.join(" ", words));
-        if (keep && !compared.isEmpty()) throw new UserError("--keep keeps whole tables: leave out --compare");
+            throw new UserError("--compare already selects the stage: leave out " + String.join(" ", words));
+        if (keep && !compared.isEmpty())
+            throw new UserError("--keep stores the table of a whole stage: leave out --compare");
         if (!ranges.isEmpty() && givenFaultSeeds != null)
-            throw new UserError("--sweep strikes with no faults of its own: leave out --fault-seeds");
+            throw new UserError("--sweep injects no faults: leave out --fault-seeds");
         if (!ranges.isEmpty() && words.isEmpty() && compared.isEmpty())
-            throw new UserError("--sweep takes long: name the stage, score 3d --sweep nodes=5..50");
+            throw new UserError("--sweep needs a stage: name the stage, as in score 3d --sweep nodes=5..50");
         var stages = stages();
         if (!compared.isEmpty()) entrants(stages.getFirst()); // refuses a wrong name before anything is printed
         stamp = Stamp.of(spec);
@@ -153,7 +154,7 @@ final class ScoreCommand implements Callable<Integer> {
     }
 
     private static UserError unknown(String problem, String word, List<String> known) {
-        return new UserError(problem + Spelling.hint(word, known) + " There are " + String.join(", ", known));
+        return new UserError(problem + Spelling.hint(word, known) + " Choose one of " + String.join(", ", known));
     }
 
     private void score(List<Stage> stages) throws SourceProblem {
@@ -258,7 +259,7 @@ final class ScoreCommand implements Callable<Integer> {
                     .filter(entrant -> entrant.name().equals(name))
                     .findFirst()
                     .orElseThrow(
-                            () -> unknown("stage " + stage.id() + " has no answer \"" + name + "\".", name, names)));
+                            () -> unknown("stage " + stage.id() + " has no solution \"" + name + "\".", name, names)));
         return chosen;
     }
 }

@@ -17,9 +17,9 @@ final class ScoreCommandTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         score 3z                             | there is no stage "3z"
-        score --compare 4                    | takes two answers
-        score --compare 4,4                  | takes two answers
-        score --compare 4,4-in-memmory       | has no answer "4-in-memmory"
+        score --compare 4                    | takes two different solutions
+        score --compare 4,4                  | takes two different solutions
+        score --compare 4,4-in-memmory       | has no solution "4-in-memmory"
         score 3d --compare 4,4-in-memory     | leave out 3d
         score --keep --compare 4,4-in-memory | leave out --compare
         score --sweep nodes=2..5             | name the stage

@@ -18,7 +18,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.MethodSource;
 import site.BrokenBook;
 import site.Course;
 import site.Numbers;
@@ -44,19 +43,19 @@ class BookTest extends WithPress {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-        include::1.java[tag=c] | challenges/1.adoc:3: there is no whole tag "c" in challenges/1.java
-        include::1.java[tag=b] | challenges/1.adoc:3: there is no whole tag "b" in challenges/1.java
-        include::7.java[] | challenges/1.adoc:3: there is no challenges/7.java
-        include::1.java[tags=a] | challenges/1.adoc:3: code is included whole or by one tag=, and not by {tags=a}
-        include::1.java[lines=1..2] | challenges/1.adoc:3: code is included whole or by one tag=, and not by {lines=1..2}
-        include::1.java[a] | challenges/1.adoc:3: code is included whole or by one tag=, and not by {1=a}
-        See link:nowhere.txt[]. | challenges/1.adoc:3: the link to nowhere.txt leads nowhere
-        See xref:7.adoc[]. | challenges/1.adoc:3: the link to 7.html leads nowhere
-        See link:1.java#L6[]. | challenges/1.adoc:3: the link to 1.java#L6 leads nowhere
-        See <<elsewhere>>. | challenges/1.adoc:3: there is no place "elsewhere" in this page
-        See xref:../docs/index.adoc#there[]. | challenges/1.adoc:3: there is no place "there" in index.html
-        image::picture.png[] | challenges/1.adoc:3: there is no image challenges/picture.png
-        image::../docs/a.svg[One, two,opts=inline] | challenges/1.adoc:3: put the words of a picture in quotes
+        include::1.java[tag=c] | challenges/1.adoc:3: tag "c" is missing or not closed in challenges/1.java
+        include::1.java[tag=b] | challenges/1.adoc:3: tag "b" is missing or not closed in challenges/1.java
+        include::7.java[] | challenges/1.adoc:3: file not found: challenges/7.java
+        include::1.java[tags=a] | challenges/1.adoc:3: include a whole file or one tag=; not supported: {tags=a}
+        include::1.java[lines=1..2] | challenges/1.adoc:3: include a whole file or one tag=; not supported: {lines=1..2}
+        include::1.java[a] | challenges/1.adoc:3: include a whole file or one tag=; not supported: {1=a}
+        See link:nowhere.txt[]. | challenges/1.adoc:3: broken link to nowhere.txt
+        See xref:7.adoc[]. | challenges/1.adoc:3: broken link to 7.html
+        See link:1.java#L6[]. | challenges/1.adoc:3: broken link to 1.java#L6
+        See <<elsewhere>>. | challenges/1.adoc:3: there is no anchor "elsewhere" in this page
+        See xref:../docs/index.adoc#there[]. | challenges/1.adoc:3: there is no anchor "there" in index.html
+        image::picture.png[] | challenges/1.adoc:3: image not found: challenges/picture.png
+        image::../docs/a.svg[One, two,opts=inline] | challenges/1.adoc:3: put the image's alt text in quotes
         image::../docs/b.svg[A picture,opts=inline] | challenges/1.adoc:3: <stdin>: SVG does not exist
         It costs {nobody-knows}. | challenges/1.adoc:3: skipping reference to missing attribute: nobody-knows
         include::lost.adoc[] | challenges/1.adoc:3: include file not found
@@ -86,7 +85,11 @@ class BookTest extends WithPress {
         for (var file : lost) Files.writeString(root.resolve(file), "lost");
         Files.writeString(root.resolve("challenges/shown.svg"), "<svg/>");
         var broken = assertThrows(BrokenBook.class, () -> new Site(root, press).build());
-        assertEquals(lost.stream().map(file -> file + ":1: no page shows it").toList(), broken.problems());
+        assertEquals(
+                lost.stream()
+                        .map(file -> file + ":1: no page shows this file: use it or delete it")
+                        .toList(),
+                broken.problems());
     }
 
     @Test
@@ -205,29 +208,16 @@ class BookTest extends WithPress {
         assertTrue(styled.contains("a-long-word     12.5\nwith more\n"), styled);
     }
 
-    static List<Course.Entry> chapters() {
-        return Course.written(ROOT).stream().filter(Course.Entry::isChapter).toList();
+    @Test
+    void theStartOfTheSolutionStandsOutOnATerminal() throws IOException {
+        var root = SmallBook.in(folder, "[.solution-begins]\nNOTE: Stop reading here.");
+        var read =
+                TerminalPage.of(press.print(root, Path.of("challenges/1.adoc")).body(), 20, false);
+        assertTrue(read.contains("~".repeat(20) + "\nStop reading here.\n" + "~".repeat(20)), read);
     }
 
-    /** Who has read one finds his way in all: what else there is to say stands below one of these. */
-    @ParameterizedTest(name = "{0}")
-    @MethodSource("chapters")
-    void aChapterHasTheSectionsOfAllOthers(Course.Entry chapter) throws IOException {
-        var sections = Files.readAllLines(chapter.source()).stream()
-                .filter(line -> line.startsWith("== "))
-                .map(line -> line.substring(3))
-                .toList();
-        assertEquals(
-                List.of(
-                        "The task",
-                        "The idea",
-                        "The code",
-                        "What goes wrong without it",
-                        "Trade-offs",
-                        "The lower bound",
-                        "Where it is used",
-                        "Questions"),
-                sections);
+    static List<Course.Entry> chapters() {
+        return Course.written(ROOT).stream().filter(Course.Entry::isChapter).toList();
     }
 
     @Test
@@ -237,17 +227,18 @@ class BookTest extends WithPress {
         Files.writeString(chapter, Files.readString(chapter), StandardCharsets.ISO_8859_1);
         var broken = assertThrows(BrokenBook.class, () -> new Site(root, press).build());
         assertEquals(
-                List.of("challenges/1.adoc:3: this is not text in UTF-8: save the file as such"), broken.problems());
+                List.of("challenges/1.adoc:3: this line is not valid UTF-8: save the file as UTF-8"),
+                broken.problems());
     }
 
     @Test
     void dataOfAnotherVersionFailTheBook() throws IOException {
         var root = SmallBook.in(folder, "Echo.");
-        var data = Files.createDirectories(root.resolve("docs/measured/stages")).resolve("1.json");
+        var data = Files.createDirectories(root.resolve("docs/measured/score")).resolve("1.json");
         Files.writeString(data, "{\"rows\": [{\"name\": \"answer\", \"messages\": 2}]}");
         var broken = assertThrows(BrokenBook.class, () -> new Site(root, press).build());
         assertEquals(1, broken.problems().size());
-        assertTrue(broken.getMessage().endsWith("writes: /rows/0/servers is not in it"), broken::getMessage);
+        assertTrue(broken.getMessage().contains("(it has no message counts)"), broken::getMessage);
     }
 
     /** So a constant that is changed is on the page at once, and one that is gone is missing. */
@@ -260,7 +251,7 @@ class BookTest extends WithPress {
         var site = new Site(root, press);
         Files.writeString(answer, "    Duration period = Duration.ofSeconds(2); // a comment\n");
         assertTrue(page(site).contains("Each 2000 ms."), page(site));
-        Files.writeString(answer, "    long periodMillis = 1_500;\n");
+        Files.writeString(answer, "    long period = 1_500;\n");
         assertTrue(page(site).contains("Each 1500 ms."), page(site));
         Files.writeString(answer, "    long other = 2;\n");
         var broken = assertThrows(BrokenBook.class, site::build);

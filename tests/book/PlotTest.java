@@ -1,6 +1,7 @@
 package book;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -14,6 +15,12 @@ import java.util.stream.Stream;
 import node.Json;
 import org.jsoup.Jsoup;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import site.BrokenBook;
+import site.Course;
+import site.Figure;
 import site.Growth;
 import site.Losses;
 import site.Offsets;
@@ -21,23 +28,30 @@ import site.OverTime;
 import site.Pictures;
 import site.Plot;
 import site.Reads;
+import site.Score;
 import site.Sizes;
 import site.Survival;
 import site.Transcript;
 import site.Waits;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ObjectNode;
 
 /** Plots show what was measured. */
 class PlotTest {
-    private static final JsonNode ROWS = Json.MAPPER.readTree("""
-        [{"name": "answer", "verdict": "pass", "p50": "200", "servers": "1.2"},
-         {"name": "mesh", "verdict": "pass", "p50": "75", "servers": "24"},
-         {"name": "tree", "verdict": "pass", "p50": "300", "servers": "23"},
-         {"name": "slow", "verdict": "pass", "p50": "800", "servers": "0.5"},
-         {"name": "wrong", "verdict": "fail", "p50": "60", "servers": "0.1"},
-         {"name": "silent", "verdict": "pass", "servers": "1.00"}]
-        """);
+    private static final List<Score> ROWS = List.of(
+            timed("answer", "pass", 200, 1.2),
+            timed("mesh", "pass", 75, 24),
+            timed("tree", "pass", 300, 23),
+            timed("slow", "pass", 800, 0.5),
+            timed("wrong", "fail", 60, 0.1),
+            new Score("silent", "pass", "", Map.of(Figure.SERVERS, 1.0), List.of()));
+
+    private static Score timed(String name, String verdict, double medianMillis, double messages) {
+        return new Score(name, verdict, "", Map.of(Figure.P50, medianMillis, Figure.SERVERS, messages), List.of());
+    }
+
+    private static Score failingUnder(String name, String verdict, String... faults) {
+        return new Score(name, verdict, "", Map.of(), List.of(faults));
+    }
 
     /** The answer beats "tree" in both, and what is wrong beats nobody. */
     @Test
@@ -48,29 +62,25 @@ class PlotTest {
                 .filter(point -> front.contains(point.attr("cx") + " " + point.attr("cy")))
                 .map(point -> point.nextElementSibling().text())
                 .toList();
-        assertEquals(List.of("mesh", "slow", "the answer"), onFront);
+        assertEquals(List.of("mesh", "slow", "solution"), onFront);
     }
 
     /** "hidden" lies where the answer does. */
     @Test
     void nothingCoversTheAnswer() {
-        var rows = Json.MAPPER.readTree("""
-            [{"name": "answer", "verdict": "pass", "lag": "152", "servers": "0.03"},
-             {"name": "hidden", "verdict": "fail", "lag": "151", "servers": "0.03"}]
-            """);
+        var rows = List.of(timed("answer", "pass", 152, 0.03), timed("hidden", "fail", 151, 0.03));
         var points = Jsoup.parse(new Plot("5c", rows).front()).select("circle");
-        assertEquals("the answer", points.last().nextElementSibling().text());
+        assertEquals("solution", points.last().nextElementSibling().text());
     }
 
     /** Of three in a row the one in the middle has no room beside it. */
     @Test
     void aNameIsBesideItsPointOrHasALineToIt() {
-        var rows = Json.MAPPER.readTree("""
-            [{"name": "left", "verdict": "pass", "p50": "198", "servers": "1.2"},
-             {"name": "middle", "verdict": "pass", "p50": "208", "servers": "1.2"},
-             {"name": "answer", "verdict": "pass", "p50": "225", "servers": "1.2"},
-             {"name": "far", "verdict": "pass", "p50": "2000", "servers": "20"}]
-            """);
+        var rows = List.of(
+                timed("left", "pass", 198, 1.2),
+                timed("middle", "pass", 208, 1.2),
+                timed("answer", "pass", 225, 1.2),
+                timed("far", "pass", 2000, 20));
         var joined = new ArrayList<String>();
         for (var point : Jsoup.parse(new Plot("3d", rows).front()).select("circle")) {
             var name = point.nextElementSibling();
@@ -86,11 +96,10 @@ class PlotTest {
     @Test
     void noNameIsBelowTheAxis() {
         var rows = Stream.concat(
-                        IntStream.range(0, 8).mapToObj(i -> Map.of("name", "low" + i, "p50", "200", "servers", "0.1")),
-                        Stream.of(Map.of("name", "answer", "p50", "2000", "servers", "20")))
-                .map(row -> Json.MAPPER.<ObjectNode>valueToTree(row).put("verdict", "pass"))
+                        IntStream.range(0, 8).mapToObj(i -> timed("low" + i, "pass", 200, 0.1)),
+                        Stream.of(timed("answer", "pass", 2000, 20)))
                 .toList();
-        var plot = Jsoup.parse(new Plot("3d", Json.MAPPER.valueToTree(rows)).front());
+        var plot = Jsoup.parse(new Plot("3d", rows).front());
         double axis = plot.select("line").stream()
                 .mapToDouble(line -> Double.parseDouble(line.attr("y1")))
                 .max()
@@ -103,12 +112,11 @@ class PlotTest {
     /** "wrong" does not pass without faults either, and "loss" breaks none of the others. */
     @Test
     void aRingIsAFaultUnderWhichAnAnswerFails() {
-        var rows = Json.MAPPER.readTree("""
-            [{"name": "2", "verdict": "pass", "failed_under": []},
-             {"name": "2-counter", "verdict": "pass", "failed_under": ["crash"]},
-             {"name": "2-clock", "verdict": "pass", "failed_under": ["clock"]},
-             {"name": "2-wrong", "verdict": "fail", "failed_under": ["clock", "crash", "loss"]}]
-            """);
+        var rows = List.of(
+                failingUnder("answer", "pass"),
+                failingUnder("counter", "pass", "crash"),
+                failingUnder("clock", "pass", "clock"),
+                failingUnder("wrong", "fail", "clock", "crash", "loss"));
         var picture = Jsoup.parse(new Survival("2", rows).svg());
         assertEquals(2, picture.select("circle[fill*=fault]").size());
         assertEquals(
@@ -132,7 +140,9 @@ class PlotTest {
             """;
         overTime.add("5b", List.copyOf(Json.MAPPER.readTree(history).values()));
         assertTrue(
-                overTime.table().contains("\n|1 |whole |2\n|2 |cut |0\n|3 |cut |1\n|4 |whole |0\n"), overTime.table());
+                overTime.table()
+                        .contains("\n|1 |connected |2\n|2 |partitioned |0\n|3 |partitioned |1\n|4 |connected |0\n"),
+                overTime.table());
         var picture = Jsoup.parse(overTime.svg());
         assertEquals(1, picture.select("rect[fill*=fault]").size());
         assertEquals(20, picture.selectFirst("path[stroke*=link]").attr("d").split("L").length - 1);
@@ -151,7 +161,7 @@ class PlotTest {
         var waits = new Waits(Map.of("1", history));
         assertTrue(waits.table().contains("\n|50 |3\n|75 |9\n"), waits.table());
         assertEquals(
-                List.of("1: median", "95 %", "longest"),
+                List.of("1: median", "p95", "max"),
                 Jsoup.parse(waits.svg()).select("text[fill*=link]").eachText());
     }
 
@@ -180,7 +190,7 @@ class PlotTest {
              {"time": 2100000000, "process": 1, "type": "ok", "f": "send", "value": [["send", "0", [2, 73]]]}]\
             """);
         var offsets = new Offsets(history, 10).table();
-        assertTrue(offsets.contains("|second |the log |reader 1\n\n|1 |2 |\n|2 |2 |2\n|3 |3 |2\n"), offsets);
+        assertTrue(offsets.contains("|second |the log |consumer 1\n\n|1 |2 |\n|2 |2 |2\n|3 |3 |2\n"), offsets);
     }
 
     @Test
@@ -228,10 +238,50 @@ class PlotTest {
         assertTrue(growth.table().contains("\n|3d-other |50 |fail (too slow) |4.00 |700\n"), growth.table());
     }
 
-    /** The histories of the lattice are judged by the checker's own tests; here the picture is that of its table. */
     @Test
-    void aPictureIsThatOfItsData() throws IOException {
-        for (var drawn : new Pictures(Path.of("")).drawn().entrySet())
+    void aTableHasTheRowsThatItsChapterCompares(@TempDir Path folder) throws IOException {
+        var root = SmallBook.in(folder, ":compare: two-words\ninclude::../docs/measured/stages/1.adoc[]");
+        SmallBook.addScores(root);
+        var drawn = new Pictures(root).drawn(BookTest.chapters().getFirst());
+        var table = drawn.get(Path.of("docs/measured/stages/1.adoc"));
+        assertEquals(1, drawn.size(), "the chapter shows no plot");
+        assertEquals("""
+            |===
+            |design |verdict |server messages per operation |max latency (ms) |succeeded (%) |lines of code
+
+            |*This chapter's solution* +
+            `1.java`
+            |pass
+            |1.23
+            |448
+            |99.5
+            |10
+
+            |A short label +
+            `1-two-words.java`
+            |fail (_lost_)
+            |0.029
+            |600
+            |100.0
+            |20
+            |===
+            """, table.substring(table.indexOf("|===")));
+    }
+
+    @Test
+    void comparingAVariantWithoutAScoreIsAnError(@TempDir Path folder) throws IOException {
+        var root = SmallBook.in(folder, ":compare: typo");
+        SmallBook.addScores(root);
+        var chapter = BookTest.chapters().getFirst();
+        var broken = assertThrows(BrokenBook.class, () -> new Pictures(root).drawn(chapter));
+        assertTrue(broken.getMessage().contains(":compare: lists typo, which has no score"), broken::getMessage);
+    }
+
+    /** The histories of the lattice are judged by the checker's own tests; here the picture is that of its table. */
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("book.NumbersTest#pages")
+    void aPictureIsThatOfItsData(Course.Entry page) throws IOException {
+        for (var drawn : new Pictures(Path.of("")).drawn(page).entrySet())
             assertEquals(
                     drawn.getValue().strip(),
                     Files.readString(drawn.getKey())
@@ -255,6 +305,6 @@ class PlotTest {
         var plot = Jsoup.parse(new Plot("3d", ROWS).front());
         assertEquals(5, plot.select("circle").size());
         assertEquals(List.of("wrong"), plot.select("text[fill*=fault]").eachText());
-        assertEquals(List.of("the answer"), plot.select("text[fill*=link]").eachText());
+        assertEquals(List.of("solution"), plot.select("text[fill*=link]").eachText());
     }
 }

@@ -55,7 +55,7 @@ class ServerTest extends WithPress {
             Files.writeString(root.resolve("docs/front.svg"), "<svg/>");
             awaitChange(server, "First.");
             var page = get(server, "1.html");
-            assertTrue(page.contains("docs/front.svg:1: no page shows it"), page);
+            assertTrue(page.contains("docs/front.svg:1: no page shows this file"), page);
             var readme = Files.writeString(root.resolve("new.adoc"), "= The course\n\nimage::docs/front.svg[]\n");
             Files.move(readme, root.resolve("README.adoc")); // the server never sees half of it
             awaitNewerThan(server, page);

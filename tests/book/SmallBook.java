@@ -31,4 +31,21 @@ final class SmallBook {
             Files.createFile(folder.resolve("docs/theme").resolve(file));
         return folder;
     }
+
+    /** Adds scores for stage 1 and its variants {@code two-words} and {@code other}. */
+    static void addScores(Path root) throws IOException {
+        Path variants = Files.createDirectories(root.resolve("challenges/variants"));
+        Files.writeString(variants.resolve("1-two-words.java"), "// idea: A short label\n");
+        Path scores = Files.createDirectories(root.resolve("docs/measured/score"));
+        Files.writeString(scores.resolve("1.json"), """
+            {"seeds": 3, "stages": [{"rows": [
+              {"name": "1", "verdict": "pass", "problem": "", "bound_per_op": 0.4, "code_lines": 10,
+               "cost": {"server_msgs_per_op": {"mean": 1.234},
+                        "stable_latency_ms": {"max": 447.6}, "ok_fraction": 0.995}},
+              {"name": "1-other", "verdict": "pass", "problem": "", "cost": {"server_msgs_per_op": {"mean": 9}}},
+              {"name": "1-two-words", "verdict": "fail", "problem": "lost", "code_lines": 20,
+               "cost": {"server_msgs_per_op": {"mean": 0.0294},
+                        "stable_latency_ms": {"max": 600}, "ok_fraction": 1}}]}]}
+            """);
+    }
 }

@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
 import node.Json;
@@ -57,7 +58,7 @@ class VerbsTest {
         var err = new StringWriter();
         int exit = Book.commandLine().setErr(new PrintWriter(err)).execute("book", "--out", folder.toString());
         assertEquals(64, exit);
-        assertTrue(err.toString().contains(folder + " has files that are not ours"), err.toString());
+        assertTrue(err.toString().contains(folder + " already contains other files"), err.toString());
         assertEquals("theirs", Files.readString(theirs));
         try (Stream<Path> files = Files.list(folder)) {
             assertEquals(List.of(theirs), files.toList());
@@ -75,7 +76,7 @@ class VerbsTest {
         var book = Book.commandLine().setErr(new PrintWriter(err));
         assertEquals(74, book.getExecutionExceptionHandler().handleExecutionException(failure, book, null));
         var told = err.toString();
-        assertTrue(told.startsWith("a file cannot be read or written: ") && told.contains(inTheWay.toString()), told);
+        assertTrue(told.startsWith("cannot read or write a file: ") && told.contains(inTheWay.toString()), told);
         assertEquals(1, told.lines().count(), told);
     }
 
@@ -95,12 +96,9 @@ class VerbsTest {
         var out = new StringWriter();
         assertEquals(0, Book.commandLine().setOut(new PrintWriter(out)).execute("list"));
         for (var chapter : BookTest.chapters()) {
-            var answer = Json.MAPPER
-                    .readTree(Files.readString(Path.of("docs/measured/stages", chapter.name() + ".json")))
-                    .get("rows")
-                    .get(0);
-            var row = "(?sm).*^" + chapter.name() + " [^\\n]* "
-                    + answer.get("servers").stringValue() + " .*";
+            var scores = Json.MAPPER.readTree(Path.of("docs/measured/score", chapter.name() + ".json"));
+            double all = scores.at("/stages/0/rows/0/cost/all_msgs_per_op/mean").doubleValue();
+            var row = String.format(Locale.ROOT, "(?sm).*^%s [^\\n]* %.2f\\b.*", chapter.name(), all);
             assertTrue(out.toString().matches(row), chapter.name() + ": " + out);
         }
     }
@@ -109,24 +107,22 @@ class VerbsTest {
     void aPageThatIsNoneIsTold() {
         var err = new StringWriter();
         assertEquals(64, Book.commandLine().setErr(new PrintWriter(err)).execute("read", "7c"));
-        assertTrue(err.toString().startsWith("there is no page 7c; there are index, setup, "), err.toString());
+        assertTrue(err.toString().startsWith("there is no page 7c; choose one of index, setup, "), err.toString());
     }
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        {"rows": [{"name": "answer", "messages": 2}]} | /rows/0/servers is not in it
+        {"rows": [{"name": "answer", "messages": 2}]} | it has no message counts
         {"rows":                                      | Unexpected end-of-input
         """)
     void dataOfAnotherVersionAreTold(String data, String why) throws IOException, InterruptedException {
         var file =
-                Files.createDirectories(folder.resolve("docs/measured/stages")).resolve("1.json");
+                Files.createDirectories(folder.resolve("docs/measured/score")).resolve("1.json");
         Files.writeString(file, data);
         Files.writeString(Files.createDirectories(folder.resolve("challenges")).resolve("1.adoc"), "= Echo\n");
         var list = book(folder, "list").start();
         var told = new String(list.getErrorStream().readAllBytes());
-        assertTrue(
-                told.startsWith(file + ":1: this is not what this version of ./jbang book --measure writes: " + why),
-                told);
+        assertTrue(told.startsWith(file + ":1: cannot read these scores (" + why), told);
         assertEquals(1, told.lines().count(), told);
         assertEquals(1, list.waitFor());
     }
@@ -141,7 +137,7 @@ class VerbsTest {
         var book = builder.start();
         var told = new String(book.getErrorStream().readAllBytes());
         var index = site.resolve("index.html");
-        assertTrue(told.matches("there is no (xdg-)?open to open a browser: open " + index.toUri() + "\n"), told);
+        assertTrue(told.matches("cannot start a browser without (xdg-)?open: open " + index.toUri() + "\n"), told);
         assertEquals(0, book.waitFor());
         assertTrue(Files.exists(index));
     }

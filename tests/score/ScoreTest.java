@@ -43,10 +43,12 @@ final class ScoreTest {
                 new Cost(
                         new Spread(servers, servers, servers),
                         new Spread(servers + 2, servers + 2, servers + 2),
-                        new Cost.Latency(medianMillis, 2 * medianMillis),
+                        new Cost.Latency(medianMillis, medianMillis, 2 * medianMillis),
                         null,
                         100,
-                        1),
+                        1,
+                        servers,
+                        100),
                 List.of("loss", "crash", "clock").subList(0, survived),
                 List.of("loss", "crash", "clock").subList(survived, 3),
                 List.of(),
@@ -73,7 +75,7 @@ final class ScoreTest {
 
     private static Row row(String name, double servers, double waitMillis, String fatal, Durability durability) {
         var messages = new Spread(servers, servers, servers);
-        var cost = new Cost(messages, messages, null, null, 100, waitMillis);
+        var cost = new Cost(messages, messages, null, null, 100, waitMillis, servers, 100);
         return new Row(name, "", "", "pass", "", cost, List.of(), List.of(fatal), List.of(), durability, 50, 0, false);
     }
 

@@ -79,13 +79,13 @@ final class SweepTest {
 
     @ParameterizedTest
     @CsvSource({
-        "rate, is no range to sweep",
-        "rate=, is no range to sweep",
-        "rate=1.5..3, is no range to sweep",
+        "rate, is not a range to sweep",
+        "rate=, is not a range to sweep",
+        "rate=1.5..3, is not a range to sweep",
         "nodse=1..3, 'must be one of rate, nodes, latency'",
         "rate=5..1, 5 is more than 1",
-        "rate=0, begin at 1 or more",
-        "nodes=0..2, begin at 1 or more"
+        "rate=0, start at 1 or more",
+        "nodes=0..2, start at 1 or more"
     })
     void whatIsNoRangeIsTold(String word, String why) {
         var problem = assertThrows(IllegalArgumentException.class, () -> sweep(word));

@@ -22,16 +22,16 @@ public record Published(
     private static final String MDVSH = "madhavshekhar.com/posts/glomers, challenge ";
 
     private static final List<Published> ALL = List.of(
-            new Published("3d", "a flat tree, acknowledged", 23.38, null, 181d, 207d, TEIVAH),
-            new Published("3d", "all to all, every 500 ms; about", 23d, null, 300d, 500d, MDVSH + "3d"),
-            new Published("3e", "a flat tree, batches every 500 ms", 1.92, null, 764d, 1087d, TEIVAH),
-            new Published("3e", "all to all, every second; about", 13d, null, 564d, 1077d, MDVSH + "3e"),
+            new Published("3d", "Star with acknowledgements", 23.38, null, 181d, 207d, TEIVAH),
+            new Published("3d", "Full mesh every 500 ms (approximate)", 23d, null, 300d, 500d, MDVSH + "3d"),
+            new Published("3e", "Star with batches every 500 ms", 1.92, null, 764d, 1087d, TEIVAH),
+            new Published("3e", "Full mesh every second (approximate)", 13d, null, 564d, 1077d, MDVSH + "3e"),
+            new Published("5b", "One lin-kv entry per message, offsets by CAS", 12.2, 14.67, null, null, MDVSH + "5b"),
             new Published(
-                    "5b", "an entry a message, compare-and-set for offsets", 12.2, 14.67, null, null, MDVSH + "5b"),
-            new Published("5c", "the same, offsets cached, reads in fives", 10.29, 12.64, null, null, MDVSH + "5c"));
+                    "5c", "As in 5b, with cached offsets and batched reads", 10.29, 12.64, null, null, MDVSH + "5c"));
 
     private static final List<String> HEADER =
-            List.of("Idea", "Servers/op", "All/op", "Median, ms", "Max, ms", "Source");
+            List.of("Design", "Server msgs/op", "All msgs/op", "Median (ms)", "Max (ms)", "Source");
 
     static List<Published> of(String stage) {
         return ALL.stream().filter(figures -> figures.stage.equals(stage)).toList();

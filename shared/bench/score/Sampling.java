@@ -2,6 +2,7 @@ package bench.score;
 
 import bench.checker.Anomaly;
 import bench.checker.Anomaly.Severity;
+import bench.run.DefaultSeeds;
 import bench.run.Judge;
 import bench.run.Outcome;
 import bench.run.Seeds;
@@ -14,10 +15,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.LongFunction;
 import java.util.function.Predicate;
-import java.util.stream.LongStream;
 
 /**
- * Runs trials with the same seeds, from 1 on.
+ * Runs trials with the same seeds as {@code check}.
  *
  * @param whenOneIsDone called after each run, from any thread
  */
@@ -35,7 +35,7 @@ record Sampling(Runnable whenOneIsDone) {
 
     private List<Outcome> run(Nodes nodes, Trial trial, int seeds, Predicate<Outcome> isEnough) {
         var workload = Workloads.named(trial.options().workload());
-        var all = LongStream.rangeClosed(1, seeds).boxed().toList();
+        var all = DefaultSeeds.first(seeds, List.of(trial));
         LongFunction<Outcome> run =
                 seed -> Simulation.run(nodes, workload, trial, seed).withoutHistory();
         return Seeds.eachWithRoom(all, CORES, run, isEnough, Judge::wasOverfull, whenOneIsDone);

@@ -31,19 +31,19 @@ public record Scores(
      */
     public record OfStage(String stage, String title, String arguments, List<Row> rows, List<Published> published) {
         private static final List<String> HEADER = List.of(
-                "Answer",
+                "Solution",
                 "Verdict",
-                "Servers/op",
-                "Min-max",
-                "All/op",
-                "Latency or lag, ms",
-                "Wait, ms",
-                "Ops done",
-                "Survives",
+                "Server msgs/op",
+                "Range",
+                "All msgs/op",
+                "Latency or lag (ms)",
+                "Wait (ms)",
+                "Ops OK",
+                "Fails under",
                 "Durable",
                 "Lines",
                 "x bound",
-                "Front");
+                "Pareto");
 
         public static OfStage of(Stage stage, List<Row> rows) {
             return new OfStage(
@@ -69,7 +69,7 @@ public record Scores(
                     time(row.cost()),
                     number("%.0f", row.cost().waitMs()),
                     number("%.0f", row.cost().okOps()),
-                    survives(row),
+                    failsUnder(row),
                     row.durability() == null ? "" : row.durability().words(),
                     String.valueOf(row.codeLines()),
                     overBound(servers, row.boundPerOp()),
@@ -77,12 +77,17 @@ public record Scores(
         }
     }
 
-    private static String survives(Row row) {
+    /** Lists the faults that broke it. Empty if no faults were injected. */
+    private static String failsUnder(Row row) {
         var harmless =
                 Stream.concat(row.survived().stream(), row.unseen().stream()).toList();
-        if (harmless.isEmpty()) return row.failedUnder().isEmpty() ? "" : "none";
-        if (harmless.size() < row.failedUnder().size()) return "only " + String.join(", ", harmless);
-        return row.failedUnder().isEmpty() ? "all" : "not " + String.join(", ", row.failedUnder());
+        if (harmless.isEmpty()) {
+            return row.failedUnder().isEmpty() ? "" : "all";
+        }
+        if (harmless.size() < row.failedUnder().size()) {
+            return "all but " + String.join(", ", harmless);
+        }
+        return row.failedUnder().isEmpty() ? "none seen" : String.join(", ", row.failedUnder());
     }
 
     static String overBound(Spread serverMsgsPerOp, double boundPerOp) {
@@ -110,17 +115,16 @@ public record Scores(
     @Override
     public String legend() {
         return """
-            Seeds 1 to %d of each stage's runs; 1 to %d of the last one with one fault more, or a fifth as many where it
-            has more than 10,000 operations.
-            Servers/op, all/op: messages an operation in the stage's first run, the mean, and least and most over the seeds.
-            Wait: of a client for its answer, in the mean.
-            Survives: the faults that leave it right, or find nothing of it to strike.
-            Durable: an acknowledged write outlives the crash of its node, also one that was cut off, or of all at once.
-            Lines: of code, without imports and comments.
-            x bound: server messages, as a multiple of those that no answer can do without within the stage's limit on
-            latency, or for logs within a lag of 300 ms; empty where that is none.
-            Front: it passes without a warning, and no other that does is at least as good in server messages, times,
-            faults and durability, and better in one.\
+            Each official run uses %d seeds. Each fault is added to the stage's last run, with up to %d seeds.
+            Server msgs/op, All msgs/op: messages per operation in the first run, without and with clients' messages.
+            Range: the lowest and highest server msgs/op among the seeds.
+            Wait: the mean time that a client waits for a reply. Ops OK: successful operations per run.
+            Fails under: the faults that broke the solution in these seeds; empty if none were injected.
+            Durable: whether an acknowledged write survives a crash of its node (one crash) or of all nodes (all crash).
+            Lines: lines of code, without imports and comments.
+            x bound: server msgs/op as a multiple of the lower bound, where one is known.
+            Pareto: * marks a correct solution that no other correct one beats in messages, time, faults or durability
+            without being worse in another of them.\
             """.formatted(seeds, faultSeeds);
     }
 }

@@ -69,16 +69,16 @@ public record Sweep(Dimension dimension, List<Integer> values) {
                 .filter(each -> range.matches() && each.word().equals(range.group(1)))
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException("\"" + word
-                        + "\" is no range to sweep; it must be one of " + String.join(", ", words)
-                        + " and whole numbers of up to seven digits, from least to most: rate=10..1000"));
+                        + "\" is not a range to sweep. Write NAME=MIN..MAX, such as rate=10..1000. NAME must be one of "
+                        + String.join(", ", words) + ", and the numbers may have up to seven digits."));
         int least = Integer.parseInt(range.group(2));
         int most = range.group(3) == null ? least : Integer.parseInt(range.group(3));
         if (least > most)
             throw new IllegalArgumentException(
-                    "\"" + word + "\" ends before it begins: " + least + " is more than " + most);
+                    "\"" + word + "\" is an empty range: " + least + " is more than " + most);
         if (least == 0 && dimension != Dimension.LATENCY)
             throw new IllegalArgumentException(
-                    "\"" + word + "\" begins at 0, where nothing happens: begin at 1 or more");
+                    "\"" + word + "\" starts at 0, where nothing would run: start at 1 or more");
         return new Sweep(dimension, steps(least, most));
     }
 
@@ -110,7 +110,7 @@ public record Sweep(Dimension dimension, List<Integer> values) {
         var limits = official.limits();
         if (dimension == Dimension.NODES && official.options().nodeCount() == 1)
             throw new IllegalArgumentException(
-                    "stage " + stage.id() + " is of one node: there is nothing to sweep in nodes");
+                    "stage " + stage.id() + " has a single node: sweep rate instead of nodes");
         return values.stream()
                 .map(value -> {
                     var arguments = new ArrayList<>(List.of(dimension.option, String.valueOf(value)));

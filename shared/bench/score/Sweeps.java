@@ -21,8 +21,8 @@ public record Sweeps(int seeds, List<OfAnswer> sweeps) implements Paper {
     public record OfAnswer(String stage, String answer, String dimension, List<Row> rows) {
         private static final double LEAST_CPU_SECONDS = 0.01; // a machine may count no less
 
-        private static final List<String> HEADER =
-                List.of("Verdict", "Servers/op", "Min-max", "All/op", "Latency or lag, ms", "Ops done", "x bound");
+        private static final List<String> HEADER = List.of(
+                "Verdict", "Server msgs/op", "Range", "All msgs/op", "Latency or lag (ms)", "Ops OK", "x bound");
 
         /** The bytes of this depend on seeds alone. */
         public Grid grid() {
@@ -93,10 +93,10 @@ public record Sweeps(int seeds, List<OfAnswer> sweeps) implements Paper {
     @Override
     public String legend() {
         return """
-            Seeds 1 to %d of each stage's first run, of which one option is another in each row.
-            Limits on latency are those of the stage; where a hop takes longer than there, they grow in proportion.
-            Where 20000 operations take less time than the stage asks for, the run is so much shorter.
-            Clients wait for their answers, so they may get less done than is asked for: the bound is for what they did.\
+            Each row is the stage's first official run with one option changed. Seeds per row: %d.
+            The stage's latency limits apply. On a slower network they grow in proportion.
+            At high rates the run is shortened to about 20,000 operations.
+            Clients wait for replies and may fall behind the requested rate. The bound uses the rate that they reached.\
             """.formatted(seeds);
     }
 }

@@ -1,0 +1,88 @@
+package site;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * The scores of a stage, as {@code score --keep} stored them. All of a chapter's numbers, its table and the plots of
+ * that table come from here.
+ *
+ * @param bound the lower bound on server messages per operation; 0 if none is known
+ * @param scores the stage's own solution first
+ */
+public record StageScores(String stage, int seeds, double bound, List<Score> scores) {
+    private static final Pattern COMPARE = Pattern.compile("^:compare:(.*)$", Pattern.MULTILINE);
+
+    /** Returns the file that holds a stage's scores, relative to the repository. */
+    static Path file(String stage) {
+        return Measurement.FOLDER.resolve("score").resolve(stage + ".json");
+    }
+
+    /**
+     * Returns the stage's scores, if it has been measured.
+     *
+     * @throws BrokenBook if the file is damaged or has another format
+     */
+    static Optional<StageScores> read(Path root, String stage) throws IOException {
+        Path file = root.resolve(file(stage));
+        if (!Files.exists(file)) {
+            return Optional.empty();
+        }
+        JsonNode document;
+        try {
+            document = JsonMapper.shared().readTree(Files.readString(file));
+        } catch (JacksonException e) {
+            throw unreadable(file, stage, e.getOriginalMessage());
+        }
+        JsonNode rows = document.at("/stages/0/rows");
+        if (Figure.SERVERS.read(rows.path(0)).isEmpty()) {
+            throw unreadable(file, stage, "it has no message counts");
+        }
+        return Optional.of(new StageScores(
+                stage,
+                document.path("seeds").asInt(0),
+                rows.at("/0/bound_per_op").asDouble(0),
+                rows.valueStream().map(Score::of).toList()));
+    }
+
+    private static BrokenBook unreadable(Path file, String stage, String reason) {
+        return new BrokenBook(List.of(file + ":1: cannot read these scores (" + reason
+                + "). Run ./jbang book --measure " + stage + " to write them again."));
+    }
+
+    /** Returns the names of the variants that a chapter lists in its {@code :compare:} attribute. */
+    public static List<String> comparedIn(String chapter) {
+        Matcher attribute = COMPARE.matcher(chapter);
+        if (!attribute.find() || attribute.group(1).isBlank()) {
+            return List.of();
+        }
+        return List.of(attribute.group(1).strip().split("\\s+"));
+    }
+
+    /**
+     * Returns the scores of the stage's own solution and of these variants, in this order.
+     *
+     * @throws BrokenBook if one of them has no score
+     */
+    StageScores only(List<String> variants) {
+        var chosen = new ArrayList<>(List.of(scores.getFirst()));
+        for (String variant : variants) {
+            chosen.add(scores.stream()
+                    .filter(score -> score.name().equals(variant))
+                    .findFirst()
+                    .orElseThrow(() -> new BrokenBook(List.of("challenges/" + stage + ".adoc: :compare: lists "
+                            + variant + ", which has no score. Check the name, or run ./jbang book --measure " + stage
+                            + "."))));
+        }
+        return new StageScores(stage, seeds, bound, chosen);
+    }
+}

@@ -1,0 +1,92 @@
+package book;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import bench.gallery.Variant;
+import bench.run.Stage;
+import bench.source.SourceProblem;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import site.Course;
+import site.StageScores;
+
+/** Every chapter has the same structure, so a reader who knows one can find their way around the others. */
+class ChaptersTest {
+    private static final List<String> SECTIONS =
+            List.of("The task", "A first attempt", "The idea", "The code", "Trade-offs", "Going further");
+    private static final Pattern NEEDS_THE_BOOK = Pattern.compile("\\{[a-z\\d][\\w-]*}|^(include|image)::");
+    private static final int MAX_ROWS = 8;
+    private static final int MAX_LABEL_LENGTH = 60;
+
+    static List<Course.Entry> chapters() {
+        return BookTest.chapters();
+    }
+
+    private static List<String> sections(List<String> lines) {
+        return lines.stream()
+                .filter(line -> line.startsWith("== "))
+                .map(line -> line.substring("== ".length()))
+                .toList();
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("chapters")
+    void hasTheStandardSections(Course.Entry chapter) throws IOException {
+        assertEquals(SECTIONS, sections(Files.readAllLines(chapter.source())));
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("chapters")
+    void tagsItsTaskAndMarksWhereTheSolutionBegins(Course.Entry chapter) throws IOException {
+        List<String> lines = Files.readAllLines(chapter.source());
+        int begin = lines.indexOf("// tag::task[]");
+        int end = lines.indexOf("// end::task[]");
+        assertTrue(0 <= begin && begin < end, "wrap the task in // tag::task[] and // end::task[]");
+        List<String> task = lines.subList(begin + 1, end);
+        assertEquals(List.of("The task"), sections(task));
+        for (String line : task) {
+            assertFalse(NEEDS_THE_BOOK.matcher(line).find(), "the task must be readable on its own: " + line);
+        }
+        List<String> rest =
+                lines.stream().skip(end + 1).dropWhile(String::isBlank).toList();
+        assertEquals("[.solution-begins]", rest.getFirst(), "a notice must follow the task");
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("chapters")
+    void comparesFewVariantsWithShortLabels(Course.Entry chapter) throws IOException, SourceProblem {
+        Stage stage = Stage.find(chapter.name()).orElseThrow();
+        Map<String, String> labels = Variant.of(stage, Path.of("")).stream()
+                .collect(
+                        Collectors.toMap(variant -> variant.file().getFileName().toString(), Variant::idea));
+        List<String> compared = StageScores.comparedIn(Files.readString(chapter.source()));
+        assertTrue(1 + compared.size() <= MAX_ROWS, "with the solution, :compare: gives more than eight rows");
+        for (String name : compared) {
+            String label = labels.get(stage.id() + "-" + name + ".java");
+            assertNotNull(label, ":compare: lists " + name + ", which is not a variant of this stage");
+            assertTrue(label.length() <= MAX_LABEL_LENGTH, "shorten the idea: line of " + name + ": " + label);
+        }
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("chapters")
+    void showsItsTableWithALinkToTheFullScores(Course.Entry chapter) throws IOException {
+        String text = Files.readString(chapter.source());
+        String file = "docs/measured/stages/" + chapter.name() + ".adoc";
+        assertTrue(text.contains("include::../" + file + "[]"), "include " + file);
+        String table = Files.readString(Path.of(file));
+        assertTrue(table.contains("scores.adoc#stage-" + chapter.name() + "["), table);
+        long rows = table.lines().filter(line -> line.endsWith(".java`")).count();
+        assertEquals(1 + StageScores.comparedIn(text).size(), rows, "run ./jbang book --redraw");
+    }
+}
