@@ -34,7 +34,7 @@ import picocli.CommandLine.ScopeType;
 /** The verbs that show the course. */
 @Command(
         name = "jbang",
-        description = "Read the course, in a browser or in the terminal.",
+        description = "Shows the course, in a browser or in the terminal.",
         subcommands = {BookCommand.class, ReadCommand.class, ListCommand.class},
         synopsisSubcommandLabel = "VERB")
 public final class Book {

@@ -16,7 +16,7 @@ import picocli.CommandLine.Spec;
 /** Builds the course as a site, from the chapters beside the answers and the pages in {@code docs/}. */
 @Command(
         name = "book",
-        description = "Build the course as a static website that works offline.",
+        description = "Builds the course as a static website that works offline.",
         footer = {"", "For a PDF, print a page from the browser."},
         exitCodeOnInvalidInput = Book.USAGE,
         sortOptions = false,

@@ -12,7 +12,7 @@ import picocli.CommandLine.Spec;
 /** Shows the course as a table. */
 @Command(
         name = "list",
-        description = "List the stages, with the task, the main idea and the measured cost of each solution.",
+        description = "Lists the stages, with the task, the main idea and the measured cost of each solution.",
         exitCodeOnInvalidInput = Book.USAGE,
         usageHelpAutoWidth = true)
 final class ListCommand implements Callable<Integer> {

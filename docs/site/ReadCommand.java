@@ -11,7 +11,7 @@ import picocli.CommandLine.Spec;
 /** Shows a page of the book on the terminal. */
 @Command(
         name = "read",
-        description = "Show a chapter or another page of the course in the terminal.",
+        description = "Shows a chapter or another page of the course in the terminal.",
         exitCodeOnInvalidInput = Book.USAGE,
         usageHelpAutoWidth = true)
 final class ReadCommand implements Callable<Integer> {

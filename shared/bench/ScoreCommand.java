@@ -32,7 +32,7 @@ import picocli.CommandLine.Spec;
 /** Puts the stages' answers beside all other known ones, or shows how their cost grows. */
 @Command(
         name = "score",
-        description = "Measure each stage's solution and its variants on the same seeds.",
+        description = "Measures each stage's solution and its variants on the same seeds.",
         exitCodeListHeading = Bench.EXIT_CODES,
         exitCodeList = {
             "0:every solution was measured, whatever its verdict",
