@@ -8,7 +8,7 @@
 // idea: a counter in lin-kv
 // source: folklore
 // passes: 2
-// survives: partition, loss, duplication, reordering, service-timeout, pause, crash, clock
+// survives: partition, loss, duplication, reordering, pause, crash, clock
 
 import kv.Kv;
 import node.Node;

@@ -10,7 +10,7 @@
 // idea: 5c-owner-list.java with the list compressed
 // source: folklore
 // passes: 5c
-// survives: partition, one-way, link, spike, slow, pause, clock
+// survives: partition, one-way, link, slow, pause, clock
 
 import java.io.ByteArrayOutputStream;
 import java.util.Base64;

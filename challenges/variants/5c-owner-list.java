@@ -9,7 +9,7 @@
 // idea: an owner by the key's hash, which keeps the key's log as one list in lin-kv
 // source: github.com/teivah/gossip-glomers, 5c; github.com/elh/gossip-glomers, 5c; 6.9 messages an operation there
 // passes: 5c
-// survives: partition, one-way, link, spike, slow, pause, clock
+// survives: partition, one-way, link, slow, pause, clock
 
 import java.util.ArrayList;
 import java.util.HashMap;

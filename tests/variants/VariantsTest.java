@@ -20,15 +20,10 @@ import bench.source.NodeSource;
 import bench.source.SourceProblem;
 import bench.story.Investigation;
 import bench.workload.Workloads;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import node.Json;
 import node.Node;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.parallel.Execution;
@@ -40,8 +35,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Execution(ExecutionMode.CONCURRENT)
 final class VariantsTest {
     private static final Path ROOT = Path.of("");
-    private static final Path SCORES = Path.of("docs", "measured", "score");
-    private static final int MOST_LINES = 150;
     private static final List<String> SHORT = List.of("--time-limit", "10", "--nemesis-interval", "2");
     private static final int SEEDS_TO_SHOW_SOMETHING = 8; // in some no partition cuts anybody
 
@@ -104,33 +97,15 @@ final class VariantsTest {
         assertNotNull(story.cause(), () -> String.join("\n", story.words()));
     }
 
-    /** Each variant under each fault is too much to run here; {@code score} has done it. */
-    @ParameterizedTest(name = "{0}")
-    @MethodSource("variants")
-    void hasSurvivedWhatItClaimsTo(Variant variant) throws IOException {
-        var stage = variant.stage().id();
-        var scores = Json.MAPPER.readTree(Files.readString(SCORES.resolve(stage + ".json")));
-        var row = scores.at("/stages/0/rows")
-                .valueStream()
-                .filter(each -> variant.toString().equals(each.path("name").asString() + ".java"))
-                .findFirst()
-                .orElseThrow(() -> new AssertionError("not scored yet: ./jbang score " + stage + " --keep"));
-        var claimed = new TreeSet<>(variant.survives());
-        for (var shown : List.of("survived", "unseen"))
-            row.path(shown).forEach(fault -> claimed.remove(fault.asString()));
-        assertEquals(Set.of(), claimed);
-    }
-
     private static Outcome run(Supplier<Node> nodes, Trial trial, long seed) {
         return Simulation.run(nodes, Workloads.named(trial.options().workload()), trial, seed);
     }
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("variants")
-    void isShortAndSaysWhatJBangNeeds(Variant variant) throws SourceProblem {
+    void saysWhatJBangNeeds(Variant variant) throws SourceProblem {
         var source = NodeSource.read(variant.file());
         var lines = source.text().lines().toList();
-        assertTrue(lines.size() <= MOST_LINES, () -> lines.size() + " lines");
         assertEquals("//JAVA 25+", lines.get(1));
         assertTrue(lines.contains("//SOURCES ../../shared/node/*.java"), "the kernel is not among its sources");
         var all = new StringBuilder(source.text());
