@@ -24,8 +24,8 @@ final class EchoNode extends Node {
 
     EchoNode() {
         on(Echo.class, m -> {
-            current = m.echo();
-            sleep(Duration.ofMillis(10)); // think about it
+            current = m.echo(); // blamed
+            sleep(Duration.ofMillis(10)); // blamed
             return new EchoOk(current);
         });
     }

@@ -27,7 +27,7 @@ final class UniqueIdsNode extends Node {
     UniqueIdsNode() {
         on(
                 Generate.class,
-                m -> new GenerateOk(rpc(nodes().getFirst(), new Next()).id()));
+                m -> new GenerateOk(rpc(nodes().getFirst(), new Next()).id())); // blamed
         on(Next.class, m -> new NextOk(++last));
     }
 

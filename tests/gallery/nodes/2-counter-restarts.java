@@ -21,7 +21,7 @@ final class UniqueIdsNode extends Node {
     private long counter;
 
     UniqueIdsNode() {
-        on(Generate.class, m -> new GenerateOk(id() + "-" + ++counter));
+        on(Generate.class, m -> new GenerateOk(id() + "-" + ++counter)); // blamed
     }
 
     void main() {

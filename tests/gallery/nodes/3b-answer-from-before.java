@@ -28,14 +28,14 @@ final class BroadcastNode extends Node implements BroadcastMessages {
 
     BroadcastNode() {
         on(Topology.class, m -> new TopologyOk());
-        on(Read.class, m -> answer);
+        on(Read.class, m -> answer); // blamed
         on(Broadcast.class, m -> {
             if (seen.add(m.message())) peers().forEach(peer -> send(peer, m.message()));
             answer = new ReadOk(List.copyOf(seen));
             return new BroadcastOk();
         });
         on(Deliver.class, m -> {
-            seen.add(m.message());
+            seen.add(m.message()); // blamed
             return new DeliverOk();
         });
     }

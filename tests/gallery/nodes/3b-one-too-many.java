@@ -28,7 +28,7 @@ final class BroadcastNode extends Node implements BroadcastMessages {
         on(Read.class, m -> new ReadOk(seen));
         on(Broadcast.class, m -> {
             seen.add(m.message());
-            for (int i = 0; i <= nodes().size(); i++) send("n" + i, new Deliver(m.message()));
+            for (int i = 0; i <= nodes().size(); i++) send("n" + i, new Deliver(m.message())); // blamed
             return new BroadcastOk();
         });
         on(Deliver.class, m -> {

@@ -29,8 +29,8 @@ final class BroadcastNode extends Node implements BroadcastMessages {
     BroadcastNode() {
         on(Topology.class, m -> new TopologyOk());
         on(Read.class, m -> {
-            if (locked) throw new RpcError(RpcError.TEMPORARILY_UNAVAILABLE, "somebody else reads");
-            locked = true;
+            if (locked) throw new RpcError(RpcError.TEMPORARILY_UNAVAILABLE, "somebody else reads"); // blamed
+            locked = true; // blamed
             for (var peer : peers()) seen.addAll(rpc(peer, new Copy()).messages());
             locked = false;
             return new ReadOk(seen);

@@ -42,10 +42,10 @@ final class BroadcastNode extends Node implements BroadcastMessages {
         on(Deliver.class, m -> {
             seen.add(m.message());
         });
-        on(Compare.class, m -> new CompareOk(m.size() < seen.size() ? List.copyOf(seen) : List.of()));
+        on(Compare.class, m -> new CompareOk(m.size() < seen.size() ? List.copyOf(seen) : List.of())); // blamed
         every(Duration.ofSeconds(1), () -> {
             var peer = peers().get(random().nextInt(peers().size()));
-            seen.addAll(rpc(peer, new Compare(seen.size())).messages());
+            seen.addAll(rpc(peer, new Compare(seen.size())).messages()); // blamed
         });
     }
 

@@ -44,7 +44,7 @@ final class BroadcastNode extends Node implements BroadcastMessages {
                 last.put(from, m.number());
                 seen.add(m.message());
             }
-            return new DeliverOk();
+            return new DeliverOk(); // blamed
         });
     }
 

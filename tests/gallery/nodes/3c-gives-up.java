@@ -45,7 +45,7 @@ final class BroadcastNode extends Node implements BroadcastMessages {
     private void deliver(String peer, JsonNode message) {
         for (int attempt = 1; attempt <= ATTEMPTS; attempt++) {
             try {
-                rpc(peer, new Deliver(message));
+                rpc(peer, new Deliver(message)); // blamed
                 return;
             } catch (RpcError e) {
                 sleep(PAUSE);

@@ -35,12 +35,12 @@ final class BroadcastNode extends Node implements BroadcastMessages {
             seen.add(m.message().longValue());
             return new BroadcastOk();
         });
-        on(Newer.class, m -> new NewerOk(seen.tailSet(m.than(), false)));
+        on(Newer.class, m -> new NewerOk(seen.tailSet(m.than(), false))); // blamed
         whenInitialised(() -> peers().forEach(peer -> every(Duration.ofMillis(500), () -> ask(peer))));
     }
 
     private void ask(String peer) {
-        seen.addAll(rpc(peer, new Newer(seen.isEmpty() ? -1 : seen.last())).messages());
+        seen.addAll(rpc(peer, new Newer(seen.isEmpty() ? -1 : seen.last())).messages()); // blamed
     }
 
     void main() {

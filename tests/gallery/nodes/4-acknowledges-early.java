@@ -23,7 +23,7 @@ final class CounterNode extends Node implements CounterMessages {
     CounterNode() {
         on(Read.class, m -> new ReadOk(store.read("sum").orElse(0L)));
         on(Add.class, m -> {
-            unstored += m.delta();
+            unstored += m.delta(); // blamed
             return new AddOk();
         });
         every(Duration.ofSeconds(1), () -> {

@@ -32,7 +32,7 @@ final class CounterNode extends Node implements CounterMessages {
                     if (store.casOrCreate("sum", sum, sum + m.delta())) return new AddOk();
                 }
             } catch (RpcError e) {
-                unconfirmed += m.delta();
+                unconfirmed += m.delta(); // blamed
                 throw e;
             }
         });

@@ -33,7 +33,7 @@ final class CounterNode extends Node implements CounterMessages {
             return new AddOk();
         });
         on(Apply.class, m -> {
-            value += m.delta();
+            value += m.delta(); // blamed
             return new ApplyOk();
         });
     }

@@ -32,7 +32,7 @@ final class CounterNode extends Node implements CounterMessages {
 
     private boolean add(long delta) {
         long sum = store.read("sum").orElse(0L);
-        return store.casOrCreate("sum", sum, sum + delta);
+        return store.casOrCreate("sum", sum, sum + delta); // blamed
     }
 
     void main() {

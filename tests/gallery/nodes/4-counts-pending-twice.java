@@ -25,7 +25,7 @@ final class CounterNode extends Node implements CounterMessages {
     private long unstored;
 
     CounterNode() {
-        on(Read.class, m -> new ReadOk(store.read("sum").orElse(0L) + unstored));
+        on(Read.class, m -> new ReadOk(store.read("sum").orElse(0L) + unstored)); // blamed
         on(Add.class, m -> {
             unstored += m.delta();
             return new AddOk();
@@ -33,7 +33,7 @@ final class CounterNode extends Node implements CounterMessages {
         every(Duration.ofMillis(50), () -> {
             long delta = unstored;
             long sum = store.read("sum").orElse(0L);
-            if (delta > 0 && store.casOrCreate("sum", sum, sum + delta)) unstored -= delta;
+            if (delta > 0 && store.casOrCreate("sum", sum, sum + delta)) unstored -= delta; // blamed
         });
     }
 

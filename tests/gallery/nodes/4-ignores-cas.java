@@ -22,7 +22,7 @@ final class CounterNode extends Node implements CounterMessages {
         on(Read.class, m -> new ReadOk(store.read("sum").orElse(0L)));
         on(Add.class, m -> {
             long sum = store.read("sum").orElse(0L);
-            store.casOrCreate("sum", sum, sum + m.delta());
+            store.casOrCreate("sum", sum, sum + m.delta()); // blamed
             return new AddOk();
         });
     }

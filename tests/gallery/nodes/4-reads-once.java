@@ -28,11 +28,11 @@ final class CounterNode extends Node implements CounterMessages {
             own += m.delta();
             return new AddOk();
         });
-        every(Duration.ofMillis(500), () -> shares.write(id(), own));
+        every(Duration.ofMillis(500), () -> shares.write(id(), own)); // blamed
         on(Read.class, m -> {
             long sum = own;
             for (var peer : peers()) {
-                if (!known.containsKey(peer)) shares.read(peer).ifPresent(share -> known.put(peer, share));
+                if (!known.containsKey(peer)) shares.read(peer).ifPresent(share -> known.put(peer, share)); // blamed
                 sum += known.getOrDefault(peer, 0L);
             }
             return new ReadOk(sum);

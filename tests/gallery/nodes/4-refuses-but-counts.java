@@ -33,7 +33,7 @@ final class CounterNode extends Node implements CounterMessages {
                 m -> new ReadOk(
                         shares.values().stream().mapToLong(share -> share).sum()));
         on(Add.class, m -> {
-            shares.merge(id(), m.delta(), Long::sum);
+            shares.merge(id(), m.delta(), Long::sum); // blamed
             for (var peer : peers()) tell(peer);
             return new AddOk();
         });

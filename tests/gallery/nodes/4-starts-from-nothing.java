@@ -22,7 +22,7 @@ final class CounterNode extends Node implements CounterMessages {
     CounterNode() {
         on(Add.class, m -> {
             own += m.delta();
-            shares.write(id(), own);
+            shares.write(id(), own); // blamed
             return new AddOk();
         });
         on(Read.class, m -> {

@@ -31,7 +31,7 @@ final class LogNode extends Node implements LogMessages {
         on(Poll.class, m -> {
             var msgs = new TreeMap<String, List<Entry>>();
             m.offsets().forEach((key, offset) -> msgs.put(key, from(key, offset)));
-            return new PollOk(msgs);
+            return new PollOk(msgs); // blamed
         });
         on(CommitOffsets.class, m -> {
             m.offsets().forEach((key, offset) -> committed.merge(key, offset, Math::max));

@@ -26,13 +26,13 @@ final class LogNode extends Node implements LogMessages {
     LogNode() {
         on(Send.class, m -> {
             long offset = next.merge(m.key(), 1L, Long::sum) - 1;
-            logs.computeIfAbsent(m.key(), key -> new ArrayList<>()).add(new Entry(offset, m.msg()));
+            logs.computeIfAbsent(m.key(), key -> new ArrayList<>()).add(new Entry(offset, m.msg())); // blamed
             return new SendOk(offset);
         });
         on(Poll.class, m -> {
             var msgs = new TreeMap<String, List<Entry>>();
             for (var key : m.offsets().keySet()) {
-                var entries = logs.remove(key);
+                var entries = logs.remove(key); // blamed
                 if (entries != null) msgs.put(key, entries);
             }
             return new PollOk(msgs);

@@ -31,7 +31,7 @@ final class LogNode extends Node implements LogMessages {
         on(Send.class, m -> {
             long offset = next.read("next-" + m.key()).orElse(0L);
             next.casOrCreate("next-" + m.key(), offset, offset + 1);
-            messages.write(m.key() + "/" + offset, m.msg());
+            messages.write(m.key() + "/" + offset, m.msg()); // blamed
             return new SendOk(offset);
         });
         on(Poll.class, m -> {

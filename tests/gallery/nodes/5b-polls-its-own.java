@@ -27,14 +27,14 @@ final class LogNode extends Node implements LogMessages {
             var owner = nodes().get(Math.floorMod(m.key().hashCode(), nodes().size()));
             if (!owner.equals(id())) return rpc(owner, m);
             var log = logs.computeIfAbsent(m.key(), key -> new ArrayList<>());
-            log.add(new Entry(log.size(), m.msg()));
+            log.add(new Entry(log.size(), m.msg())); // blamed
             return new SendOk(log.size() - 1);
         });
         on(Poll.class, m -> {
             var msgs = new TreeMap<String, List<Entry>>();
             m.offsets().forEach((key, offset) -> msgs.put(key, from(key, offset)));
             msgs.values().removeIf(List::isEmpty);
-            return new PollOk(msgs);
+            return new PollOk(msgs); // blamed
         });
         on(CommitOffsets.class, m -> {
             m.offsets().forEach((key, offset) -> committed.merge(key, offset, Math::max));

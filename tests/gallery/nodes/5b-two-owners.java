@@ -60,7 +60,7 @@ final class LogNode extends Node implements LogMessages {
 
     private SendOk append(String key, JsonNode msg) {
         var log = logs.computeIfAbsent(key, k -> new ArrayList<>());
-        log.add(new Entry(log.size(), msg));
+        log.add(new Entry(log.size(), msg)); // blamed
         return new SendOk(log.size() - 1);
     }
 

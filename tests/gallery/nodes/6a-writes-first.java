@@ -23,7 +23,7 @@ final class TransactionNode extends Node implements TxnMessages {
     TransactionNode() {
         on(Txn.class, m -> {
             for (var op : m.txn()) if (!op.isRead()) store.put(op.k(), op.v());
-            return new TxnOk(m.txn().stream().map(this::read).toList());
+            return new TxnOk(m.txn().stream().map(this::read).toList()); // blamed
         });
     }
 

@@ -56,7 +56,7 @@ final class TransactionNode extends Node implements TxnMessages {
     }
 
     private void install(Install write) {
-        store.merge(write.key(), write, (old, now) -> now.time() > old.time() ? now : old);
+        store.merge(write.key(), write, (old, now) -> now.time() > old.time() ? now : old); // blamed
     }
 
     void main() {

@@ -35,7 +35,9 @@ final class TransactionNode extends Node implements TxnMessages {
         if (op.isRead()) return op.with(Json.MAPPER.valueToTree(list));
         var longer = new ArrayList<>(list);
         longer.add(op.v());
-        if (!store.casOrCreate(key, list, longer)) throw new RpcError(RpcError.ABORT, "key " + key + " has changed");
+        if (!store.casOrCreate(key, list, longer)) { // blamed
+            throw new RpcError(RpcError.ABORT, "key " + key + " has changed");
+        }
         return op;
     }
 

@@ -39,7 +39,7 @@ final class TransactionNode extends Node implements TxnMessages {
     private Op carryOut(Op op) {
         if (op.isRead())
             return op.with(lists.containsKey(op.k()) ? lists.get(op.k()).deepCopy() : NullNode.instance);
-        lists.computeIfAbsent(op.k(), key -> Json.MAPPER.createArrayNode()).add(op.v());
+        lists.computeIfAbsent(op.k(), key -> Json.MAPPER.createArrayNode()).add(op.v()); // blamed
         return op;
     }
 

@@ -31,7 +31,7 @@ final class TransactionNode extends Node implements TxnMessages {
     private Op carryOut(Op op) {
         var key = id() + "/" + op.k();
         while (true) {
-            var list = store.read(key);
+            var list = store.read(key); // blamed
             if (op.isRead())
                 return op.with(list.<JsonNode>map(Json.MAPPER::valueToTree).orElse(NullNode.instance));
             var longer = new ArrayList<>(list.orElse(List.of()));

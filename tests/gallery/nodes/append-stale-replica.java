@@ -48,7 +48,7 @@ final class TransactionNode extends Node implements TxnMessages {
         });
         on(Execute.class, m -> execute(m.txn()));
         on(Copy.class, m -> {
-            for (var copy : m.lists()) lists.put(copy.k(), (ArrayNode) copy.v());
+            for (var copy : m.lists()) lists.put(copy.k(), (ArrayNode) copy.v()); // blamed
         });
         every(Duration.ofMillis(100), () -> {
             if (!id().equals(nodes().getFirst())) return;
@@ -66,7 +66,7 @@ final class TransactionNode extends Node implements TxnMessages {
     private Op carryOut(Op op) {
         if (op.isRead())
             return op.with(lists.containsKey(op.k()) ? lists.get(op.k()).deepCopy() : NullNode.instance);
-        lists.computeIfAbsent(op.k(), key -> Json.MAPPER.createArrayNode()).add(op.v());
+        lists.computeIfAbsent(op.k(), key -> Json.MAPPER.createArrayNode()).add(op.v()); // blamed
         return op;
     }
 

@@ -26,7 +26,7 @@ final class RegisterNode extends StoredRegistersNode {
     @Override
     Long read(long key) {
         long value = super.read(key);
-        seen.put(key, value);
+        seen.put(key, value); // blamed
         return value;
     }
 

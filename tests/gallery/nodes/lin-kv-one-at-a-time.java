@@ -23,7 +23,7 @@ final class RegisterNode extends StoredRegistersNode {
     @Override
     boolean cas(long key, long from, long to) {
         if (isBusy) return false;
-        isBusy = true;
+        isBusy = true; // blamed
         try {
             return super.cas(key, from, to);
         } finally {

@@ -28,7 +28,7 @@ final class RegisterNode extends StoredRegistersNode {
     @Override
     void write(long key, long value) {
         super.write(key, value);
-        copies.put(key, value);
+        copies.put(key, value); // blamed
     }
 
     @Override

@@ -28,10 +28,10 @@ final class CounterNode extends Node implements CounterMessages {
                 m -> new ReadOk(
                         shares.values().stream().mapToLong(share -> share).sum()));
         on(Add.class, m -> {
-            shares.merge(id(), m.delta(), Long::sum);
+            shares.merge(id(), m.delta(), Long::sum); // blamed
             return new AddOk();
         });
-        on(Gossip.class, m -> m.shares().forEach((node, share) -> shares.merge(node, share, Math::max)));
+        on(Gossip.class, m -> m.shares().forEach((node, share) -> shares.merge(node, share, Math::max))); // blamed
         every(Duration.ofMillis(200), () -> {
             for (var peer : peers()) send(peer, new Gossip(Map.copyOf(shares)));
         });

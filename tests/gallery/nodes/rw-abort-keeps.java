@@ -49,7 +49,7 @@ final class TransactionNode extends Node implements TxnMessages {
         on(Exchange.class, m -> {
             boolean holds = Objects.equals(find(m.k()), m.from());
             if (holds) {
-                store.put(m.k(), m.to());
+                store.put(m.k(), m.to()); // blamed
                 log("installed [" + m.k() + ", " + m.to() + "]");
             }
             return new Exchanged(holds);

@@ -60,7 +60,7 @@ final class TransactionNode extends Node implements TxnMessages {
         on(Merge.class, m -> {
             for (var write : m.writes()) {
                 clock = Math.max(clock, write.time());
-                if (write.isLaterThan(store.get(write.k()))) store.put(write.k(), write);
+                if (write.isLaterThan(store.get(write.k()))) store.put(write.k(), write); // blamed
             }
         });
     }
@@ -68,7 +68,7 @@ final class TransactionNode extends Node implements TxnMessages {
     private Op carryOut(Op op) {
         if (op.isRead())
             return op.with(store.containsKey(op.k()) ? store.get(op.k()).v() : NullNode.instance);
-        store.put(op.k(), new Write(op.k(), op.v(), clock, id()));
+        store.put(op.k(), new Write(op.k(), op.v(), clock, id())); // blamed
         return op;
     }
 

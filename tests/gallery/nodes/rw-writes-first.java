@@ -43,7 +43,7 @@ final class TransactionNode extends Node implements TxnMessages {
             var writes = m.txn().stream().filter(op -> !op.isRead()).toList();
             install(writes);
             for (var peer : peers()) rpc(peer, new Install(writes));
-            return new TxnOk(m.txn().stream().map(this::read).toList());
+            return new TxnOk(m.txn().stream().map(this::read).toList()); // blamed
         });
         on(Install.class, m -> {
             install(m.writes());

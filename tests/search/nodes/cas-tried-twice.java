@@ -27,8 +27,9 @@ final class TransactionNode extends Node implements TxnMessages {
             var before = states.read("state").orElse(Map.of());
             var after = new TreeMap<>(before);
             var done = m.txn().stream().map(op -> carryOut(op, after)).toList();
-            if (!after.equals(before) && !retry(() -> states.casOrCreate("state", before, after)))
+            if (!after.equals(before) && !retry(() -> states.casOrCreate("state", before, after))) { // blamed
                 throw new RpcError(RpcError.TXN_CONFLICT, "another transaction was quicker");
+            }
             return new TxnOk(done);
         });
     }

@@ -48,7 +48,7 @@ final class TransactionNode extends Node implements TxnMessages {
             sleep(TIMEOUT);
             mine.fail(new RpcError(RpcError.TIMEOUT, "no answer in time"));
         });
-        send(nodes().getFirst(), new Ask(txn));
+        send(nodes().getFirst(), new Ask(txn)); // blamed
         try {
             return mine.get();
         } finally {

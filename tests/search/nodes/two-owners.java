@@ -43,7 +43,7 @@ final class RegisterNode extends Node implements RegisterMessages {
 
     RegisterNode() {
         whenInitialised(() -> {
-            owns = id().equals(nodes().getFirst());
+            owns = id().equals(nodes().getFirst()); // blamed
             heard = now();
         });
         every(PERIOD, this::watch);
@@ -81,7 +81,7 @@ final class RegisterNode extends Node implements RegisterMessages {
 
     private void watch() {
         if (!id().equals(nodes().getFirst())) {
-            if (now().isAfter(heard.plus(SILENCE))) owns = tookOver = true;
+            if (now().isAfter(heard.plus(SILENCE))) owns = tookOver = true; // blamed
             return;
         }
         if (!owns) return;

@@ -42,8 +42,8 @@ final class BroadcastNode extends Node implements BroadcastMessages {
             sleep(Duration.ofMillis(300));
             if (pending.isEmpty()) continue;
             var batch = new Gossip(List.copyOf(pending));
-            for (var peer : peers()) retry(() -> rpc(peer, batch));
-            pending.clear();
+            for (var peer : peers()) retry(() -> rpc(peer, batch)); // blamed
+            pending.clear(); // blamed
         }
     }
 

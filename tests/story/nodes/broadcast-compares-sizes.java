@@ -25,7 +25,7 @@ final class BroadcastNode extends Node implements BroadcastMessages {
         on(Read.class, m -> new ReadOk(seen));
         on(Broadcast.class, m -> {
             seen.add(m.message());
-            for (var peer : peers()) send(peer, new All(Set.of(m.message())));
+            for (var peer : peers()) send(peer, new All(Set.of(m.message()))); // blamed
             return new BroadcastOk();
         });
         on(All.class, m -> {
@@ -34,7 +34,7 @@ final class BroadcastNode extends Node implements BroadcastMessages {
         on(Count.class, (m, from) -> {
             if (seen.size() > m.size()) send(from, new All(seen));
         });
-        every(Duration.ofSeconds(1), () -> peers().forEach(peer -> send(peer, new Count(seen.size()))));
+        every(Duration.ofSeconds(1), () -> peers().forEach(peer -> send(peer, new Count(seen.size())))); // blamed
     }
 
     void main() {

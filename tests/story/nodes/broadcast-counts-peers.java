@@ -32,7 +32,7 @@ final class BroadcastNode extends Node implements BroadcastMessages {
         });
         on(Tell.class, (m, from) -> {
             seen.add(m.value());
-            heard.put(from, heard.get(from) + 1);
+            heard.put(from, heard.get(from) + 1); // blamed
             return new TellOk();
         });
     }

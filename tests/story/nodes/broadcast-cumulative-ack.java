@@ -42,7 +42,7 @@ final class BroadcastNode extends Node implements BroadcastMessages {
             send(from, new Ack(m.number()));
         });
         on(Ack.class, (m, from) -> {
-            windows.get(from).headMap(m.number(), true).clear();
+            windows.get(from).headMap(m.number(), true).clear(); // blamed
         });
         every(
                 Duration.ofSeconds(2),

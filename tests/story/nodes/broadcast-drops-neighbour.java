@@ -40,7 +40,7 @@ final class BroadcastNode extends Node implements BroadcastMessages {
 
     private void take(JsonNode message, String from) {
         if (!seen.add(message)) return;
-        neighbours.remove(from);
+        neighbours.remove(from); // blamed
         for (var neighbour : neighbours) go(() -> retry(() -> rpc(neighbour, new Deliver(message))));
     }
 

@@ -13,7 +13,7 @@ final class BroadcastNode extends TellsFreshNode {
     @Override
     void tellFresh() {
         var values = new LinkedHashSet<>(fresh);
-        for (var value : values) {
+        for (var value : values) { // blamed
             for (var peer : peers()) rpc(peer, new Tell(value));
             values.remove(value);
         }

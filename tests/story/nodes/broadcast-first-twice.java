@@ -48,11 +48,11 @@ final class BroadcastNode extends Node implements BroadcastMessages {
             return new BroadcastOk();
         });
         on(Entry.class, (m, from) -> {
-            copies.get(from).add(m.message());
+            copies.get(from).add(m.message()); // blamed
         });
         on(More.class, (m, from) -> {
             var copy = copies.get(from);
-            copy.addAll(rpc(from, new Fetch(copy.size())).entries());
+            copy.addAll(rpc(from, new Fetch(copy.size())).entries()); // blamed
         });
         on(Fetch.class, m -> new FetchOk(List.copyOf(own.subList(Math.min(m.from(), own.size()), own.size()))));
     }

@@ -37,8 +37,8 @@ final class BroadcastNode extends Node implements BroadcastMessages {
     }
 
     private void tell(String peer) {
-        if (!sending.add(peer)) return;
-        rpc(peer, new Deliver(seen));
+        if (!sending.add(peer)) return; // blamed
+        rpc(peer, new Deliver(seen)); // blamed
         sending.remove(peer);
     }
 

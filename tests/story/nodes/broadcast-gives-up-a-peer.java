@@ -42,7 +42,7 @@ final class BroadcastNode extends Node implements BroadcastMessages {
                 rpc(peer, new Deliver(message));
                 return;
             } catch (RpcError e) {
-                if (attempt == 3) dead.add(peer);
+                if (attempt == 3) dead.add(peer); // blamed
             }
     }
 

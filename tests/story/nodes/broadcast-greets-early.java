@@ -36,12 +36,12 @@ final class BroadcastNode extends Node implements BroadcastMessages {
     }
 
     private void tell(String peer) {
-        if (!beingTold.add(peer)) return;
+        if (!beingTold.add(peer)) return; // blamed
         go(() -> {
             int told;
             do {
                 told = seen.size();
-                rpc(peer, new News(Map.of(id(), seen)));
+                rpc(peer, new News(Map.of(id(), seen))); // blamed
             } while (told < seen.size());
             beingTold.remove(peer);
         });

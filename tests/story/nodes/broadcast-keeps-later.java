@@ -19,7 +19,7 @@ final class BroadcastNode extends Node implements BroadcastMessages {
         on(Topology.class, m -> new TopologyOk());
         on(Read.class, m -> new ReadOk(seen));
         on(Broadcast.class, m -> {
-            after(Duration.ofMillis(300), () -> seen.add(m.message()));
+            after(Duration.ofMillis(300), () -> seen.add(m.message())); // blamed
             return new BroadcastOk();
         });
     }

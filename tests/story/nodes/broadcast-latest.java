@@ -24,9 +24,9 @@ final class BroadcastNode extends Node implements BroadcastMessages {
         on(Topology.class, m -> new TopologyOk());
         on(Read.class, m -> new ReadOk(seen));
         on(Broadcast.class, m -> {
-            latest = m.message();
+            latest = m.message(); // blamed
             seen.add(latest);
-            for (var peer : peers()) go(() -> retry(() -> rpc(peer, new Latest(latest))));
+            for (var peer : peers()) go(() -> retry(() -> rpc(peer, new Latest(latest)))); // blamed
             return new BroadcastOk();
         });
         on(Latest.class, m -> {

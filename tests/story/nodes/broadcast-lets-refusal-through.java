@@ -36,7 +36,7 @@ final class BroadcastNode extends Node implements BroadcastMessages {
         });
         on(Deliver.class, m -> {
             long count = counts.read("delivered").orElse(0L);
-            rpc(Kv.LIN, new Cas("delivered", count, count + 1, true));
+            rpc(Kv.LIN, new Cas("delivered", count, count + 1, true)); // blamed
             seen.add(m.message());
             return new DeliverOk();
         });

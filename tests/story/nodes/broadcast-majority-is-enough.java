@@ -43,7 +43,7 @@ final class BroadcastNode extends Node implements BroadcastMessages {
                 Duration.ofMillis(300),
                 () -> holders.forEach((message, have) -> {
                     if (have.size() > nodes().size() / 2) return;
-                    for (var peer : peers()) if (!have.contains(peer)) send(peer, new Deliver(message));
+                    for (var peer : peers()) if (!have.contains(peer)) send(peer, new Deliver(message)); // blamed
                 }));
     }
 

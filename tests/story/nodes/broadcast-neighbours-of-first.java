@@ -35,7 +35,7 @@ final class BroadcastNode extends Node implements BroadcastMessages {
     }
 
     private void take(JsonNode message) {
-        if (seen.add(message)) for (var neighbour : neighbours) send(neighbour, new Deliver(message));
+        if (seen.add(message)) for (var neighbour : neighbours) send(neighbour, new Deliver(message)); // blamed
     }
 
     void main() {

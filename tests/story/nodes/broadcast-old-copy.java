@@ -24,8 +24,8 @@ final class BroadcastNode extends Node implements BroadcastMessages {
     BroadcastNode() {
         on(Topology.class, m -> new TopologyOk());
         on(Read.class, m -> {
-            if (answer == null) answer = new ReadOk(List.copyOf(seen));
-            return answer;
+            if (answer == null) answer = new ReadOk(List.copyOf(seen)); // blamed
+            return answer; // blamed
         });
         on(Broadcast.class, m -> {
             seen.add(m.message());
@@ -34,7 +34,7 @@ final class BroadcastNode extends Node implements BroadcastMessages {
             return new BroadcastOk();
         });
         on(Deliver.class, m -> {
-            seen.add(m.message());
+            seen.add(m.message()); // blamed
             return new DeliverOk();
         });
     }

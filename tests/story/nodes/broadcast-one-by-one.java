@@ -24,7 +24,7 @@ final class BroadcastNode extends Node implements BroadcastMessages {
         on(Read.class, m -> new ReadOk(seen));
         on(Broadcast.class, m -> {
             seen.add(m.message());
-            go(() -> peers().forEach(peer -> rpc(peer, new Tell(m.message()))));
+            go(() -> peers().forEach(peer -> rpc(peer, new Tell(m.message())))); // blamed
             return new BroadcastOk();
         });
         on(Tell.class, m -> {

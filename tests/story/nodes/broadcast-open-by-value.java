@@ -29,8 +29,8 @@ final class BroadcastNode extends Node implements BroadcastMessages {
         on(Broadcast.class, m -> {
             seen.add(m.message());
             for (var peer : peers()) {
-                open.put(m.message(), peer);
-                send(peer, new Deliver(m.message()));
+                open.put(m.message(), peer); // blamed
+                send(peer, new Deliver(m.message())); // blamed
             }
             return new BroadcastOk();
         });

@@ -36,9 +36,9 @@ final class BroadcastNode extends Node implements BroadcastMessages {
     }
 
     private void fetch(String peer) {
-        var news = rpc(peer, new Fetch(known)).messages();
+        var news = rpc(peer, new Fetch(known)).messages(); // blamed
         seen.addAll(news);
-        known += news.size();
+        known += news.size(); // blamed
     }
 
     void main() {

@@ -49,7 +49,7 @@ final class BroadcastNode extends Node implements BroadcastMessages {
             rpc(peer, new Beat());
             suspected.remove(peer);
         } catch (RpcError e) {
-            suspected.add(peer);
+            suspected.add(peer); // blamed
         }
     }
 

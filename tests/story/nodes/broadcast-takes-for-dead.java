@@ -43,7 +43,7 @@ final class BroadcastNode extends Node implements BroadcastMessages {
         try {
             rpc(peer, new Gossip(List.copyOf(seen)));
         } catch (RpcError e) {
-            dead.add(peer);
+            dead.add(peer); // blamed
         }
     }
 

@@ -10,7 +10,7 @@
 final class BroadcastNode extends TellsFreshNode {
     @Override
     void tellFresh() {
-        for (var value : fresh) {
+        for (var value : fresh) { // blamed
             for (var peer : peers()) go(() -> rpc(peer, new Tell(value)));
             fresh.remove(value);
         }

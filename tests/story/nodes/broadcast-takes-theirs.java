@@ -26,7 +26,7 @@ final class BroadcastNode extends Node implements BroadcastMessages {
             return new BroadcastOk();
         });
         on(All.class, m -> {
-            if (!m.values().isEmpty()) seen = new LinkedHashSet<>(m.values());
+            if (!m.values().isEmpty()) seen = new LinkedHashSet<>(m.values()); // blamed
         });
         every(Duration.ofMillis(500), () -> peers().forEach(peer -> send(peer, new All(seen))));
     }

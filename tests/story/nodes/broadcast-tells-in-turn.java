@@ -23,7 +23,7 @@ final class BroadcastNode extends Node implements BroadcastMessages {
         on(Topology.class, m -> new TopologyOk());
         on(Read.class, m -> new ReadOk(seen));
         on(Broadcast.class, m -> {
-            for (var peer : peers()) rpc(peer, new Tell(m.message()));
+            for (var peer : peers()) rpc(peer, new Tell(m.message())); // blamed
             seen.add(m.message());
             return new BroadcastOk();
         });

@@ -25,7 +25,7 @@ final class BroadcastNode extends Node implements BroadcastMessages {
         on(Read.class, m -> new ReadOk(seen));
         on(Broadcast.class, m -> {
             seen.add(m.message());
-            batch.add(m.message());
+            batch.add(m.message()); // blamed
             if (!isArmed) after(Duration.ofMillis(100), this::flush);
             isArmed = true;
             return new BroadcastOk();
@@ -37,7 +37,7 @@ final class BroadcastNode extends Node implements BroadcastMessages {
 
     private void flush() {
         for (var peer : peers()) send(peer, new Deliver(batch));
-        batch.clear();
+        batch.clear(); // blamed
     }
 
     void main() {

@@ -29,7 +29,7 @@ final class BroadcastNode extends Node implements BroadcastMessages {
         on(Broadcast.class, m -> {
             seen.add(m.message());
             for (var peer : peers())
-                owed.computeIfAbsent(peer, p -> new LinkedHashSet<>()).add(m.message());
+                owed.computeIfAbsent(peer, p -> new LinkedHashSet<>()).add(m.message()); // blamed
             return new BroadcastOk();
         });
         on(Tell.class, m -> {
@@ -41,7 +41,7 @@ final class BroadcastNode extends Node implements BroadcastMessages {
 
     private void tell(String peer) {
         var values = owed.computeIfAbsent(peer, p -> new LinkedHashSet<>());
-        for (var value : values) rpc(peer, new Tell(value));
+        for (var value : values) rpc(peer, new Tell(value)); // blamed
         values.clear();
     }
 

@@ -20,7 +20,7 @@ final class CounterNode extends Node implements CounterMessages {
             while (true) {
                 long sum = kv.read("sum").orElse(0L);
                 pending += m.delta();
-                if (kv.casOrCreate("sum", sum, sum + pending)) return new AddOk();
+                if (kv.casOrCreate("sum", sum, sum + pending)) return new AddOk(); // blamed
             }
         });
     }

@@ -20,7 +20,7 @@ final class CounterNode extends Node implements CounterMessages {
             while (true) {
                 long sum = store.read("sum").orElse(0L);
                 sleep(Duration.ofMillis(300));
-                if (store.casOrCreate("sum", 0L, sum + m.delta())) return new AddOk();
+                if (store.casOrCreate("sum", 0L, sum + m.delta())) return new AddOk(); // blamed
             }
         });
     }

@@ -30,7 +30,7 @@ final class CounterNode extends Node implements CounterMessages {
             return new AddOk();
         });
         on(Delta.class, m -> {
-            if (applied.add(m.id())) sum += m.delta();
+            if (applied.add(m.id())) sum += m.delta(); // blamed
             return new DeltaOk();
         });
         every(Duration.ofMillis(500), applied::clear);

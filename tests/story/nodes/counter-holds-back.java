@@ -19,7 +19,7 @@ final class CounterNode extends Node implements CounterMessages {
 
     CounterNode() {
         on(Add.class, m -> {
-            if (isStoreSlow) sleep(Duration.ofSeconds(10));
+            if (isStoreSlow) sleep(Duration.ofSeconds(10)); // blamed
             sum += m.delta();
             try {
                 sums.write("sum", sum);

@@ -30,7 +30,7 @@ final class CounterNode extends Node implements CounterMessages {
                         own + others.values().stream().mapToLong(Total::sum).sum()));
         on(Total.class, (m, from) -> {
             var last = others.getOrDefault(from, new Total(0, 0));
-            if (m.version() == last.version() + 1) others.put(from, m);
+            if (m.version() == last.version() + 1) others.put(from, m); // blamed
         });
         every(Duration.ofMillis(500), () -> {
             version++;

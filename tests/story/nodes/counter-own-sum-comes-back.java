@@ -20,7 +20,7 @@ final class CounterNode extends Node implements CounterMessages {
 
     CounterNode() {
         on(Add.class, m -> {
-            own += m.delta();
+            own += m.delta(); // blamed
             return new AddOk();
         });
         on(
@@ -28,7 +28,7 @@ final class CounterNode extends Node implements CounterMessages {
                 m -> new ReadOk(
                         own + others.values().stream().mapToLong(sum -> sum).sum()));
         on(Sums.class, m -> {
-            m.byNode().forEach((node, sum) -> others.merge(node, sum, Math::max));
+            m.byNode().forEach((node, sum) -> others.merge(node, sum, Math::max)); // blamed
         });
         every(Duration.ofSeconds(1), () -> {
             var all = new HashMap<>(others);

@@ -19,7 +19,7 @@ final class CounterNode extends Node implements CounterMessages {
         });
         on(Read.class, m -> new ReadOk(sum));
         every(Duration.ofSeconds(1), () -> {
-            sum = sum / 10 * 10;
+            sum = sum / 10 * 10; // blamed
         });
     }
 

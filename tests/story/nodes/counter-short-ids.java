@@ -29,7 +29,7 @@ final class CounterNode extends Node implements CounterMessages {
         });
         on(Delta.class, m -> {
             if (applied.add(m.id())) sum += m.delta();
-            return new DeltaOk();
+            return new DeltaOk(); // blamed
         });
     }
 

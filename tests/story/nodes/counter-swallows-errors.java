@@ -19,8 +19,9 @@ final class CounterNode extends Node implements CounterMessages {
         on(Add.class, m -> {
             try {
                 long sum = kv.read("sum").orElse(0L);
-                while (!kv.casOrCreate("sum", sum, sum + m.delta()))
+                while (!kv.casOrCreate("sum", sum, sum + m.delta())) { // blamed
                     sum = kv.read("sum").orElse(0L);
+                }
             } catch (RpcError e) {
                 log("the store is away: " + e.getMessage());
             }

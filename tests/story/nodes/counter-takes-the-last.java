@@ -26,7 +26,7 @@ final class CounterNode extends Node implements CounterMessages {
             return new AddOk();
         });
         on(Share.class, (m, from) -> {
-            shares.put(from, m.sum());
+            shares.put(from, m.sum()); // blamed
             return new ShareOk();
         });
     }

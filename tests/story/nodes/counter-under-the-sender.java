@@ -23,10 +23,12 @@ final class CounterNode extends Node implements CounterMessages {
                 m -> new ReadOk(
                         shares.values().stream().mapToLong(share -> share).sum()));
         on(Add.class, m -> {
-            shares.merge(id(), m.delta(), Long::sum);
+            shares.merge(id(), m.delta(), Long::sum); // blamed
             return new AddOk();
         });
-        on(Shares.class, (m, from) -> m.shares().values().forEach(share -> shares.merge(from, share, Math::max)));
+        on(
+                Shares.class,
+                (m, from) -> m.shares().values().forEach(share -> shares.merge(from, share, Math::max))); // blamed
         every(Duration.ofMillis(500), () -> peers().forEach(peer -> send(peer, new Shares(shares))));
     }
 

@@ -47,7 +47,7 @@ final class CounterNode extends Node implements CounterMessages {
         if (isStoreWell) return;
         Loop.Await<Void> well = promise();
         waiting.add(well);
-        well.get();
+        well.get(); // blamed
     }
 
     void main() {

@@ -16,7 +16,7 @@ final class EchoNode extends Node {
     record EchoOk(JsonNode echo) {}
 
     EchoNode() {
-        on(Echo.class, m -> new EchoOk((ObjectNode) m.echo()));
+        on(Echo.class, m -> new EchoOk((ObjectNode) m.echo())); // blamed
     }
 
     void main() {

@@ -21,8 +21,8 @@ final class IdNode extends Node {
     IdNode() {
         on(Generate.class, m -> {
             long number = next;
-            kv.write(id(), number);
-            next = number + 1;
+            kv.write(id(), number); // blamed
+            next = number + 1; // blamed
             return new GenerateOk(id() + "-" + number);
         });
     }

@@ -20,7 +20,7 @@ final class IdNode extends Node {
     IdNode() {
         on(Generate.class, m -> {
             long next = store.read("last").orElse(0L) + 1;
-            store.write("last", next);
+            store.write("last", next); // blamed
             return new GenerateOk(next);
         });
     }

@@ -30,7 +30,7 @@ final class UniqueIdsNode extends Node {
     /** The number after the one that is there, which nobody else gets. */
     private int next(String name) {
         while (true) {
-            int last = digits.read(name).orElse(0);
+            int last = digits.read(name).orElse(0); // blamed
             if (digits.casOrCreate(name, last, last + 1)) return last + 1;
         }
     }

@@ -29,7 +29,7 @@ final class IdNode extends Node {
 
     private boolean isTaken(long last) {
         try {
-            return store.casOrCreate("last", last, last + 1);
+            return store.casOrCreate("last", last, last + 1); // blamed
         } catch (RpcError e) {
             return e.code() == RpcError.TIMEOUT;
         }

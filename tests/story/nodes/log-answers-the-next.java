@@ -20,7 +20,7 @@ final class LogNode extends Node implements LogMessages {
         on(Send.class, m -> {
             var log = logs.computeIfAbsent(m.key(), key -> new ArrayList<>());
             log.add(new Entry(log.size(), m.msg()));
-            return new SendOk(log.size());
+            return new SendOk(log.size()); // blamed
         });
         on(Poll.class, m -> {
             var msgs = new TreeMap<String, List<Entry>>();
@@ -28,7 +28,7 @@ final class LogNode extends Node implements LogMessages {
                 var log = logs.getOrDefault(key, List.of());
                 msgs.put(key, log.subList(Math.min(offset, log.size()), log.size()));
             });
-            return new PollOk(msgs);
+            return new PollOk(msgs); // blamed
         });
         on(CommitOffsets.class, m -> new CommitOffsetsOk());
         on(ListCommittedOffsets.class, m -> new ListCommittedOffsetsOk(Map.of()));

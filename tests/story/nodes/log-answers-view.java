@@ -29,7 +29,7 @@ final class LogNode extends Node implements LogMessages {
                 msgs.put(key, log.subList(Math.min(offset, log.size()), log.size()));
             });
             sleep(Duration.ofMillis(5));
-            return new PollOk(msgs);
+            return new PollOk(msgs); // blamed
         });
         on(CommitOffsets.class, m -> new CommitOffsetsOk());
         on(ListCommittedOffsets.class, m -> new ListCommittedOffsetsOk(Map.of()));

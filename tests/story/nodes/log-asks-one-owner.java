@@ -20,13 +20,13 @@ final class LogNode extends Node implements LogMessages {
         on(Send.class, m -> {
             if (!owner(m.key()).equals(id())) return rpc(owner(m.key()), m);
             var log = logs.computeIfAbsent(m.key(), key -> new ArrayList<>());
-            log.add(new Entry(log.size(), m.msg()));
+            log.add(new Entry(log.size(), m.msg())); // blamed
             return new SendOk(log.size() - 1);
         });
         on(Poll.class, m -> {
             var owner =
                     m.offsets().keySet().stream().findFirst().map(this::owner).orElse(id());
-            if (!owner.equals(id())) return rpc(owner, m);
+            if (!owner.equals(id())) return rpc(owner, m); // blamed
             var msgs = new TreeMap<String, List<Entry>>();
             m.offsets().forEach((key, offset) -> msgs.put(key, page(key, offset)));
             return new PollOk(msgs);

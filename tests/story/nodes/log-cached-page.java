@@ -20,13 +20,13 @@ final class LogNode extends Node implements LogMessages {
     LogNode() {
         on(Send.class, m -> {
             var log = logs.computeIfAbsent(m.key(), key -> new ArrayList<>());
-            log.add(new Entry(log.size(), m.msg()));
+            log.add(new Entry(log.size(), m.msg())); // blamed
             return new SendOk(log.size() - 1);
         });
         on(Poll.class, m -> {
             var msgs = new TreeMap<String, List<Entry>>();
             m.offsets().forEach((key, offset) -> msgs.put(key, page(key, offset)));
-            return new PollOk(msgs);
+            return new PollOk(msgs); // blamed
         });
         on(CommitOffsets.class, m -> new CommitOffsetsOk());
         on(ListCommittedOffsets.class, m -> new ListCommittedOffsetsOk(Map.of()));
@@ -34,7 +34,7 @@ final class LogNode extends Node implements LogMessages {
 
     private List<Entry> page(String key, int offset) {
         var log = logs.getOrDefault(key, List.of());
-        return pages.computeIfAbsent(
+        return pages.computeIfAbsent( // blamed
                 key + "@" + offset, page -> List.copyOf(log.subList(Math.min(offset, log.size()), log.size())));
     }
 

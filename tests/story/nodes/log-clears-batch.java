@@ -28,14 +28,14 @@ final class LogNode extends Node implements LogMessages {
     LogNode() {
         every(Duration.ofMillis(50), () -> {
             if (batch.isEmpty()) return;
-            rpc(nodes().getLast(), new Copy(batch));
-            batch.clear();
+            rpc(nodes().getLast(), new Copy(batch)); // blamed
+            batch.clear(); // blamed
         });
         on(Send.class, m -> {
             if (!nodes().getFirst().equals(id())) return rpc(nodes().getFirst(), m);
             var line = new Line(m.key(), new Entry(logOf(m.key()).size(), m.msg()));
             keep(line);
-            batch.add(line);
+            batch.add(line); // blamed
             return new SendOk(line.entry().offset());
         });
         on(Copy.class, m -> {

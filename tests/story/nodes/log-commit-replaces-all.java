@@ -12,7 +12,7 @@ import java.util.Map;
 final class LogNode extends OwnLogsNode {
     @Override
     void commit(Map<String, Long> offsets) {
-        committed.keySet().retainAll(offsets.keySet());
+        committed.keySet().retainAll(offsets.keySet()); // blamed
         super.commit(offsets);
     }
 

@@ -33,7 +33,7 @@ final class LogNode extends Node implements LogMessages {
         });
         on(CommitOffsets.class, m -> {
             kv.write("commits", ++commits);
-            m.offsets().forEach((key, offset) -> kv.write("committed-" + key, offset));
+            m.offsets().forEach((key, offset) -> kv.write("committed-" + key, offset)); // blamed
             return new CommitOffsetsOk();
         });
         on(ListCommittedOffsets.class, m -> {

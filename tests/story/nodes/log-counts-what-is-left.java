@@ -20,7 +20,7 @@ final class LogNode extends Node implements LogMessages {
         on(Send.class, m -> {
             var log = logs.computeIfAbsent(m.key(), key -> new TreeMap<>());
             long offset = log.size();
-            log.put(offset, m.msg());
+            log.put(offset, m.msg()); // blamed
             return new SendOk(offset);
         });
         on(Poll.class, m -> {

@@ -19,7 +19,7 @@ final class LogNode extends Node implements LogMessages {
     LogNode() {
         on(Send.class, m -> {
             var log = partition(m.key());
-            log.add(new Entry(log.size(), m.msg()));
+            log.add(new Entry(log.size(), m.msg())); // blamed
             return new SendOk(log.size() - 1);
         });
         on(Poll.class, m -> {

@@ -18,7 +18,7 @@ final class LogNode extends OwnLogsNode {
 
     @Override
     void commit(Map<String, Long> offsets) {
-        committed.putAll(offsets);
+        committed.putAll(offsets); // blamed
     }
 
     void main() {

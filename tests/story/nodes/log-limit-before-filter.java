@@ -19,13 +19,13 @@ final class LogNode extends Node implements LogMessages {
 
     LogNode() {
         on(Send.class, m -> {
-            lines.add(new Line(m.key(), new Entry(lines.size(), m.msg())));
+            lines.add(new Line(m.key(), new Entry(lines.size(), m.msg()))); // blamed
             return new SendOk(lines.size() - 1);
         });
         on(Poll.class, m -> {
             var msgs = new TreeMap<String, List<Entry>>();
             m.offsets().forEach((key, offset) -> msgs.put(key, page(key, offset)));
-            return new PollOk(msgs);
+            return new PollOk(msgs); // blamed
         });
         on(CommitOffsets.class, m -> new CommitOffsetsOk());
         on(ListCommittedOffsets.class, m -> new ListCommittedOffsetsOk(Map.of()));

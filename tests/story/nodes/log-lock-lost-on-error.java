@@ -29,10 +29,10 @@ final class LogNode extends Node implements LogMessages {
             var before = lastSends.get(m.key());
             Loop.Await<Void> done = promise();
             lastSends.put(m.key(), done);
-            if (before != null) before.get();
+            if (before != null) before.get(); // blamed
             var log = new ArrayList<>(lists.read("log " + m.key()).orElse(List.of()));
             log.add(m.msg());
-            lists.write("log " + m.key(), log);
+            lists.write("log " + m.key(), log); // blamed
             done.complete(null);
             return new SendOk(log.size() - 1);
         });

@@ -24,7 +24,7 @@ final class LogNode extends Node implements LogMessages {
             var log = new ArrayList<>(read(m.key()));
             log.add(m.msg());
             var longer = log.toArray(JsonNode[]::new);
-            while (!kv.casOrCreate(m.key(), read(m.key()).toArray(JsonNode[]::new), longer)) {
+            while (!kv.casOrCreate(m.key(), read(m.key()).toArray(JsonNode[]::new), longer)) { // blamed
                 // Somebody was quicker.
             }
             return new SendOk(log.size() - 1);

@@ -26,9 +26,9 @@ final class LogNode extends Node implements LogMessages {
             if (!leads()) return rpc(nodes().getFirst(), m);
             var log = logs.computeIfAbsent(m.key(), key -> new ArrayList<>());
             var entry = new Entry(log.size(), m.msg());
-            log.add(entry);
-            for (var peer : peers()) rpc(peer, new Copy(m.key(), entry));
-            return new SendOk(log.size() - 1);
+            log.add(entry); // blamed
+            for (var peer : peers()) rpc(peer, new Copy(m.key(), entry)); // blamed
+            return new SendOk(log.size() - 1); // blamed
         });
         on(Copy.class, m -> new CopyOk()); // to paper
         on(Poll.class, m -> {

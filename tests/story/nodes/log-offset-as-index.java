@@ -26,7 +26,7 @@ final class LogNode extends Node implements LogMessages {
         on(Poll.class, m -> {
             var msgs = new TreeMap<String, List<Entry>>();
             m.offsets().forEach((key, offset) -> msgs.put(key, page(key, offset)));
-            return new PollOk(msgs);
+            return new PollOk(msgs); // blamed
         });
         on(CommitOffsets.class, m -> new CommitOffsetsOk());
         on(ListCommittedOffsets.class, m -> new ListCommittedOffsetsOk(Map.of()));

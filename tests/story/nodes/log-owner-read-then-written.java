@@ -52,8 +52,8 @@ final class LogNode extends Node implements LogMessages {
 
     private String owner(String key) {
         if (known.containsKey(key)) return known.get(key);
-        var owner = owners.read(key);
-        if (owner.isEmpty()) owners.write(key, id());
+        var owner = owners.read(key); // blamed
+        if (owner.isEmpty()) owners.write(key, id()); // blamed
         known.put(key, owner.orElse(id()));
         return known.get(key);
     }

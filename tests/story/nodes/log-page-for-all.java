@@ -20,14 +20,16 @@ final class LogNode extends Node implements LogMessages {
     LogNode() {
         on(Send.class, m -> {
             var log = logs.computeIfAbsent(m.key(), key -> new ArrayList<>());
-            log.add(new Entry(log.size(), m.msg()));
+            log.add(new Entry(log.size(), m.msg())); // blamed
             pages.remove(m.key());
             return new SendOk(log.size() - 1);
         });
         on(Poll.class, m -> {
             var msgs = new TreeMap<String, List<Entry>>();
-            m.offsets().forEach((key, offset) -> msgs.put(key, pages.computeIfAbsent(key, k -> page(k, offset))));
-            return new PollOk(msgs);
+            m.offsets().forEach((key, offset) -> {
+                msgs.put(key, pages.computeIfAbsent(key, k -> page(k, offset))); // blamed
+            });
+            return new PollOk(msgs); // blamed
         });
         on(CommitOffsets.class, m -> new CommitOffsetsOk());
         on(ListCommittedOffsets.class, m -> new ListCommittedOffsetsOk(Map.of()));

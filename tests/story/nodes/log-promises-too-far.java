@@ -32,7 +32,7 @@ final class LogNode extends Node implements LogMessages {
         }));
         on(Send.class, m -> {
             clock = (clock / nodes().size() + 1) * nodes().size() + nodes().indexOf(id());
-            messages(m.key()).put(clock, m.msg());
+            messages(m.key()).put(clock, m.msg()); // blamed
             return new SendOk(clock);
         });
         on(Fetch.class, m -> {
@@ -51,7 +51,7 @@ final class LogNode extends Node implements LogMessages {
     }
 
     private void fetch(String peer) {
-        var news = rpc(peer, new Fetch(promises.get(peer), clock));
+        var news = rpc(peer, new Fetch(promises.get(peer), clock)); // blamed
         news.logs().forEach((key, log) -> messages(key).putAll(log));
         promises.put(peer, news.promise());
     }

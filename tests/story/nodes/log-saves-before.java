@@ -24,8 +24,8 @@ final class LogNode extends Node implements LogMessages {
         on(Send.class, m -> {
             var log = logs.computeIfAbsent(m.key(), key -> new ArrayList<>());
             var entry = new Entry(log.size(), m.msg());
-            saved.write(m.key() + "/" + entry.offset(), entry.msg());
-            log.add(entry);
+            saved.write(m.key() + "/" + entry.offset(), entry.msg()); // blamed
+            log.add(entry); // blamed
             return new SendOk(entry.offset());
         });
         on(Poll.class, m -> {

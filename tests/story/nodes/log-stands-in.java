@@ -21,13 +21,13 @@ final class LogNode extends Node implements LogMessages {
         on(Send.class, m -> {
             if (leads()) return append(m);
             try {
-                return rpc(nodes().getFirst(), m);
+                return rpc(nodes().getFirst(), m); // blamed
             } catch (RpcError e) {
                 return append(m);
             }
         });
         on(Poll.class, m -> {
-            if (!leads()) return rpc(nodes().getFirst(), m);
+            if (!leads()) return rpc(nodes().getFirst(), m); // blamed
             var msgs = new TreeMap<String, List<Entry>>();
             m.offsets().forEach((key, offset) -> msgs.put(key, page(key, offset)));
             return new PollOk(msgs);
@@ -42,7 +42,7 @@ final class LogNode extends Node implements LogMessages {
 
     private SendOk append(Send message) {
         var log = logs.computeIfAbsent(message.key(), key -> new ArrayList<>());
-        log.add(new Entry(log.size(), message.msg()));
+        log.add(new Entry(log.size(), message.msg())); // blamed
         return new SendOk(log.size() - 1);
     }
 

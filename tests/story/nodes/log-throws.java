@@ -37,8 +37,9 @@ final class LogNode extends Node implements LogMessages {
 
     private List<Entry> page(String key, long offset) {
         var page = new ArrayList<Entry>();
-        for (long at = offset; at < logs.get(key).size(); at++)
+        for (long at = offset; at < logs.get(key).size(); at++) { // blamed
             page.add(new Entry(at, logs.get(key).get((int) at)));
+        }
         return page;
     }
 

@@ -23,8 +23,8 @@ final class LogNode extends Node implements LogMessages {
         on(Send.class, m -> {
             while (true) {
                 long offset = sizes.read("size of " + m.key()).orElse(0L);
-                messages.write(m.key() + "/" + offset, m.msg());
-                if (sizes.casOrCreate("size of " + m.key(), offset, offset + 1)) return new SendOk(offset);
+                messages.write(m.key() + "/" + offset, m.msg()); // blamed
+                if (sizes.casOrCreate("size of " + m.key(), offset, offset + 1)) return new SendOk(offset); // blamed
             }
         });
         on(Poll.class, m -> {

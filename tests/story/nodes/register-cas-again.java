@@ -11,7 +11,7 @@
 final class RegisterNode extends StoredRegistersNode {
     @Override
     boolean cas(long key, long from, long to) {
-        return retry(() -> registers.cas(String.valueOf(key), from, to));
+        return retry(() -> registers.cas(String.valueOf(key), from, to)); // blamed
     }
 
     void main() {

@@ -45,7 +45,7 @@ final class RegisterNode extends Node implements RegisterMessages {
     }
 
     private long get(long key) {
-        return rpc(nodes().getFirst(), new Get(key)).value();
+        return rpc(nodes().getFirst(), new Get(key)).value(); // blamed
     }
 
     private void put(long key, long value) {

@@ -23,7 +23,7 @@ final class RegisterNode extends Node implements RegisterMessages {
             return new ReadOk(registers.get(m.key()));
         });
         onFirst(Write.class, m -> {
-            registers.put(m.key(), m.value());
+            registers.put(m.key(), m.value()); // blamed
             return new WriteOk();
         });
         onFirst(Cas.class, m -> {

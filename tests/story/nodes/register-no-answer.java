@@ -31,7 +31,7 @@ final class RegisterNode extends Node implements RegisterMessages {
 
     private boolean isDone(Cas cas) {
         try {
-            return store.cas("" + cas.key(), cas.from(), cas.to());
+            return store.cas("" + cas.key(), cas.from(), cas.to()); // blamed
         } catch (RpcError e) {
             return false;
         }

@@ -35,7 +35,7 @@ final class RegisterNode extends Node implements RegisterMessages {
     }
 
     private long get(long key) {
-        return retry(() -> rpc(nodes().getFirst(), new Get(key))).value();
+        return retry(() -> rpc(nodes().getFirst(), new Get(key))).value(); // blamed
     }
 
     void main() {

@@ -25,7 +25,7 @@ final class RegisterNode extends Node implements RegisterMessages {
         });
         on(Cas.class, m -> {
             if (!registers.containsKey(m.key())) throw new RpcError(RpcError.KEY_DOES_NOT_EXIST, "there is none");
-            long before = registers.put(m.key(), m.to());
+            long before = registers.put(m.key(), m.to()); // blamed
             if (before != m.from()) throw new RpcError(RpcError.PRECONDITION_FAILED, "it was " + before);
             return new CasOk();
         });

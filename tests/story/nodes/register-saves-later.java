@@ -28,7 +28,7 @@ final class RegisterNode extends Node implements RegisterMessages {
             return new ReadOk(registers.get(m.key()));
         });
         on(Write.class, m -> {
-            registers().put(m.key(), m.value());
+            registers().put(m.key(), m.value()); // blamed
             return new WriteOk();
         });
         on(Cas.class, m -> {

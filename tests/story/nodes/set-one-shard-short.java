@@ -33,12 +33,12 @@ final class SetNode extends Node {
                 var before = kv.read(key).orElse(List.of());
                 var after = new ArrayList<>(before);
                 after.add(m.element());
-                if (kv.casOrCreate(key, before, after)) return new AddOk();
+                if (kv.casOrCreate(key, before, after)) return new AddOk(); // blamed
             }
         });
         on(Read.class, m -> {
             var all = new ArrayList<JsonNode>();
-            for (int i = 1; i < 4; i++) all.addAll(kv.read("shard" + i).orElse(List.of()));
+            for (int i = 1; i < 4; i++) all.addAll(kv.read("shard" + i).orElse(List.of())); // blamed
             return new ReadOk(all);
         });
     }

@@ -43,7 +43,7 @@ final class TxnNode extends Node implements TxnMessages {
         on(Install.class, m -> {
             for (var value : m.writes().values()) time = Math.max(time, value.time());
             boolean isNewer = m.writes().entrySet().stream()
-                    .allMatch(write -> write.getValue().isNewerThan(store.get(write.getKey())));
+                    .allMatch(write -> write.getValue().isNewerThan(store.get(write.getKey()))); // blamed
             if (isNewer) store.putAll(m.writes());
         });
     }

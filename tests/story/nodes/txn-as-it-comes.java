@@ -36,7 +36,7 @@ final class TransactionNode extends Node implements TxnMessages {
 
     private Op carryOut(Op op) {
         if (op.isRead()) return op.with(store.getOrDefault(op.k(), NullNode.instance));
-        store.put(op.k(), op.v());
+        store.put(op.k(), op.v()); // blamed
         return op;
     }
 

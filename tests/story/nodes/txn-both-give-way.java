@@ -25,7 +25,7 @@ final class TransactionNode extends Node implements TxnMessages {
     TransactionNode() {
         on(Txn.class, m -> new TxnOk(m.txn().stream().map(this::carryOut).toList()));
         on(Offer.class, m -> {
-            if (offered.contains(m.key())) return new OfferOk(false);
+            if (offered.contains(m.key())) return new OfferOk(false); // blamed
             store.put(m.key(), m.value());
             return new OfferOk(true);
         });

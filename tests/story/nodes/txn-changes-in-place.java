@@ -34,7 +34,7 @@ final class TransactionNode extends Node implements TxnMessages {
                         registers.containsKey(op.k()) ? registers.get(op.k()).v() : null));
             }
             if (m.txn().stream().allMatch(Op::isRead)) return new TxnOk(done);
-            pages.write(page, List.copyOf(registers.values()));
+            pages.write(page, List.copyOf(registers.values())); // blamed
             if (!versions.casOrCreate("version", version, version + 1))
                 throw new RpcError(RpcError.TXN_CONFLICT, "another transaction was first");
             return new TxnOk(done);

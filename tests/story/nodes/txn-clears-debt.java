@@ -53,7 +53,7 @@ final class TransactionNode extends Node implements TxnMessages {
     private void pay(String peer, Map<JsonNode, Write> debt) {
         if (debt.isEmpty()) return;
         rpc(peer, new Merge(List.copyOf(debt.values())));
-        debt.clear();
+        debt.clear(); // blamed
     }
 
     void main() {

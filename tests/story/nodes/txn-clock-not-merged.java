@@ -39,7 +39,7 @@ final class TransactionNode extends Node implements TxnMessages {
             return op.with(store.containsKey(op.k()) ? store.get(op.k()).v() : null);
         var write = new Write(op.k(), op.v(), clock);
         clock += nodes().size();
-        store.put(op.k(), write);
+        store.put(op.k(), write); // blamed
         own.add(write);
         return op;
     }

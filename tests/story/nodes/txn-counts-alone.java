@@ -39,7 +39,7 @@ final class TransactionNode extends Node implements TxnMessages {
         if (op.isRead())
             return op.with(store.containsKey(op.k()) ? store.get(op.k()).v() : null);
         var write = new Write(op.k(), op.v(), ++number, id());
-        store.put(op.k(), write);
+        store.put(op.k(), write); // blamed
         for (var peer : peers()) go(() -> retry(() -> rpc(peer, new Tell(write))));
         return op;
     }

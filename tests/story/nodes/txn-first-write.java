@@ -23,7 +23,7 @@ final class TransactionNode extends Node implements TxnMessages {
                 if (!op.isRead()) writes.putIfAbsent(op.k(), op.v());
                 done.add(op.isRead() ? op.with(writes.getOrDefault(op.k(), store.get(op.k()))) : op);
             }
-            store.putAll(writes);
+            store.putAll(writes); // blamed
             return new TxnOk(done);
         });
     }

@@ -22,8 +22,8 @@ final class TransactionNode extends Node implements TxnMessages {
 
     TransactionNode() {
         on(Txn.class, m -> {
-            while (!lock.read(LOCK).orElse(FREE).equals(FREE)) sleep(Duration.ofMillis(5));
-            lock.write(LOCK, id());
+            while (!lock.read(LOCK).orElse(FREE).equals(FREE)) sleep(Duration.ofMillis(5)); // blamed
+            lock.write(LOCK, id()); // blamed
             var done = new ArrayList<Op>();
             for (var op : m.txn()) done.add(carryOut(op));
             lock.write(LOCK, FREE);

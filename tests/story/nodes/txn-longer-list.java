@@ -39,7 +39,7 @@ final class TransactionNode extends Node implements TxnMessages {
     private Op carryOut(Op op) {
         var list = lists.computeIfAbsent(op.k().asString(), key -> new ArrayList<>());
         if (op.isRead()) return op.with(Json.MAPPER.valueToTree(list));
-        list.add(op.v());
+        list.add(op.v()); // blamed
         return op;
     }
 

@@ -21,7 +21,7 @@ final class TransactionNode extends Node implements TxnMessages {
 
     TransactionNode() {
         on(Txn.class, m -> {
-            if (!isCopied) throw new RpcError(RpcError.TEMPORARILY_UNAVAILABLE, "there is no copy");
+            if (!isCopied) throw new RpcError(RpcError.TEMPORARILY_UNAVAILABLE, "there is no copy"); // blamed
             return new TxnOk(m.txn().stream().map(this::carryOut).toList());
         });
     }

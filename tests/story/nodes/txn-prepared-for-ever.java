@@ -52,7 +52,7 @@ final class TransactionNode extends Node implements TxnMessages {
                 var finish = new Finish(txn, commit);
                 retry(() -> rpc(node, finish));
             }
-            if (!commit) throw new RpcError(RpcError.TXN_CONFLICT, "another transaction has these keys");
+            if (!commit) throw new RpcError(RpcError.TXN_CONFLICT, "another transaction has these keys"); // blamed
             return new TxnOk(done);
         });
         on(Prepare.class, m -> {

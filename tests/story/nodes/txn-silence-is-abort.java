@@ -39,7 +39,7 @@ final class TransactionNode extends Node implements TxnMessages {
     private void install(Map<String, JsonNode> before, Map<String, JsonNode> after) {
         boolean isInstalled;
         try {
-            isInstalled = kv.casOrCreate(ROOT, before, after);
+            isInstalled = kv.casOrCreate(ROOT, before, after); // blamed
         } catch (RpcError e) {
             isInstalled = false;
         }

@@ -18,7 +18,7 @@ final class TransactionNode extends Node implements TxnMessages {
         on(Txn.class, m -> {
             var before = Map.copyOf(store);
             for (var op : m.txn()) if (!op.isRead()) store.put(op.k(), op.v());
-            return new TxnOk(m.txn().stream()
+            return new TxnOk(m.txn().stream() // blamed
                     .map(op -> op.isRead() ? op.with(before.get(op.k())) : op)
                     .toList());
         });

@@ -35,7 +35,7 @@ final class TransactionNode extends Node implements TxnMessages {
             }
             if (m.txn().stream().allMatch(op -> op.f().equals("r"))) return new TxnOk(done);
             var after = "state " + ++count;
-            states.write(after, List.copyOf(state.values()));
+            states.write(after, List.copyOf(state.values())); // blamed
             if (!root.casOrCreate("root", before, after))
                 throw new RpcError(RpcError.TXN_CONFLICT, "another transaction was first");
             return new TxnOk(done);

@@ -20,7 +20,7 @@ final class TransactionNode extends Node implements TxnMessages {
     TransactionNode() {
         on(Txn.class, m -> new TxnOk(m.txn().stream().map(this::carryOut).toList()));
         on(Put.class, m -> {
-            store.put(m.k(), m.v());
+            store.put(m.k(), m.v()); // blamed
         });
     }
 

@@ -25,7 +25,7 @@ final class TransactionNode extends Node implements TxnMessages {
         on(Txn.class, m -> {
             var done = m.txn().stream().map(this::carryOut).toList();
             var writes = m.txn().stream().filter(op -> !op.isRead()).toList();
-            for (var peer : peers()) go(() -> rpc(peer, new Apply(writes)));
+            for (var peer : peers()) go(() -> rpc(peer, new Apply(writes))); // blamed
             return new TxnOk(done);
         });
         on(Apply.class, m -> {

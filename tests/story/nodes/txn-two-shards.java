@@ -21,7 +21,7 @@ final class TransactionNode extends Node implements TxnMessages {
     TransactionNode() {
         on(Txn.class, m -> {
             var txn = m.txn();
-            for (var node : nodes()) txn = rpc(node, new Part(txn)).txn();
+            for (var node : nodes()) txn = rpc(node, new Part(txn)).txn(); // blamed
             return new TxnOk(txn);
         });
         on(Part.class, m -> new TxnOk(m.txn().stream().map(this::carryOut).toList()));

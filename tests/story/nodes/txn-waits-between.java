@@ -21,8 +21,8 @@ final class TransactionNode extends Node implements TxnMessages {
 
     private Op carryOut(Op op) {
         if (op.isRead()) return op.with(store.get(op.k()));
-        store.put(op.k(), op.v());
-        sleep(Duration.ofMillis(1));
+        store.put(op.k(), op.v()); // blamed
+        sleep(Duration.ofMillis(1)); // blamed
         return op;
     }
 

@@ -1,0 +1,168 @@
+package story;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assertions.fail;
+
+import bench.Check;
+import bench.source.NodeSource;
+import bench.source.SourceProblem;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import node.Json;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * For each faulty node in {@code cases.txt}, the judge finds the anomaly, names the cause and blames the right source
+ * lines, in an explanation that fits on a screen. The wording is free to change.
+ */
+@Tag("long")
+class BlameTest {
+    private static final Path CASES = Path.of("tests", "story", "cases.txt");
+    private static final String MARK = "// blamed";
+    private static final Pattern CITATION = Pattern.compile("[\\w-]+\\.java:\\d+");
+    private static final int MAX_SEEDS = 100;
+    private static final int MAX_EXPLANATIONS = 8;
+    private static final int MAX_LINES = 15;
+    private static final int MAX_COLUMNS = 100;
+
+    @TempDir
+    Path folder;
+
+    /** One row of the table. The comment at the top of {@code cases.txt} describes the columns. */
+    record Case(Path node, String options, String anomaly, String cause, String blamed) {
+        static Case parse(String row) {
+            String[] cells = row.split(" *\\| *");
+            return new Case(Path.of(cells[0]), cells[1], cells[2], cells[3], cells[4]);
+        }
+
+        /** The command lines to try in turn, one per seed. */
+        List<String> commands() {
+            String command = "check " + node + " " + options;
+            if (options.contains("--seed ")) {
+                return List.of(command);
+            }
+            return IntStream.rangeClosed(1, MAX_SEEDS)
+                    .mapToObj(seed -> command + " --seed " + seed)
+                    .toList();
+        }
+
+        /** The lines that the explanation must cite, each as {@code File.java:27}. */
+        Set<String> blamedLines() throws SourceProblem {
+            List<String> fragments = switch (blamed) {
+                case "none" -> List.of();
+                case "marked" -> List.of(MARK);
+                default -> List.of(blamed.split(" ; "));
+            };
+            NodeSource main = NodeSource.read(node);
+            List<NodeSource> sources = new ArrayList<>(List.of(main));
+            if (!blamed.equals("marked")) {
+                sources.addAll(main.companions());
+            }
+            Set<String> lines = new TreeSet<>();
+            for (String fragment : fragments) {
+                List<String> matches = sources.stream()
+                        .flatMap(source -> linesContaining(fragment, source).stream())
+                        .toList();
+                assertFalse(matches.isEmpty(), () -> "no line of " + node + " contains " + fragment);
+                lines.addAll(matches);
+            }
+            return lines;
+        }
+
+        @Override
+        public String toString() {
+            return node.getFileName() + ": " + anomaly;
+        }
+    }
+
+    private record Blame(String cause, Set<String> lines) {}
+
+    private record Explanation(Blame blame, List<String> printed) {}
+
+    static List<Case> cases() throws IOException {
+        return Files.readAllLines(CASES).stream()
+                .filter(row -> !row.isBlank() && !row.startsWith("#"))
+                .map(Case::parse)
+                .toList();
+    }
+
+    /**
+     * One bug can show up in several ways, and the seed decides which. So the test looks at the first few seeds that
+     * fail with the expected anomaly, and one of their explanations must have the expected blame.
+     */
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("cases")
+    void blamesTheFaultyLines(Case faulty) throws IOException, SourceProblem {
+        Blame expected = new Blame(faulty.cause(), faulty.blamedLines());
+        List<Explanation> others = new ArrayList<>();
+        for (String command : faulty.commands()) {
+            Optional<Explanation> explanation = explain(command, faulty.anomaly());
+            if (explanation.isEmpty()) {
+                continue;
+            }
+            assertFitsOnAScreen(explanation.get().printed());
+            if (explanation.get().blame().equals(expected)) {
+                return;
+            }
+            others.add(explanation.get());
+            if (others.size() == MAX_EXPLANATIONS) {
+                break;
+            }
+        }
+        assertFalse(others.isEmpty(), () -> "no seed fails with " + faulty.anomaly());
+        fail("expected " + expected + ", but found "
+                + others.stream().map(Explanation::blame).toList() + "\n"
+                + String.join("\n", others.getFirst().printed()));
+    }
+
+    /** Runs {@code command}, and returns its explanation if the run fails with {@code anomaly}. */
+    private Optional<Explanation> explain(String command, String anomaly) throws IOException {
+        Path results = folder.resolve("results.json");
+        List<String> arguments = new ArrayList<>(List.of(command.split(" +")));
+        arguments.addAll(List.of("--json", results.toString()));
+        Check check = Check.run(arguments.toArray(String[]::new));
+        assertEquals("", check.err());
+        JsonNode json = Json.MAPPER.readTree(Files.readString(results)).at("/runs/0/story");
+        if (!json.path("anomaly").stringValue("").equals(anomaly)) {
+            return Optional.empty();
+        }
+        Set<String> citedLines = CITATION.matcher(json.path("why").stringValue())
+                .results()
+                .map(MatchResult::group)
+                .collect(Collectors.toCollection(TreeSet::new));
+        Blame blame = new Blame(json.path("cause").stringValue("unknown"), citedLines);
+        return Optional.of(new Explanation(blame, PrintedExplanation.in(check)));
+    }
+
+    private static void assertFitsOnAScreen(List<String> printed) {
+        assertTrue(printed.size() <= MAX_LINES, () -> String.join("\n", printed));
+        // The last line is the replay command, which is never wrapped so that it can be copied.
+        for (String line : printed.subList(0, printed.size() - 1)) {
+            assertTrue(line.length() <= MAX_COLUMNS, line);
+        }
+    }
+
+    private static List<String> linesContaining(String fragment, NodeSource source) {
+        List<String> lines = source.text().lines().toList();
+        return IntStream.range(0, lines.size())
+                .filter(index -> lines.get(index).contains(fragment))
+                .mapToObj(index -> source.file().getFileName() + ":" + (index + 1))
+                .toList();
+    }
+}
