@@ -17,7 +17,7 @@ import node.Request;
 import node.RpcError;
 
 /**
- * The counter without a store. Each life of a node has a sum, which only grows, and of two the greater one counts. As in 4.java a
+ * The counter without a store. Each life of a node has a sum, which only grows, and of two the greater one counts. A
  * node tells one other once a PERIOD, unless that one has shown to know it all: so a message and its answer hold any number of
  * adds, and where nothing is added nothing is sent. One that begins anew asks everybody in its turn.
  *
