@@ -24,7 +24,7 @@ public interface Driver {
 
     RandomGenerator random();
 
-    /** Writes a line for a person to the node's log. */
+    /** Writes a line to the node's log. */
     void log(String line);
 }
 // end::driver[]

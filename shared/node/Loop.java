@@ -152,7 +152,7 @@ public abstract class Loop {
     // tag::lead[]
     private void lead(Member self) {
         try {
-            while (!ending && !abandoned) { // who unwinds may give others what they waited for: too late
+            while (!ending && !abandoned) { // once the loop is ending, no waiting task may resume
                 var await = ready.poll();
                 if (await != null) {
                     if (handOver(self, await)) continue;

@@ -210,11 +210,11 @@ public abstract class Node {
         var asked = new Pending(dest, request.getClass(), driver.loop().nanoTime(), promise());
         pending.put(msgId, asked);
         driver.after(timeout, () -> {
-            var open = pending.get(msgId); // not `asked`: the timer would keep each answer in memory until it is due
+            var open = pending.get(msgId); // capturing `asked` would keep the reply in memory until the timeout
             if (open == null) return;
             open.answer.fail(
                     new RpcError(RpcError.TIMEOUT, dest + " did not answer within " + timeout.toMillis() + " ms"));
-            driver.after(LONGEST_ROUND_TRIP, () -> pending.remove(msgId)); // until then a late answer tells how late
+            driver.after(LONGEST_ROUND_TRIP, () -> pending.remove(msgId)); // still time a late reply
         });
         send(id, dest, request, msgId, null);
         return reply(dest, replyType, asked.answer.get());
@@ -318,10 +318,10 @@ public abstract class Node {
         if (message.body().hasNonNull("in_reply_to")) {
             var inReplyTo = message.inReplyTo();
             var asked = inReplyTo == null ? null : pending.get(inReplyTo);
-            if (asked == null || !asked.dest.equals(message.src())) return; // a second one, or not its to give
+            if (asked == null || !asked.dest.equals(message.src())) return; // a duplicate, or from the wrong node
             pending.remove(inReplyTo);
             roundTrips.learn(asked.dest, asked.request, asked.sentNanos, cameNanos);
-            asked.answer.complete(message.body()); // nobody waits for a late one any more
+            asked.answer.complete(message.body()); // has no effect after a timeout
         } else {
             handle(message, cameNanos);
         }

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 /** What docs/carrying-on.adoc and docs/other-languages.adoc tell their readers to do works. */
 class CarryingOnTest {
     // tag::node[]
-    /** Keeps the greatest number, and tells the others until they have it. */
+    /** Keeps the largest number, and sends each number to every peer until it is acknowledged. */
     static class MaximumNode extends Node {
         record Tell(long number) implements Request<TellOk> {}
 
@@ -57,7 +57,7 @@ class CarryingOnTest {
     // end::node[]
 
     // tag::wrong[]
-    /** Tells the others once. */
+    /** Sends each number only once, so a partition can lose it. */
     static final class ForgetfulNode extends MaximumNode {
         record Whisper(long number) implements Notice {}
 
@@ -104,7 +104,7 @@ class CarryingOnTest {
         assertEquals(Verdict.PASS, outcome.verdict(), () -> outcome.anomalies().toString());
         var nameless = Files.createTempFile("nameless-", ".py");
         try {
-            Files.writeString(nameless, Files.readString(node).replace("{node_id}-{life}-", ""));
+            Files.writeString(nameless, Files.readString(node).replace("{node_id}-{incarnation}-", ""));
             assertEquals(Verdict.FAIL, run(nameless).verdict());
         } finally {
             Files.delete(nameless);

@@ -24,7 +24,7 @@ final class Maximum implements Workload<Maximum.Action> {
     sealed interface Action {
         record Raise(long value) implements Action {}
 
-        /** @param value null as invoked, as completed what was read */
+        /** @param value null in the invocation, and the number read in the completion */
         record Top(Long value) implements Action {}
     }
     // end::actions[]
@@ -64,7 +64,7 @@ final class Maximum implements Workload<Maximum.Action> {
     @Override
     public Generator<Action> generator(Options options, RandomGenerator random) {
         return new Generator<>() {
-            private final Set<Integer> done = new HashSet<>(); // the threads that have read in the end
+            private final Set<Integer> done = new HashSet<>(); // threads that have made their final read
 
             @Override
             public Action next(int process, long nowNanos) {
@@ -90,7 +90,7 @@ final class Maximum implements Workload<Maximum.Action> {
     }
 
     // tag::checker[]
-    /** After the quiet every read is at least the greatest number acknowledged, and one that somebody has given. */
+    /** Every read returns a submitted number, and a final read is at least the largest acknowledged one. */
     static final class MaximumChecker implements Checker<Action> {
         @Override
         public Set<String> anomalies() {
@@ -114,13 +114,13 @@ final class Maximum implements Workload<Maximum.Action> {
                 var reader = operation.completion();
                 var evidence = Evidence.of(reader).ofValue(read);
                 if (!given.contains(read))
-                    phantom.add(evidence, () -> Tally.at(reader) + " read " + read + ", which nobody gave");
+                    phantom.add(evidence, () -> Tally.at(reader) + " read " + read + ", which no client submitted");
                 if (operation.invocation().index() >= history.finalPhase() && read < greatest)
                     forgotten.add(
                             evidence,
-                            () -> Tally.at(reader) + " read " + read + ", and " + greatest + " was acknowledged");
+                            () -> Tally.at(reader) + " read " + read + ", but " + greatest + " was acknowledged");
             }
-            return Findings.of(Tally.anomalies(forgotten, phantom), greatest == 0 ? "nothing was given" : null);
+            return Findings.of(Tally.anomalies(forgotten, phantom), greatest == 0 ? "no number was acknowledged" : null);
         }
     }
     // end::checker[]

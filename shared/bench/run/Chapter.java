@@ -22,13 +22,8 @@ record Chapter(List<String> stages, Set<Fault> faults, String reason) {
                     List.of("3a", "5a", "6a"),
                     Set.of(Fault.CRASH),
                     "There is one node, and it keeps acknowledged writes only in memory."),
-            new Chapter(List.of("3b"), Set.of(Fault.CRASH), "No peer resends earlier values to a node that restarts."),
             new Chapter(
-                    List.of("3d"),
-                    Set.of(Fault.CRASH),
-                    "A node acknowledges a value even if it cannot reach the hub, and may crash before it can."),
-            new Chapter(
-                    List.of("3c", "3e", "5c", "6b", "6c"),
+                    List.of("3b", "3c", "3d", "3e", "5c", "6b", "6c"),
                     Set.of(Fault.CRASH),
                     "A node acknowledges a write before replicating it, so a crash can lose the only copy."),
             new Chapter(
