@@ -120,7 +120,8 @@ final class Maximum implements Workload<Maximum.Action> {
                             evidence,
                             () -> Tally.at(reader) + " read " + read + ", but " + greatest + " was acknowledged");
             }
-            return Findings.of(Tally.anomalies(forgotten, phantom), greatest == 0 ? "no number was acknowledged" : null);
+            return Findings.of(
+                    Tally.anomalies(forgotten, phantom), greatest == 0 ? "no number was acknowledged" : null);
         }
     }
     // end::checker[]
