@@ -11,9 +11,20 @@ fetch_jdk() {
   Windows          winget install EclipseAdoptium.Temurin.25.JDK
   elsewhere        https://adoptium.net, and set JAVA_HOME to where you unpacked it"
   [ -n "$older" ] || fail "found no JDK in JAVA_HOME, on PATH or in the usual places. $how"
+  java_home=$older
+  suggest_building_first
+  find_jbang
+  mkdir -p "${cache%/*}" 2>/dev/null
+  with_lock "${cache%/*}" "fetches a JDK" install_jdk
+}
+
+# Runs with the lock held, so another launcher may have installed the JDK in the meantime.
+install_jdk() {
+  if find_jdk; then
+    return
+  fi
   say "found only JDK $older_release, in $older; JBang fetches JDK $needed"
   java_home=$older
-  find_jbang
   make_work "$cache"
   run become_jbang jdk install "$needed"
   reason=$(plain_log | sed -n 's/^\[jbang\] *\[ERROR\] *//p' | head -n 1)
@@ -23,8 +34,18 @@ fetch_jdk() {
 $how"
 }
 
-# Sees to it that our own JBang is in $cache.
+# Makes sure that the pinned JBang is in $cache.
 fetch_jbang() {
+  suggest_building_first
+  mkdir -p "${cache%/*}" 2>/dev/null
+  with_lock "${cache%/*}" "fetches JBang" install_jbang
+}
+
+# Runs with the lock held, so another launcher may have installed JBang in the meantime.
+install_jbang() {
+  if [ -d "$cache" ]; then
+    return
+  fi
   make_work "$cache"
   mkdir "$work/lib"
   say "fetching JBang, once, into $cache"

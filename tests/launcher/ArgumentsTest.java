@@ -260,9 +260,11 @@ class ArgumentsTest {
 
     @Test
     void anotherCommandLineGoesToJBang() throws Exception {
-        var result = clone.jbang("run", "challenges/5c.java", "two  words", "");
+        var result = clone.jbang("run", "--debug", "challenges/5c.java", "two  words", "");
         assertTrue(
-                result.out().endsWith("<dev.jbang.Main>\n" + shown("run", "challenges/5c.java", "two  words", "")),
+                result.out()
+                        .endsWith(
+                                "<dev.jbang.Main>\n" + shown("run", "--debug", "challenges/5c.java", "two  words", "")),
                 result.out());
     }
 

@@ -104,7 +104,7 @@ class BuildTest {
 
     @Test
     void aSourceThatTheScriptNamesIsBuiltAgain() throws Exception {
-        clone.write("challenges/5c.java", "//SOURCES ../shared/node/*.java\n//SOURCES Beside.java");
+        clone.write("challenges/5c.java", "//SOURCES ../shared/*/*.java\n//SOURCES Beside.java");
         clone.write("challenges/Beside.java", "one");
         clone.jbang("5c");
         clone.jbang("5c");
@@ -129,7 +129,7 @@ class BuildTest {
         clone.jbang("5c");
         clone.write("challenges/5c.java", "worse");
         clone.jbang("5c");
-        clone.write("challenges/5c.java", "stage 5c");
+        clone.write("challenges/5c.java", Clone.STAGE);
         expect("stage 5c\nthe bench\nthe node\n", 2);
     }
 
@@ -157,9 +157,10 @@ class BuildTest {
     }
 
     @Test
-    void theTestsAreBuiltAgainWhenAChallengeOrATestChanges() throws Exception {
+    void theTestsAreBuiltAgainWhenASharedSourceOrATestChanges() throws Exception {
+        clone.write("tests/Tests.java", "//SOURCES */*.java\n//SOURCES ../shared/**/*.java");
         clone.jbang("test");
-        clone.write("challenges/5c.java", "edited");
+        clone.write("shared/node/Node.java", "edited");
         clone.jbang("test");
         clone.write("tests/more/MoreTest.java", "more");
         clone.jbang("test");
@@ -194,7 +195,7 @@ class BuildTest {
     void aBuildHoldsItsDependenciesBecauseMavensMayGo() throws Exception {
         clone.jbang("5c");
         var build = launch.resolve(Clone.names(launch).getFirst());
-        assertEquals(List.of("1-builds", "5c.jar", "args"), Clone.names(build));
+        assertEquals(List.of("1-builds", "5c.jar", "args", "manifest"), Clone.names(build));
         assertEquals(
                 List.of(
                         "\"-classpath\"",
@@ -226,7 +227,7 @@ class BuildTest {
                     processes.get(i).finish("").out());
         assertEquals(1, Clone.names(launch).size());
         assertEquals(
-                List.of("1-builds", "5c.jar", "args"),
+                List.of("1-builds", "5c.jar", "args", "manifest"),
                 Clone.names(launch.resolve(Clone.names(launch).getFirst())));
     }
 

@@ -21,8 +21,11 @@ import process.Script;
 final class Clone {
     /** The standard tools that the launcher may use, and no others, in a folder of their own. */
     private static final Path TOOLS =
-            link("sh cat chmod cksum cp env find head ls mkdir mktemp mv perl ps readlink rm sed sha256sum shasum sort"
-                    + " tail");
+            link("sh cat chmod cksum cp env find grep head ln ls mkdir mktemp mv perl ps readlink rm sed sha256sum"
+                    + " shasum sort tail touch wc");
+
+    /** The text of the clone's {@code challenges/5c.java}. */
+    static final String STAGE = "//SOURCES ../shared/*/*.java\nstage 5c";
 
     /** The folder of this clone. */
     final Path root;
@@ -48,12 +51,14 @@ final class Clone {
         bin = Files.createDirectory(folder.resolve("bin"));
         builds = folder.resolve("builds");
         Files.createDirectory(root.resolve(".jbang"));
-        for (var file : List.of("jbang-catalog.json", ".jbang/checksums", ".jbang/fetch.sh"))
-            Files.copy(repository().resolve(file), root.resolve(file));
+        Files.copy(repository().resolve("jbang-catalog.json"), root.resolve("jbang-catalog.json"));
+        for (var file : names(repository().resolve(".jbang"))) {
+            Files.copy(repository().resolve(".jbang/" + file), root.resolve(".jbang/" + file));
+        }
         Script.executable(root.resolve("jbang"), Files.readString(repository().resolve("jbang")));
         write("shared/bench/Bench.java", "the bench");
         write("shared/node/Node.java", "the node");
-        write("challenges/5c.java", "stage 5c");
+        write("challenges/5c.java", STAGE);
         write("tests/Tests.java", "the tests");
         set("PATH", bin + ":" + TOOLS);
         set("HOME", home.toString());
@@ -171,10 +176,10 @@ final class Clone {
             } catch (IOException e) {
                 // It ended without reading its input, which is its right.
             }
-            if (!process.waitFor(60, TimeUnit.SECONDS)) {
+            if (!process.waitFor(3, TimeUnit.MINUTES)) {
                 process.descendants().forEach(ProcessHandle::destroyForcibly);
                 process.destroyForcibly();
-                throw new AssertionError("the launcher did not end within a minute");
+                throw new AssertionError("the launcher did not end within three minutes");
             }
             return new Result(process.exitValue(), Files.readString(out), Files.readString(err));
         }
@@ -186,6 +191,8 @@ final class Clone {
         String complaint() {
             return err.lines()
                     .filter(line -> !line.startsWith("jbang: building ") && !line.startsWith("jbang: fetching "))
+                    .filter(line -> !line.startsWith("jbang: waiting ") && !line.startsWith("jbang: the first start "))
+                    .filter(line -> !line.startsWith("jbang: if it times out, "))
                     .collect(Collectors.joining("\n"));
         }
     }

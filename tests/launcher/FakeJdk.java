@@ -21,7 +21,7 @@ final class FakeJdk {
             done
             name=${script##*/} name=${name%.java}
             cd "${script%/*/*.java}" 2>/dev/null && [ -d shared ] || cd "${script%/*/*/*.java}"
-            cat "$script" $(find shared -type f | sort) >"$folder/$name.jar"
+            cat "$script" $(find shared -type f | sort) | grep -v '^//' >"$folder/$name.jar"
             echo "$name" >>"$BUILDS"
             eval "${DURING_BUILD:-}"
             class_path=$(quoted "$folder/$name.jar:$BUILDS")

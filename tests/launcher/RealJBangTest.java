@@ -51,7 +51,8 @@ class RealJBangTest {
         var first = clone.jbang("5c", "a b", "", "é");
         assertEquals("7 aloud a b||é\n", first.out(), first.err());
         assertEquals(3, first.code());
-        assertEquals("jbang: building challenges/5c.java\n", first.err());
+        assertEquals("", first.complaint());
+        assertTrue(first.err().endsWith("jbang: building challenges/5c.java\n"), first.err());
         var second = clone.set("LANG", "C").jbang("5c", "@x");
         assertEquals("7 aloud @x\n", second.out());
         assertEquals("", second.err());

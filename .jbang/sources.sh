@@ -1,0 +1,98 @@
+# Reads the JBang directives of a Java file. Sourced by ../jbang, whose functions and variables it uses.
+
+newline='
+'
+
+# Sets $source to the absolute path of Java file $1, $directives to its JBang directives, and $is_node if the file
+# lists the node library among its sources.
+read_script() {
+  case $1 in
+    /*) source=$1 ;;
+    *) source=./$1 ;;
+  esac
+  source=$(cd -P "${source%/*}/" 2>/dev/null && printf '%s' "${PWD%/}")/${source##*/}
+  directives=$newline$(LC_ALL=C grep '^//[A-Z]' "$source" 2>/dev/null)
+  case $directives in
+    *"$newline//SOURCES "*shared/node/*) is_node=yes ;;
+    *) is_node='' ;;
+  esac
+}
+
+# Succeeds if the build cache can run $source. The cache holds plain class paths for one JDK, so JBang itself has to
+# run modules, agents, files that ask for another JDK, and files whose directives depend on a ${property}.
+is_cacheable() {
+  case ${source##*/} in
+    *:* | .*) return 1 ;;
+  esac
+  case $directives in
+    *"$newline//MODULE"* | *"$newline//JAVAAGENT"* | *"$newline//CDS"* | *'${'*) return 1 ;;
+    *"$newline//JAVA "*) version=${directives#*"$newline//JAVA "} ;;
+    *) return 0 ;;
+  esac
+  version=${version%%[!0-9+]*}
+  case $version in
+    [0-9]+ | [0-9][0-9]+) [ "${version%+}" -le "$needed" ] ;;
+    *) [ "$version" = "$needed" ] ;;
+  esac
+}
+
+# Prints the checksum and path of $source and of every local file that it reaches through //SOURCES, //FILES and
+# //DEPS. The search is breadth first, so it starts a few processes per level instead of per file.
+checksum_sources() (
+  export LC_ALL=C
+  IFS=$newline
+  followed=$newline
+  set -f -- "$source"
+  while [ $# -gt 0 ]; do
+    cksum "$@"
+    files=''
+    # With /dev/null as a second file, grep always prints PATH:LINE.
+    for match in $(grep -E '^//(SOURCES|FILES|DEPS) ' /dev/null "$@"); do
+      follow_directive "${match%%://[SFD]*}" "${match#*://[SFD]* }"
+    done
+    set -- $files
+  done
+) 2>/dev/null
+
+# Adds to $files whatever the patterns $2, from a directive in file $1, match. Skips patterns that were followed
+# before, so sources may refer to each other.
+follow_directive() {
+  cd -P "${1%/*}/" || return
+  IFS=$separators
+  set -- $2
+  IFS=$newline
+  for pattern; do
+    pattern=${pattern#*=} # //FILES target=source
+    case $pattern in
+      *:*) continue ;; # a URL or Maven coordinates
+      /*) base='' ;;
+      *) base=$PWD/ ;;
+    esac
+    case $followed in
+      *"$newline$base$pattern$newline"*) continue ;;
+    esac
+    followed=$followed$base$pattern$newline
+    add_matches "$base" "$pattern"
+  done
+}
+
+# What JBang accepts between two patterns, and the carriage return of a CRLF line ending.
+separators=$(printf ' ,;\t\r')
+
+# Adds to $files the matches of glob pattern $2 in folder $1. Ignores hidden files, such as an editor's swap files.
+add_matches() {
+  case $2 in
+    *'**'*)
+      start=$1${2%%'**'*}
+      files=$files$newline$(find -L "${start%/*}/" -type f -name "${2##*/}" ! -name '.*')
+      return ;;
+  esac
+  set +f
+  for path in "$1"$2; do
+    if [ -d "$path" ]; then
+      path=$(find -L "$path" -type f ! -name '.*')
+    fi
+    files=$files$newline$path
+  done
+  set -f
+}

@@ -1,0 +1,145 @@
+package launcher;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Real nodes, built by the real JBang, start all at once on an empty build cache, as they do under Maelstrom. */
+@DisabledOnOs(OS.WINDOWS)
+class ColdStartTest {
+    private static final String SOLUTION = "challenges/5c.java";
+    private static final String INIT = """
+        {"src":"c0","dest":"n0","body":{"type":"init","msg_id":1,"node_id":"n0","node_ids":["n0"]}}
+        """;
+
+    /** The ways to start a node. */
+    enum Command {
+        RUN_FILE,
+        STAGE,
+        FILE_AS_PROGRAM
+    }
+
+    @TempDir
+    Path folder;
+
+    private Clone clone;
+
+    @BeforeEach
+    void makeClone() throws IOException {
+        clone = new Clone(folder, "my clone").set("JAVA_HOME", System.getProperty("java.home"));
+        for (var variable : List.of("PATH", "HOME", "XDG_CACHE_HOME", "JBANG_DIR", "MAVEN_OPTS")) {
+            clone.set(variable, System.getenv(variable));
+        }
+        copy(SOLUTION);
+        for (var library : List.of("shared/node/", "shared/kv/")) {
+            for (var name : Clone.names(Clone.repository().resolve(library))) {
+                copy(library + name);
+            }
+        }
+    }
+
+    private void copy(String file) throws IOException {
+        var target = clone.root.resolve(file);
+        Files.createDirectories(target.getParent());
+        Files.copy(
+                Clone.repository().resolve(file),
+                target,
+                StandardCopyOption.REPLACE_EXISTING,
+                StandardCopyOption.COPY_ATTRIBUTES);
+    }
+
+    /** Starts a node from a folder outside the clone, as Maelstrom does. */
+    private Clone.Running start(Command command) throws IOException {
+        var launcher = clone.root.resolve("jbang");
+        var solution = clone.root.resolve(SOLUTION);
+        return switch (command) {
+            case RUN_FILE -> clone.start(folder, launcher, "run", solution.toString());
+            case STAGE -> clone.start(folder, launcher, "5c");
+            case FILE_AS_PROGRAM -> clone.start(folder, solution);
+        };
+    }
+
+    /** Starts nodes all at once, checks that each one answers init, and returns how many of them compiled. */
+    private int compilationsToStart(int count, Command command) throws Exception {
+        var nodes = new ArrayList<Clone.Running>();
+        try {
+            for (int i = 0; i < count; i++) {
+                nodes.add(start(command));
+            }
+            int compilations = 0;
+            for (var node : nodes) {
+                var result = node.finish(INIT);
+                assertTrue(result.out().contains("\"type\":\"init_ok\",\"in_reply_to\":1"), result.toString());
+                if (result.err().contains("jbang: building ")) {
+                    compilations++;
+                }
+            }
+            return compilations;
+        } finally {
+            nodes.forEach(node -> node.process().destroy());
+        }
+    }
+
+    private Path fileOfOnlyBuild(String suffix) throws IOException {
+        var launch = clone.root.resolve("build/launch");
+        var build = launch.resolve(Clone.names(launch).getFirst());
+        return Clone.names(build).stream()
+                .filter(name -> name.endsWith(suffix))
+                .map(build::resolve)
+                .findFirst()
+                .orElseThrow(() -> new AssertionError("no *" + suffix + " in " + build));
+    }
+
+    private static void truncate(Path file) throws IOException {
+        try (var channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
+            channel.truncate(channel.size() / 2);
+        }
+    }
+
+    @Test
+    void twoNodesShareOneBuildAndRecoverFromATruncatedJar() throws Exception {
+        assertEquals(1, compilationsToStart(2, Command.FILE_AS_PROGRAM));
+        assertEquals(0, compilationsToStart(2, Command.RUN_FILE));
+        truncate(fileOfOnlyBuild("5c.jar"));
+        assertEquals(1, compilationsToStart(2, Command.STAGE));
+    }
+
+    @Tag("long")
+    @ParameterizedTest
+    @EnumSource(Command.class)
+    void twentyFiveNodesShareOneBuild(Command command) throws Exception {
+        assertEquals(1, compilationsToStart(25, command));
+    }
+
+    /** Creating the archive takes seconds, and starting without it takes twice as long. */
+    @Tag("long")
+    @Test
+    void theClassArchiveIsReusedAfterAnEdit() throws Exception {
+        assertEquals(0, clone.jbang("build", SOLUTION).code());
+        var archive = fileOfOnlyBuild(".jsa");
+        Files.writeString(clone.root.resolve(SOLUTION), "// edited\n", StandardOpenOption.APPEND);
+        assertEquals(1, compilationsToStart(2, Command.FILE_AS_PROGRAM));
+        assertEquals(2, Files.getAttribute(archive, "unix:nlink"));
+
+        var loaded = folder.resolve("loaded.log");
+        clone.set("_JAVA_OPTIONS", "-Xlog:class+load:file=" + loaded);
+        assertEquals(0, compilationsToStart(1, Command.STAGE));
+        assertTrue(Files.readString(loaded).contains("tools.jackson.databind.ObjectMapper source: shared objects"));
+    }
+}

@@ -1,0 +1,135 @@
+package launcher;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Any Java file uses the launcher's build cache, and is rebuilt exactly when one of its sources changes. */
+@DisabledOnOs(OS.WINDOWS)
+class JavaFileTest {
+    @TempDir
+    Path folder;
+
+    private Clone clone;
+
+    @BeforeEach
+    void makeClone() throws IOException {
+        clone = new Clone(folder).fetched();
+    }
+
+    /** Builds a file, and returns the number of times that anything has been compiled. */
+    private long compilationsAfterBuilding(String file) throws Exception {
+        var result = clone.jbang("build", file);
+        assertEquals(0, result.code(), result.err());
+        assertEquals("", result.out());
+        return clone.builds();
+    }
+
+    @Test
+    void everyWayOfStartingAFileSharesOneBuild() throws Exception {
+        assertEquals(1, compilationsAfterBuilding("challenges/5c.java"));
+        var expected = new Clone.Result(0, "stage 5c\nthe bench\nthe node\n<a b>\n<--debug>\n", "");
+        assertEquals(expected, clone.jbang("5c", "a b", "--debug"));
+        assertEquals(expected, clone.jbang("run", "5c", "a b", "--debug"));
+        assertEquals(expected, clone.jbang("challenges/5c.java", "a b", "--debug"));
+        assertEquals(expected, clone.jbang("run", "tests/../challenges/5c.java", "a b", "--debug"));
+        assertEquals(expected, clone.jbang("run", clone.root + "/challenges/5c.java", "a b", "--debug"));
+        assertEquals(1, clone.builds());
+    }
+
+    @Test
+    void filesWithTheSameNameDoNotEvictEachOther() throws Exception {
+        for (int round = 0; round < 2; round++) {
+            for (int copy = 0; copy < 5; copy++) {
+                clone.write("try" + copy + "/5c.java", "copy " + copy);
+                assertTrue(clone.jbang("try" + copy + "/5c.java").out().startsWith("copy " + copy + "\n"));
+            }
+        }
+        assertEquals(5, clone.builds());
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        //SOURCES Part.java                   | Part.java
+        //SOURCES A.java, B.java;Part.java    | Part.java
+        //SOURCES ../lib/*.java               | ../lib/Part.java
+        //SOURCES lib/**/*.java               | lib/a/b/Part.java
+        //SOURCES **.java                     | lib/a/Part.java
+        //FILES config.txt=settings/test.txt  | settings/test.txt
+        //FILES settings                      | settings/a/test.txt
+        //DEPS group:artifact:1 lib/Lib.java  | lib/Lib.java
+        """)
+    void onlyAnEditToASourceCausesABuild(String directive, String source) throws Exception {
+        var outside = "../my [own] nodes/src/";
+        var node = clone.write(outside + "Mine.java", directive + "\r").toString();
+        clone.write(outside + source, "before");
+        assertEquals(1, compilationsAfterBuilding(node));
+        clone.write(outside + "notes.txt", "unrelated");
+        clone.write(outside + "../Unrelated.java", "unrelated");
+        assertEquals(1, compilationsAfterBuilding(node));
+        clone.write(outside + source, "after");
+        assertEquals(2, compilationsAfterBuilding(node));
+    }
+
+    @Test
+    void sourcesOfSourcesAreFollowedEvenInACycle() throws Exception {
+        clone.write("a/A.java", "//SOURCES ../b/B.java");
+        clone.write("b/B.java", "//SOURCES ../a/A.java C.java");
+        clone.write("b/C.java", "before");
+        assertEquals(1, compilationsAfterBuilding("a/A.java"));
+        clone.write("b/C.java", "after");
+        assertEquals(2, compilationsAfterBuilding("a/A.java"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"//JAVA 21", "//JAVA 99+", "//MODULE mine", "//JAVAAGENT", "//SOURCES ${lib}/*.java"})
+    void aFileThatTheCacheCannotRunGoesToJBang(String directive) throws Exception {
+        clone.write("mine/Mine.java", directive);
+        assertTrue(clone.jbang("run", "mine/Mine.java").out().startsWith("JBang was asked\n"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"build --fresh challenges/5c.java", "run Missing.java", "run", "build"})
+    void optionsAndMissingFilesGoToJBang(String commandLine) throws Exception {
+        assertTrue(clone.jbang(commandLine.split(" ")).out().startsWith("JBang was asked\n"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"5c.jar, truncate", "5c.jar, delete", "args, truncate", "args, delete", "manifest, delete"})
+    void aDamagedBuildIsReplaced(String name, String damage) throws Exception {
+        var expected = clone.jbang("5c").out();
+        var launch = clone.root.resolve("build/launch");
+        var file = launch.resolve(Clone.names(launch).getFirst()).resolve(name);
+        if (damage.equals("delete")) {
+            Files.delete(file);
+        } else {
+            Files.writeString(file, Files.readString(file).substring(0, 5));
+        }
+        var message = "jbang: building challenges/5c.java again, because its cached build is damaged\n";
+        assertEquals(new Clone.Result(0, expected, message), clone.jbang("5c"));
+        assertEquals(new Clone.Result(0, expected, ""), clone.jbang("5c"));
+    }
+
+    @Test
+    void theFirstStartOfANodeSaysHowToBuildItBeforehand() throws Exception {
+        var node = clone.write("mine/Mine.java", "//SOURCES ../shared/node/*.java");
+        var advice = "\"" + clone.root + "/jbang\" build \"" + node + "\"\n";
+        var first = clone.jbang("mine/Mine.java");
+        assertTrue(first.err().contains(advice), first.err());
+        clone.write("shared/node/Node.java", "edited");
+        assertEquals(
+                "jbang: building mine/Mine.java\n",
+                clone.jbang("mine/Mine.java").err());
+    }
+}
