@@ -36,8 +36,8 @@ class ServerTest extends WithPress {
             awaitChange(server, "Second, longer.");
             var page = get(server, "1.html");
             assertTrue(
-                    page.contains("challenges/1.adoc:3: there is no place &quot;nothing&quot;")
-                            || page.contains("challenges/1.adoc:3: there is no place \"nothing\""),
+                    page.contains("challenges/1.adoc:3: there is no anchor &quot;nothing&quot;")
+                            || page.contains("challenges/1.adoc:3: there is no anchor \"nothing\""),
                     page);
             assertTrue(page.contains("Second, longer."), page);
             watch.interrupt();
@@ -105,7 +105,7 @@ class ServerTest extends WithPress {
             var refusal = assertThrows(
                     RuntimeException.class, () -> new Server(ROOT, site, taken.getLocalPort(), err).close());
             assertTrue(
-                    refusal.getMessage().startsWith("port " + taken.getLocalPort() + " cannot be had"),
+                    refusal.getMessage().startsWith("cannot listen on port " + taken.getLocalPort()),
                     refusal.getMessage());
         }
     }

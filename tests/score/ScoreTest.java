@@ -22,6 +22,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What {@code score} says of rows, and where the rows come from. */
@@ -238,6 +239,18 @@ final class ScoreTest {
         assertEquals("fail", rows.getLast().verdict());
         assertEquals(List.of(), rows.getLast().survived());
         assertEquals(List.of(), rows.getLast().failedUnder());
+    }
+
+    /** At the quick rate, no node uses up its block of ids during the fault, so none needs the store. */
+    @Tag("long")
+    @Test
+    void aQuickScoreTriesASuspectedFaultAtTheFullRate() throws SourceProblem {
+        var stage = Stage.find("2").orElseThrow();
+        var entrants = Entrant.of(stage, Path.of("")).stream()
+                .filter(entrant -> entrant.name().equals("2-lin-kv-blocks"))
+                .toList();
+        var row = new Scoring(1, 10, true, () -> {}).score(stage, entrants).getFirst();
+        assertTrue(row.failedUnder().contains("link"), row::toString);
     }
 
     /** Stage 1 stands for the others, which take minutes. */

@@ -14,8 +14,9 @@ import java.util.List;
  * @param idea what a variant does, in a line; empty for our answer
  * @param source who published it; empty for our answer
  * @param knownProblem what is wrong with it, though few seeds show that: "lost within 25 seeds"; else empty
+ * @param survives the faults that a variant's header claims it survives; empty if it makes no such claim
  */
-public record Entrant(String name, Path file, String idea, String source, String knownProblem) {
+public record Entrant(String name, Path file, String idea, String source, String knownProblem, List<String> survives) {
     /**
      * Our answer to {@code stage}, and after it all variants by their names.
      *
@@ -24,14 +25,16 @@ public record Entrant(String name, Path file, String idea, String source, String
      */
     public static List<Entrant> of(Stage stage, Path root) throws SourceProblem {
         var entrants = new ArrayList<Entrant>();
-        entrants.add(new Entrant(stage.id(), root.resolve("challenges").resolve(stage.id() + ".java"), "", "", ""));
+        entrants.add(new Entrant(
+                stage.id(), root.resolve("challenges").resolve(stage.id() + ".java"), "", "", "", List.of()));
         for (var variant : Variant.of(stage, root))
             entrants.add(new Entrant(
                     variant.toString().replace(".java", ""),
                     variant.file(),
                     variant.idea(),
                     variant.source(),
-                    problem(variant)));
+                    problem(variant),
+                    variant.survives()));
         return entrants;
     }
 

@@ -73,7 +73,7 @@ public record Scoring(int seeds, int faultSeeds, boolean isQuick, Runnable whenO
                 runs.stream().map(Sampling::verdict).max(Verdict::compareTo).orElseThrow();
         Map<Verdict, List<String>> underFaults = isQuick && verdict == Verdict.FAIL
                 ? Map.of(Verdict.PASS, List.of(), Verdict.FAIL, List.of(), Verdict.VACUOUS, List.of())
-                : underFaults(stage, nodes, sampling, Sampling.verdict(runs.getLast()));
+                : underFaults(stage, entrant, nodes, sampling, Sampling.verdict(runs.getLast()));
         var problem = Sampling.problem(runs.stream().flatMap(List::stream).toList());
         return new Row(
                 entrant.name(),
@@ -96,17 +96,39 @@ public record Scoring(int seeds, int faultSeeds, boolean isQuick, Runnable whenO
      *
      * @param ofLastRun where its partitions fail the answer, it does not count that the shorter ones of the fault do not
      */
-    private Map<Verdict, List<String>> underFaults(Stage stage, Nodes nodes, Sampling sampling, Verdict ofLastRun) {
+    private Map<Verdict, List<String>> underFaults(
+            Stage stage, Entrant entrant, Nodes nodes, Sampling sampling, Verdict ofLastRun) {
         boolean hasCuts = stage.runs().getLast().with(List.of()).options().partition();
         var faults = new EnumMap<Verdict, List<String>>(Verdict.class);
         for (var verdict : Verdict.values()) faults.put(verdict, new ArrayList<>());
         for (var fault : Fault.values()) {
             var trial = faultTrial(stage.runs().getLast(), fault);
             var verdict = sampling.verdict(nodes, trial, faultSeeds(trial.options()));
+            boolean isSuspected =
+                    !entrant.survives().isEmpty() && !entrant.survives().contains(fault.word());
+            if (isQuick && isSuspected && isWorthRetrying(verdict, fault, trial)) {
+                verdict = fullVerdict(stage, nodes, fault);
+            }
             boolean failsByCuts = fault == Fault.PARTITION && hasCuts && ofLastRun == Verdict.FAIL;
             faults.get(failsByCuts ? Verdict.FAIL : verdict).add(fault.word());
         }
         return faults;
+    }
+
+    /** With no server messages to hit, a single node or one that uses no service stays vacuous at any rate. */
+    private static boolean isWorthRetrying(Verdict verdict, Fault fault, Trial trial) {
+        return switch (verdict) {
+            case PASS -> true;
+            case VACUOUS -> trial.options().nodeCount() > 1 && fault != Fault.SERVICE_TIMEOUT;
+            case FAIL -> false;
+        };
+    }
+
+    /** Tries a fault as a full score would. A quick run can be too small to show a failure that the header expects. */
+    private Verdict fullVerdict(Stage stage, Nodes nodes, Fault fault) {
+        var full = new Scoring(seeds, faultSeeds, () -> {});
+        Trial trial = full.faultTrial(stage.runs().getLast(), fault);
+        return new Sampling(full.whenOneIsDone).verdict(nodes, trial, full.faultSeeds(trial.options()));
     }
 
     /** A quick run lowers the rate and keeps the duration, so that faults last as long as in a full run. */
