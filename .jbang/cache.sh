@@ -78,7 +78,8 @@ build_unless_built() {
 repeat_failure() {
   latest_failure=$(head -n 1 "$lock/failure" 2>/dev/null)
   if [ "$latest_failure" != "$earlier_failure" ] && [ "${latest_failure#* }" = "$launch" ]; then
-    abort "$(tail -n +2 "$lock/failure")"
+    tail -n +2 "$lock/failure" >&2
+    exit "$build_failure_code"
   fi
 }
 

@@ -139,6 +139,13 @@ class LockTest {
     }
 
     @Test
+    void aCompileErrorInRunOrBuildHasJBangsExitCode() throws Exception {
+        clone.fetched().set("DURING_BUILD", "echo '5c.java:7: error: missing semicolon' >&2; exit 1");
+        assertEquals(1, clone.jbang("run", "challenges/5c.java").code());
+        assertEquals(1, clone.jbang("build", "challenges/5c.java").code());
+    }
+
+    @Test
     void aWaiterStopsOnASignal() throws Exception {
         clone.fetched().set("DURING_BUILD", pauseOnce);
         var holder = startHolder();
