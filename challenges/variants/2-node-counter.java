@@ -10,7 +10,7 @@
 // survives: partition, one-way, link, loss, duplication, reordering, spike, slow, pause, clock
 // run: 2 --faults crash
 // caught for: duplicated
-// told: "n\d-\d+" was given to process \d+ at .* and to process \d+ at
+// told: "n\d-\d+" was returned to client c\d+ at .* and to client c\d+ at
 // seeds: 5
 
 import node.Node;

@@ -8,7 +8,7 @@
 // source: github.com/teivah/gossip-glomers, which found this one not to pass
 // run: 2
 // caught for: duplicated
-// told: "\d+-\d+" was given to process \d+ at .* and to process \d+ at
+// told: "\d+-\d+" was returned to client c\d+ at .* and to client c\d+ at
 // seeds: 5
 
 import java.util.SplittableRandom;

@@ -10,7 +10,7 @@
 // survives: partition, one-way, link, loss, duplication, reordering, spike, slow, pause
 // run: 2 --faults clock
 // caught for: duplicated
-// told: "\d+" was given to process \d+ at .* and to process \d+ at
+// told: "\d+" was returned to client c\d+ at .* and to client c\d+ at
 // seeds: 10
 
 import node.Node;

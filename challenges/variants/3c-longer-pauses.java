@@ -12,7 +12,7 @@
 // passes: 3b
 // run: 3c
 // caught for: lost
-// told: value \d+ was acknowledged to .*; the last read, .*, missed it
+// told: value \d+ was acknowledged to .*, but is missing from the last read
 // seeds: 25
 
 import java.time.Duration;

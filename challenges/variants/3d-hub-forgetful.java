@@ -9,7 +9,7 @@
 // source: a sketch of 3d.java
 // run: 3d
 // caught for: lost
-// told: value \d+ was acknowledged to .*; the last read, .*, missed it
+// told: value \d+ was acknowledged to .*, but is missing from the last read
 // seeds: 3
 
 import java.time.Duration;

@@ -10,7 +10,7 @@
 // source: github.com/jepsen-io/maelstrom/issues/47; github.com/denpeshkov/gossip-glomers
 // run: 4
 // caught for: wrong final read
-// told: finally read \d+; the adds come to \d+
+// told: final read by .* returned \d+; the adds sum to \d+
 // seeds: 10
 
 import kv.Kv;

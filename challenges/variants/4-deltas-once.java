@@ -9,7 +9,7 @@
 // source: folklore: an operation-based counter
 // run: 4
 // caught for: wrong final read
-// told: finally read \d+; the adds come to \d+
+// told: final read by .* returned \d+; the adds sum to \d+
 // seeds: 5
 
 import node.Notice;

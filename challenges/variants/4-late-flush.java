@@ -12,7 +12,7 @@
 // survives: partition, one-way, link, spike, slow, pause, clock
 // run: 4 --faults service-timeout
 // caught for: wrong final read
-// told: finally read \d+; the adds come to \d+
+// told: final read by .* returned \d+; the adds sum to \d+
 // seeds: 10
 
 import java.time.Duration;

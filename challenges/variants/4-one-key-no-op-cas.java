@@ -11,7 +11,7 @@
 // source: github.com/bpieniak/gossip-glomers; github.com/jepsen-io/maelstrom/issues/39
 // run: 4
 // caught for: wrong final read
-// told: finally read \d+; the adds come to \d+
+// told: final read by .* returned \d+; the adds sum to \d+
 // seeds: 10
 
 /**

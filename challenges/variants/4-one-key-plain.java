@@ -10,7 +10,7 @@
 // source: folklore: the first that comes to mind; brunocalza.me/blog, 2026-04-13, tells of it
 // run: 4
 // caught for: wrong final read
-// told: finally read \d+; the adds come to \d+
+// told: final read by .* returned \d+; the adds sum to \d+
 // seeds: 10
 
 import kv.Kv;

@@ -11,7 +11,7 @@
 // source: github.com/mchernyakov/gossip-glomers
 // run: 4
 // caught for: wrong final read
-// told: finally read \d+; the adds come to \d+
+// told: final read by .* returned \d+; the adds sum to \d+
 // seeds: 40
 
 import node.Notice;

@@ -9,7 +9,7 @@
 // source: published in Go, measured good under Maelstrom
 // run: 4
 // caught for: wrong final read
-// told: finally read \d+; the adds come to \d+
+// told: final read by .* returned \d+; the adds sum to \d+
 // seeds: 20
 
 import java.util.Map;

@@ -12,7 +12,7 @@
 // passes: 5b
 // run: 5b --faults crash --time-limit 8 --nemesis-interval 1
 // caught for: unseen
-// told: message \d+ of key \d+ was acknowledged to .* and never polled
+// told: message \d+ of key \d+ was acknowledged to .* but never polled
 // seeds: 5
 
 import java.util.ArrayList;

@@ -10,7 +10,7 @@
 // source: published in Go, measured invalid under Maelstrom
 // run: 5b --time-limit 5
 // caught for: poll-skip
-// told: polled key \d+ up to message \d+ and next, at .* missing
+// told: polled key \d+ up to message \d+; its next poll at .* skipped
 // seeds: 3
 
 import kv.Kv;

@@ -17,7 +17,7 @@
 // seeds: 1
 // run: 5c --faults reordering
 // caught for: int-poll-skip
-// told: polled key \d+ and got \d+ right after \d+: one message is missing
+// told: polled key \d+ and received \d+ directly after \d+: 1 message was skipped
 // seeds: 3
 
 import java.util.HashMap;

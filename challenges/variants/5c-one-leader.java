@@ -11,7 +11,7 @@
 // passes: 5c
 // run: 5c --faults loss
 // caught for: inconsistent-offsets
-// told: offset \d+ of key \d+ held the messages
+// told: offset \d+ of key \d+ held different messages
 // seeds: 5
 
 import java.util.TreeMap;

@@ -15,7 +15,7 @@
 // seeds: 5
 // run: 5c --faults reordering --time-limit 10
 // caught for: int-poll-skip
-// told: polled key \d+ and got \d+ right after \d+: one message is missing
+// told: polled key \d+ and received \d+ directly after \d+: 1 message was skipped
 // seeds: 3
 
 /**

@@ -12,7 +12,7 @@
 // seeds: 3
 // run: 6c --time-limit 5
 // caught for: G1b
-// told: which process .* overwrote itself
+// told: an intermediate write of client
 // seeds: 3
 
 import java.util.List;

@@ -9,7 +9,7 @@
 // source: published in Go, measured good under Maelstrom, where every read is null
 // run: 6c --time-limit 5 --nemesis-interval 1
 // caught for: vacuous
-// told: no transaction read a value that another wrote
+// told: no transaction read a value that another transaction wrote
 // seeds: 1
 
 import java.util.HashMap;

@@ -70,7 +70,7 @@ public final class Kv<V> {
             if (e.code() == RpcError.KEY_DOES_NOT_EXIST) return Optional.empty();
             throw e;
         } catch (JacksonException e) {
-            throw new IllegalStateException(service + " holds a value of another type under " + key, e);
+            throw new IllegalStateException(service + " holds a value of an unexpected type under key " + key, e);
         }
     }
 

@@ -104,8 +104,8 @@ public final class Json {
             for (var field : record.getDeclaredFields())
                 if (!Modifier.isStatic(field.getModifiers())
                         && PROTOCOLS.contains(field.getName().replace("_", "").toLowerCase(Locale.ROOT)))
-                    throw new IllegalArgumentException(record.getSimpleName() + " must name its " + field.getName()
-                            + " otherwise: each message has one of the protocol's own");
+                    throw new IllegalArgumentException(record.getSimpleName() + " must rename its field "
+                            + field.getName() + ": the protocol reserves that name in every message");
             var name = record.getSimpleName();
             return name.replaceAll("([a-z0-9])([A-Z])", "$1_$2").toLowerCase(Locale.ROOT);
         }
@@ -121,8 +121,8 @@ public final class Json {
                     .map(type -> type.getActualTypeArguments()[0])
                     .map(Json::rawClass)
                     .findFirst()
-                    .orElseThrow(() -> new IllegalArgumentException(
-                            request.getName() + " must implement Request<...> itself, with the record of its answer"));
+                    .orElseThrow(() -> new IllegalArgumentException(request.getName()
+                            + " must implement Request<...> directly, with its reply record as the type argument"));
             TYPES.get(reply); // which refuses one that no message can stand for
             return reply;
         }

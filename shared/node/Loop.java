@@ -40,7 +40,7 @@ public abstract class Loop {
     /** Thrown at an await when the loop or its owner ends. An error, so that no handler takes it for one of its own. */
     public static final class Stopped extends Error {
         private Stopped() {
-            super("the loop has ended", null, false, false);
+            super("the event loop has stopped", null, false, false);
         }
     }
 
@@ -266,7 +266,7 @@ public abstract class Loop {
         // tag::park[]
         private void park() {
             if (ending) throw end();
-            if (waiter != null) throw new IllegalStateException("another task awaits this result already");
+            if (waiter != null) throw new IllegalStateException("another task is already waiting for this result");
             waiter = leader;
             waiter.leads = false;
             waiting.add(this);

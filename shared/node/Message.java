@@ -43,17 +43,18 @@ public record Message(String src, String dest, ObjectNode body) {
         try {
             json = Json.MAPPER.readTree(line, offset, length);
         } catch (StreamConstraintsException e) {
-            throw new IllegalArgumentException("nested too deeply, or a number too long", e);
+            throw new IllegalArgumentException(
+                    "the JSON is nested too deeply or contains a number that is too long", e);
         } catch (JacksonException e) {
             var place = e.getLocation() == null
                     ? ""
                     : " at column " + e.getLocation().getColumnNr();
-            throw new IllegalArgumentException("not JSON" + place, e);
+            throw new IllegalArgumentException("invalid JSON" + place, e);
         }
         if (!(json.path("body") instanceof ObjectNode body))
-            throw new IllegalArgumentException("no \"body\" that is an object");
-        if (!json.path("src").isString()) throw new IllegalArgumentException("no \"src\" that is a string");
-        if (!json.path("dest").isString()) throw new IllegalArgumentException("no \"dest\" that is a string");
+            throw new IllegalArgumentException("\"body\" must be an object");
+        if (!json.path("src").isString()) throw new IllegalArgumentException("\"src\" must be a string");
+        if (!json.path("dest").isString()) throw new IllegalArgumentException("\"dest\" must be a string");
         return new Message(json.get("src").stringValue(), json.get("dest").stringValue(), body);
     }
 

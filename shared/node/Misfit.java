@@ -10,11 +10,11 @@ import tools.jackson.databind.exc.MismatchedInputException;
 final class Misfit {
     private Misfit() {}
 
-    /** A clause such as {@code offsets.7 is no integer}. */
+    /** A clause such as {@code offsets.7 is not an integer}. */
     static String tell(JacksonException misfit) {
         var text = misfit.getOriginalMessage();
         if (misfit instanceof MismatchedInputException mismatch && text.matches("(?s)Cannot (deserialize|coerce) .*"))
-            return place(misfit) + " is no " + kind(mismatch.getTargetType());
+            return place(misfit) + " is not " + kind(mismatch.getTargetType());
         if (text.startsWith("Cannot map `null`") || text.startsWith("Invalid `null`"))
             return place(misfit) + " is null";
         return text.replaceFirst("^Null value for creator property '(.*?)'.*", "$1 is null")
@@ -31,11 +31,11 @@ final class Misfit {
 
     /** What JSON calls that which is read as {@code type}. */
     private static String kind(Class<?> type) {
-        if (type == String.class) return "string";
-        if (type == boolean.class || type == Boolean.class) return "boolean";
-        if (type == double.class || type == Double.class) return "number";
-        if (type.isPrimitive() || Number.class.isAssignableFrom(type)) return "integer";
+        if (type == String.class) return "a string";
+        if (type == boolean.class || type == Boolean.class) return "a boolean";
+        if (type == double.class || type == Double.class) return "a number";
+        if (type.isPrimitive() || Number.class.isAssignableFrom(type)) return "an integer";
         boolean isArray = Collection.class.isAssignableFrom(type) || type.isAnnotationPresent(JsonFormat.class);
-        return isArray ? "array" : "object";
+        return isArray ? "an array" : "an object";
     }
 }

@@ -102,9 +102,8 @@ public abstract class Node {
     private void handle(Class<?> type, BiFunction<Object, String, Record> body) {
         var name = Json.typeOf(type);
         if (handlers.putIfAbsent(name, new Handler(type, body)) != null)
-            throw new IllegalStateException(
-                    "on(" + type.getSimpleName() + ".class, ...): there is a handler for type \"" + name
-                            + "\" already, and one is all that a type has");
+            throw new IllegalStateException("on(" + type.getSimpleName() + ".class, ...): type \"" + name
+                    + "\" already has a handler, and a type can have only one");
     }
 
     /** Runs {@code task} again and again from the node's initialisation on, each time {@code period} after it last ended. */
@@ -213,7 +212,7 @@ public abstract class Node {
             var open = pending.get(msgId); // capturing `asked` would keep the reply in memory until the timeout
             if (open == null) return;
             open.answer.fail(
-                    new RpcError(RpcError.TIMEOUT, dest + " did not answer within " + timeout.toMillis() + " ms"));
+                    new RpcError(RpcError.TIMEOUT, dest + " did not reply within " + timeout.toMillis() + " ms"));
             driver.after(LONGEST_ROUND_TRIP, () -> pending.remove(msgId)); // still time a late reply
         });
         send(id, dest, request, msgId, null);
@@ -360,7 +359,7 @@ public abstract class Node {
         if (Json.isDeeperThan(DEEPEST_REQUEST, body))
             throw new RpcError(RpcError.MALFORMED_REQUEST, "nested more than " + DEEPEST_REQUEST + " levels deep");
         if (Json.hasMoreDigitsThan(MOST_DIGITS, body))
-            throw new RpcError(RpcError.MALFORMED_REQUEST, "a number of more than " + MOST_DIGITS + " digits");
+            throw new RpcError(RpcError.MALFORMED_REQUEST, "a number has more than " + MOST_DIGITS + " digits");
     }
 
     /** What a static initialiser throws says more than that one threw. A wrong cast names class loaders, with their hashes. */
@@ -412,16 +411,16 @@ public abstract class Node {
         var msgId = request.msgId();
         if (msgId == null) {
             if (request.body().hasNonNull("msg_id"))
-                log("no answer to " + request.src() + ", whose msg_id is no integer of 64 bits: "
+                log("cannot reply to " + request.src() + " because its msg_id is not a 64-bit integer: "
                         + request.body().get("msg_id"));
             else if (reply instanceof ErrorReply(var code, var text))
-                log("a notice from " + request.src() + " came to nothing, with error " + code + ": " + text);
+                log("a notice from " + request.src() + " failed with error " + code + ": " + text);
             return;
         }
         boolean late = driver.loop().nanoTime() - cameNanos > CLIENTS_WAIT.toNanos();
         if (late && !isFromNode(request) && !(reply instanceof InitOk)) { // whoever starts a node waits longer
-            log("no answer to " + request.src() + "'s " + request.type() + ", which came more than "
-                    + CLIENTS_WAIT.toMillis() + " ms ago");
+            log("dropped the reply to " + request.src() + "'s " + request.type()
+                    + " because the request arrived more than " + CLIENTS_WAIT.toMillis() + " ms ago");
             return;
         }
         var src = request.dest(); // we may have no id yet

@@ -61,7 +61,7 @@ public final class RealTimeLoop extends Loop {
             for (var task : tasks) inbox.add(new Arrival(now, task));
             arrived.signal();
         } catch (InterruptedException e) {
-            throw new IllegalStateException("interrupted while bringing tasks", e);
+            throw new IllegalStateException("interrupted while submitting tasks", e);
         } finally {
             lock.unlock();
         }

@@ -105,6 +105,8 @@ public final class RpcError extends RuntimeException {
     /** The text for whoever asked the handler that let this error through. */
     String textWhenUnhandled() {
         if (answeredBy == null) return getMessage();
-        return answeredBy + (isMalformedReply ? " gave no answer: " : " answered error " + code + ": ") + getMessage();
+        return answeredBy
+                + (isMalformedReply ? " sent a malformed reply: " : " replied with error " + code + ": ")
+                + getMessage();
     }
 }

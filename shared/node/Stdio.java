@@ -72,7 +72,7 @@ final class Stdio implements Driver {
                 loop.submit(batch.stream().map(this::received).toList());
             loop.submit(List.of(received(lines.rest())));
         } catch (IOException e) {
-            log("stdin cannot be read: " + e.getMessage());
+            log("cannot read stdin: " + e.getMessage());
         }
         end();
     }
@@ -89,7 +89,7 @@ final class Stdio implements Driver {
         } catch (IllegalArgumentException e) {
             var shown = new String(line, 0, Math.min(line.length, 200), StandardCharsets.UTF_8);
             return () -> {
-                if (!shown.isBlank()) log("skipped a line that is no message (" + e.getMessage() + "): " + shown);
+                if (!shown.isBlank()) log("skipped a line that is not a message (" + e.getMessage() + "): " + shown);
             };
         }
     }
@@ -126,7 +126,7 @@ final class Stdio implements Driver {
             LockSupport.parkNanos(LOOK_EVERY.toNanos());
             if (ended) return;
         }
-        log("stdin has ended, and a handler does not: leaving it");
+        log("stdin is closed, but a handler is still running; exiting anyway");
         Runtime.getRuntime().halt(1);
     }
 
@@ -141,7 +141,7 @@ final class Stdio implements Driver {
             if (written.size() > 2 * BUFFER_BYTES) written = new ByteArrayOutputStream(2 * BUFFER_BYTES); // had to grow
             else written.reset();
         } catch (IOException e) {
-            log("stdout cannot be written: " + e.getMessage()); // a full disk, or nobody reads any more
+            log("cannot write to stdout: " + e.getMessage()); // a full disk, or nobody reads any more
             Runtime.getRuntime().halt(1);
         }
     }

@@ -60,7 +60,7 @@ final class BadHistoryTest {
         Check.run("judge", "ecco", "x.edn").isRefusedWith("there is no WORKLOAD \"ecco\"", "Did you mean echo?");
         Check.run("judge", "echo", "x.edn", "--rate", "5").isRefusedWith("--rate");
         Check.run("judge", "txn-rw-register", "x.edn", "--consistency-models", "serialisable")
-                .isRefusedWith("no consistency model is called \"serialisable\"", "serializable");
+                .isRefusedWith("unknown consistency model \"serialisable\"", "serializable");
     }
 
     @Test
@@ -68,7 +68,7 @@ final class BadHistoryTest {
         var whole = history("invoke 0 read nil", "ok 0 read [1 2]");
         for (int length = whole.length() - 3; length > whole.indexOf('\n') + 1; length--)
             judge("broadcast", whole.substring(0, length))
-                    .isRefusedForItsInputWith("history.edn: line 2, column ", " is not EDN: the text ends ");
+                    .isRefusedForItsInputWith("history.edn: line 2, column ", " is not valid EDN: the file ends ");
     }
 
     @Test
@@ -77,16 +77,16 @@ final class BadHistoryTest {
         for (int i = 0; i < lines.length; i++) lines[i] = (i % 2 == 0 ? "invoke" : "ok") + " 0 generate " + i * 7919L;
         var whole = compressed(history(lines));
         judge("unique-ids", Arrays.copyOf(whole, whole.length / 2)).isRefusedForItsInputWith("cut off after line ");
-        judge("unique-ids", Arrays.copyOf(whole, 50)).isRefusedForItsInputWith("file is cut off; copy it again");
+        judge("unique-ids", Arrays.copyOf(whole, 50)).isRefusedForItsInputWith("file is truncated; copy it again");
         for (int i = 100; i < 200; i++) whole[i] = 0x55;
         judge("unique-ids", whole).isRefusedForItsInputWith("file is damaged: ");
     }
 
     @Test
     void theFileIsSomethingElse() throws IOException {
-        judge("echo", "").isRefusedForItsInputWith("there is no operation of a client in it");
+        judge("echo", "").isRefusedForItsInputWith("the history contains no client operations");
         judge("echo", "{:index 0, :time 0, :type :info, :process :nemesis, :f :start, :value nil}")
-                .isRefusedForItsInputWith("there is no operation of a client in it");
+                .isRefusedForItsInputWith("the history contains no client operations");
         judge("echo", "<html><body>not found</body></html>").isRefusedForItsInputWith("line 1: <html>");
         judge("echo", "{\"index\":0,\"time\":0}").isRefusedForItsInputWith("line 1", "is this JSON?");
         judge("echo", new byte[] {0x7f, 'E', 'L', 'F', 0, 0, 1}).isRefusedForItsInputWith("line 1");
@@ -107,7 +107,7 @@ final class BadHistoryTest {
                 "{:time 1, :type :invoke, :process 99999999999, :f :read} | :process is 99999999999",
                 "{:time 1, :type :invoke, :process 0} | :f is nil; the workload's operations are broadcast, read",
                 "{:time 1, :type :invoke, :process 0, :f :txn} | :f is :txn; the workload's operations are",
-                "[:index 1] | [:index 1] is no operation",
+                "[:index 1] | [:index 1] is not an operation",
             })
     void aLineIsNoOperation(String line, String message) throws IOException {
         judge("broadcast", "{:type :info, :process :nemesis, :f :start}\n" + line)
@@ -119,24 +119,24 @@ final class BadHistoryTest {
             delimiter = '|',
             quoteCharacter = '`',
             value = {
-                "txn-rw-register | 0 txn [[:append 1 2]] | [[:append 1 2]]; it must be a list of steps, as [[:r 1 4]"
-                        + " [:w",
-                "txn-list-append | 0 txn [[:w 1 2]] | [[:w 1 2]]; it must be a list of steps, as [[:r 1 [4 5]]"
-                        + " [:append",
-                "txn-list-append | 0 txn [[:r 1 2]] | [[:r 1 2]]; it must be a list of steps",
-                "txn-list-append | 0 txn {:a [[:r 1 2]]} | it must be a list of steps",
-                "txn-list-append | 0 txn [[:append nil 2]] | it must be a list of steps",
-                "txn-rw-register | 0 txn [[:w 1 nil]] | it must be a list of steps",
-                "lin-kv | 0 write [nil 1] | it must be a key and its value, as",
-                "kafka | 0 send [[:send 2]] | [[:send 2]]; it must be a key and a message, as",
-                "kafka | 0 poll [[:poll {\"1\" [2]}]] | it must be offsets and messages by key, as",
-                "kafka | 0 assign 7 | 7; it must be a list of keys, as",
-                "lin-kv | 0 cas [1 [2]] | [1 [2]]; it must be a key and its values before and after, as",
-                "lin-kv | 0 read [1] | [1]; it must be a key and its value, as",
+                "txn-rw-register | 0 txn [[:append 1 2]] | [[:append 1 2]]; it must be a list of operations, such as"
+                        + " [[:r 1 4] [:w",
+                "txn-list-append | 0 txn [[:w 1 2]] | [[:w 1 2]]; it must be a list of operations, such as [[:r 1 [4"
+                        + " 5]] [:append",
+                "txn-list-append | 0 txn [[:r 1 2]] | [[:r 1 2]]; it must be a list of operations",
+                "txn-list-append | 0 txn {:a [[:r 1 2]]} | it must be a list of operations",
+                "txn-list-append | 0 txn [[:append nil 2]] | it must be a list of operations",
+                "txn-rw-register | 0 txn [[:w 1 nil]] | it must be a list of operations",
+                "lin-kv | 0 write [nil 1] | it must be a key and its value, such as",
+                "kafka | 0 send [[:send 2]] | [[:send 2]]; it must be a key and a message, such as",
+                "kafka | 0 poll [[:poll {\"1\" [2]}]] | it must be offsets and messages by key, such as",
+                "kafka | 0 assign 7 | 7; it must be a list of keys, such as",
+                "lin-kv | 0 cas [1 [2]] | [1 [2]]; it must be a key and its old and new values, such as",
+                "lin-kv | 0 read [1] | [1]; it must be a key and its value, such as",
                 "g-counter | 0 add \"1\" | \"1\"; it must be an integer",
                 "g-counter | 0 add 1.5 | 1.5; it must be an integer",
                 "g-counter | 0 read [1 2] | [1 2]; it must be an integer",
-                "g-set | 0 read 5 | 5; it must be the values that were read, as",
+                "g-set | 0 read 5 | 5; it must be the values that were read, such as",
             })
     void theHistoryIsOfAnotherWorkload(String workload, String operation, String message) throws IOException {
         judge(workload, history("invoke " + operation))
@@ -164,15 +164,15 @@ final class BadHistoryTest {
     void anOperationIsNotCompletedBeforeTheNext() throws IOException {
         judge("broadcast", history("invoke 3 broadcast 1", "invoke 0 read nil", "ok 0 read []", "invoke 3 read nil"))
                 .isRefusedForItsInputWith(
-                        "line 4: process 3 begins :read while its :broadcast of line 1 has not ended");
+                        "line 4: process 3 invokes :read before its :broadcast on line 1 has completed");
     }
 
     @Test
     void anOperationIsCompletedTwiceOrNeverBegan() throws IOException {
         judge("broadcast", history("invoke 3 broadcast 1", "ok 3 broadcast 1", "invoke 0 read nil", "ok 3 broadcast 1"))
-                .isRefusedForItsInputWith("line 4: process 3 ends :broadcast, which had ended in line 2");
+                .isRefusedForItsInputWith("line 4: process 3 completes :broadcast, which already completed on line 2");
         judge("broadcast", history("ok 3 broadcast 1"))
-                .isRefusedForItsInputWith("line 1: process 3 ends :broadcast, which it never began");
+                .isRefusedForItsInputWith("line 1: process 3 completes :broadcast, which it never invoked");
     }
 
     @ParameterizedTest
@@ -193,7 +193,8 @@ final class BadHistoryTest {
             })
     void anotherOperationEndsThanBegan(String workload, String begun, String ended) throws IOException {
         judge(workload, history("invoke 0 " + begun, "ok 0 " + ended))
-                .isRefusedForItsInputWith("line 2: process 0 ends another operation than it began in line 1");
+                .isRefusedForItsInputWith(
+                        "line 2: process 0 completes a different operation than it invoked on line 1");
     }
 
     @Test
@@ -208,7 +209,7 @@ final class BadHistoryTest {
                         "txn-list-append",
                         "{:type :info, :process :nemesis, :f :start}\n"
                                 + history("invoke 0 txn [[:append 1 5]]", "invoke 1 txn [[:append 1 5]]"))
-                .isRefusedForItsInputWith("line 3: [append 1 5] is done more than once");
+                .isRefusedForItsInputWith("line 3: [append 1 5] occurs more than once");
     }
 
     /** A key may well have another value; and no node should throw an exception. */

@@ -125,12 +125,12 @@ final class BadNodeTest {
     @Test
     void answersNothing() throws IOException {
         check("sleep(java.time.Duration.ofDays(1_000_000)); return null;")
-                .failsWith("never ok", "n0 did not answer within 5000 ms");
+                .failsWith("never ok", "n0 did not reply within 5000 ms");
     }
 
     @Test
     void answersNull() throws IOException {
-        check("return null;").failsWith("never ok", "n0 did not answer within 5000 ms");
+        check("return null;").failsWith("never ok", "n0 did not reply within 5000 ms");
     }
 
     @Test
@@ -161,7 +161,7 @@ final class BadNodeTest {
 
     @Test
     void sendsToNobody() throws IOException {
-        check("rpc(\"n7\", m); return null;").failsWith("n0 sent a message to n7, which is nobody");
+        check("rpc(\"n7\", m); return null;").failsWith("n0 sent a message to n7, which does not exist");
     }
 
     @Test
@@ -220,7 +220,8 @@ final class BadNodeTest {
                 .failsWith("  Why: n0 exited the process with code 3 (1-test.java:" + Check.HANDLER_LINE
                         + "), when it handled c1's echo.");
         check("record Hello() implements node.Notice {} send(\"n7\", new Hello()); return new EchoOk(m.echo());")
-                .failsWith("  Why: n0 sent a message to n7, which is nobody (1-test.java:" + Check.HANDLER_LINE + ").");
+                .failsWith("  Why: n0 sent a message to n7, which does not exist (1-test.java:" + Check.HANDLER_LINE
+                        + ").");
     }
 
     @Test
@@ -267,7 +268,7 @@ final class BadNodeTest {
             }
             """;
         Check.shortly(Check.source(folder, "1-test.java", node).toString())
-                .hasNoNodeWith("1-test.java:10", "on(Echo.class, ...): there is a handler for type \"echo\" already");
+                .hasNoNodeWith("1-test.java:10", "on(Echo.class, ...): type \"echo\" already has a handler");
     }
 
     /** Its line is its own, and not that of a record which Jackson made for it. */

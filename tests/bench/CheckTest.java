@@ -303,7 +303,7 @@ final class CheckTest {
         var node = Check.echoNode(folder, "log(\"asked\"); return new EchoOk(m.echo());");
         var check = Check.run("check", node.toString(), "--seed", "1", "--time-limit", "1", "--trace");
         check.passes();
-        var line = "n0 writes to its log: asked (1-test.java:" + Check.HANDLER_LINE + ")";
+        var line = "n0 logs: asked (1-test.java:" + Check.HANDLER_LINE + ")";
         assertTrue(check.out().contains(line), check.out());
     }
 

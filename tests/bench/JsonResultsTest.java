@@ -82,7 +82,7 @@ final class JsonResultsTest {
         var anomaly = run.get("anomalies").get(0);
         assertEquals("duplicated", anomaly.get("type").stringValue());
         assertTrue(anomaly.get("count").intValue() > 1);
-        assertTrue(anomaly.get("text").stringValue().contains(" was given to process "));
+        assertTrue(anomaly.get("text").stringValue().contains(" was returned to client c"));
     }
 
     @Test

@@ -89,8 +89,8 @@ final class JudgeTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "append-write-skew | no repeatable-read; nothing rules out strong-snapshot-isolation",
-                "append-stale-ser | no strong-session-causal; nothing rules out serializable,"
+                "append-write-skew | violates repeatable-read; consistent with strong-snapshot-isolation",
+                "append-stale-ser | violates strong-session-causal; consistent with serializable,"
                         + " strong-read-committed",
             })
     void saysWhichModelsTheHistoryRulesOut(String run, String models) {
@@ -131,7 +131,8 @@ final class JudgeTest {
     @Test
     void theStoryTellsOfTheKeyThatIsWrong() {
         judge("kafka", Recorded.path("kafka-skip"), "")
-                .failsWith("polled key 17 and got 13 right after 11", "process 5   poll [poll {17: [0 1] [1 2] ");
+                .failsWith(
+                        "polled key 17 and received 13 directly after 11", "process 5   poll [poll {17: [0 1] [1 2] ");
     }
 
     @Test

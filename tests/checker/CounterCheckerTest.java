@@ -69,7 +69,7 @@ class CounterCheckerTest {
         read(4, true);
         assertOnly("wrong final read", Severity.FAILS, check());
         assertEquals(
-                "process 1 at 0.005 s finally read 4; the adds come to 5",
+                "the final read by process 1 at 0.005 s returned 4; the adds sum to 5",
                 check().anomalies().getFirst().text());
     }
 
@@ -89,7 +89,7 @@ class CounterCheckerTest {
         maybeAdded(-5);
         read(6, true);
         assertOnly("wrong final read", Severity.FAILS, check());
-        assertTrue(check().anomalies().getFirst().text().endsWith("the adds come to 5, 7, 10, 12"));
+        assertTrue(check().anomalies().getFirst().text().endsWith("the adds sum to 5, 7, 10, 12"));
     }
 
     @Test
@@ -129,8 +129,8 @@ class CounterCheckerTest {
         read(1_000_000_000, true);
         assertEquals(List.of("diverged"), types());
         assertEquals(
-                "undecided: process 1 at 0.125 s finally read 1000000000; the adds of unknown outcome have too many"
-                        + " possible sums to tell whether it is one",
+                "undecided: the final read by process 1 at 0.125 s returned 1000000000; the adds with unknown outcomes"
+                        + " have too many possible sums to check it",
                 check().vacuous());
         read(0, true);
         assertOnly("wrong final read", Severity.FAILS, check());
@@ -146,7 +146,7 @@ class CounterCheckerTest {
         added(Long.MAX_VALUE);
         read(-2, true);
         assertOnly("wrong final read", Severity.FAILS, check());
-        assertTrue(check().anomalies().getFirst().text().endsWith("the adds come to 18446744073709551614"));
+        assertTrue(check().anomalies().getFirst().text().endsWith("the adds sum to 18446744073709551614"));
     }
 
     @Test
@@ -211,7 +211,7 @@ class CounterCheckerTest {
         read(6, true);
         assertOnly("impossible read", Severity.WARNS, check());
         assertEquals(
-                "process 1 at 0.005 s read 4; the adds begun by then can make 0, 3, 6",
+                "process 1 at 0.005 s read 4; the adds invoked by then can only sum to 0, 3, 6",
                 check().anomalies().getFirst().text());
     }
 
@@ -231,7 +231,7 @@ class CounterCheckerTest {
         read(1, true);
         assertOnly("stale", Severity.WARNS, check());
         assertEquals(
-                "process 1 at 0.005 s read -2; what it had read and added before makes at least 1",
+                "process 1 at 0.005 s read -2; its own earlier reads and adds imply at least 1",
                 check().anomalies().getFirst().text());
     }
 
@@ -288,7 +288,7 @@ class CounterCheckerTest {
 
     @Test
     void isVacuousWhereNothingWasAddedOrFinallyRead() {
-        assertEquals("nothing was added", check().vacuous());
+        assertEquals("no add succeeded", check().vacuous());
         added(1);
         read(1, false);
         assertEquals("no final read returned a value", check().vacuous());

@@ -40,7 +40,7 @@ class EchoCheckerTest {
         var mismatch = check().anomalies().getFirst();
         assertEquals("mismatch", mismatch.type());
         assertEquals(2, mismatch.count());
-        assertTrue(mismatch.text().contains("sent \"a\" and got \"A\""), mismatch.text());
+        assertTrue(mismatch.text().contains("sent \"a\" but received \"A\""), mismatch.text());
     }
 
     @Test
@@ -61,6 +61,6 @@ class EchoCheckerTest {
 
     @Test
     void isVacuousWhereNothingWasSent() {
-        assertEquals("nothing was sent", check().vacuous());
+        assertEquals("no echo request was sent", check().vacuous());
     }
 }

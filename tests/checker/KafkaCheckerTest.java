@@ -61,9 +61,8 @@ final class KafkaCheckerTest extends KafkaHistory {
         sends(0, 2, 1);
         polls(1, 1, 2);
         assertFails("lost-write", "unseen");
-        assertFirst(
-                "message 1 of key k, acknowledged to process 0 at 0.001 s with offset 0, was never polled, and offset"
-                        + " 1 was");
+        assertFirst("message 1 of key k, acknowledged to process 0 at 0.001 s with offset 0, was never polled, although"
+                + " polls reached offset 1");
     }
 
     @Test
@@ -89,7 +88,7 @@ final class KafkaCheckerTest extends KafkaHistory {
         polls(0, 0, 1);
         polls(1, 0, 2);
         assertFails("inconsistent-offsets");
-        assertFirst("offset 0 of key k held the messages 1 and 2");
+        assertFirst("offset 0 of key k held different messages: 1 and 2");
     }
 
     @Test
@@ -98,7 +97,7 @@ final class KafkaCheckerTest extends KafkaHistory {
         polls(1, 0, 1);
         polls(1, 1, 1);
         assertEquals("duplicate", check().anomalies().getFirst().type());
-        assertFirst("message 1 of key k stood at offset 0 and at offset 1");
+        assertFirst("message 1 of key k appeared at offset 0 and at offset 1");
     }
 
     @Test
@@ -107,7 +106,7 @@ final class KafkaCheckerTest extends KafkaHistory {
         polls(1, 0, 1, 3, 4);
         polls(2, 0, 1, 1, 2, 2, 3, 3, 4);
         assertFails("int-poll-skip");
-        assertFirst("process 1 at 0.009 s polled key k and got 4 right after 1: 2 messages are missing");
+        assertFirst("process 1 at 0.009 s polled key k and received 4 directly after 1: 2 messages were skipped");
     }
 
     @Test
@@ -125,8 +124,9 @@ final class KafkaCheckerTest extends KafkaHistory {
         polls(1, 2, 3);
         polls(2, 1, 2);
         assertFails("poll-skip");
-        assertFirst("process 1 at 0.007 s polled key k up to message 1 and next, at 0.009 s, from message 3 on: one"
-                + " message is missing");
+        assertFirst(
+                "process 1 at 0.007 s polled key k up to message 1; its next poll at 0.009 s started with message 3: 1"
+                        + " message was skipped");
     }
 
     @Test
@@ -147,8 +147,9 @@ final class KafkaCheckerTest extends KafkaHistory {
         polls(1, 2, 3);
         polls(2, 1, 2, 2, 3, 3, 4);
         assertWarns("poll-skip");
-        assertFirst("process 1 at 0.009 s polled key k up to message 1, then nothing, and then, at 0.015 s,"
-                + " from message 3 on: one message is missing");
+        assertFirst(
+                "process 1 at 0.009 s polled key k up to message 1, then received nothing; its poll at 0.015 s started"
+                        + " with message 3: 1 message was skipped");
     }
 
     @Test
@@ -180,7 +181,7 @@ final class KafkaCheckerTest extends KafkaHistory {
         polls(1, 0, 1, 1, 2);
         polls(1, 1, 2);
         assertFails("nonmonotonic-poll");
-        assertTrue(check().anomalies().getFirst().text().endsWith("from message 2 on: the same offset comes twice"));
+        assertTrue(check().anomalies().getFirst().text().endsWith("started with message 2: the offset repeats"));
     }
 
     @Test
@@ -221,8 +222,7 @@ final class KafkaCheckerTest extends KafkaHistory {
         sends(0, 2, 0);
         polls(1, 0, 2, 1, 1);
         assertFails("nonmonotonic-send");
-        assertFirst(
-                "process 0 at 0.001 s sent 1 to key k and then, at 0.003 s, 2: that one comes before it in the log");
+        assertFirst("process 0 at 0.001 s sent 1 to key k and then, at 0.003 s, 2: the offset goes backwards");
     }
 
     @Test
@@ -239,7 +239,8 @@ final class KafkaCheckerTest extends KafkaHistory {
         sends(0, 2, 1);
         polls(1, 0, 1, 1, 2);
         assertFails("G1a");
-        assertFirst("process 1 at 0.005 s polled message 1 of key k, whose send by process 0 at 0.001 s had failed");
+        assertFirst(
+                "process 1 at 0.005 s polled message 1 of key k, although its send by process 0 at 0.001 s had failed");
     }
 
     @Test

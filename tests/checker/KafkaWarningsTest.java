@@ -16,7 +16,7 @@ final class KafkaWarningsTest extends KafkaHistory {
         polls(1, 0, 1, 1, 2);
         listed(1, 0);
         assertWarns("committed-offset-backwards");
-        assertFirst("process 1 at 0.007 s was told that offset 0 of key k is committed, after offset 1 had been");
+        assertFirst("process 1 at 0.007 s listed committed offset 0 for key k, but offset 1 was already committed");
     }
 
     @Test
@@ -96,8 +96,8 @@ final class KafkaWarningsTest extends KafkaHistory {
         pollsFromTheBeginning(2, 0, 1);
         recorder.done(2, ASK, new Poll(new Polled(Map.of())));
         assertWarns("diverged");
-        assertFirst("in the end process 1 at 0.007 s polled key k up to offset 1, and process 2 at 0.013 s got nothing"
-                + " beyond 0");
+        assertFirst("the final polls differ: process 1 at 0.007 s polled key k up to offset 1, but process 2 at 0.013 s"
+                + " received nothing after offset 0");
         polls(2, 1, 2); // it was only late
         assertClean();
     }

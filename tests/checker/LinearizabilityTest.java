@@ -95,8 +95,8 @@ class LinearizabilityTest {
         now(0, write(1, 4));
         now(7, read(1, 3));
         assertEquals(
-                "key 1: process 7's read of 3, from 0.004 s to 0.005 s, fits nowhere:"
-                        + " in every order of the 2 that had ended by then the key has 4",
+                "key 1: process 7's read of 3, from 0.004 s to 0.005 s, cannot be linearized:"
+                        + " in every valid order of the 2 operations completed by then, the key has 4",
                 assertNotLinearizable());
     }
 
@@ -145,8 +145,8 @@ class LinearizabilityTest {
         assertLinearizable();
         now(0, cas(1, null, 2));
         assertTrue(assertNotLinearizable()
-                .endsWith("cas from nil to 2, from 0.004 s to 0.005 s, fits nowhere:"
-                        + " in every order of the 2 that had ended by then the key has 1"));
+                .endsWith("cas from nil to 2, from 0.004 s to 0.005 s, cannot be linearized:"
+                        + " in every valid order of the 2 operations completed by then, the key has 1"));
     }
 
     @Test
@@ -280,8 +280,9 @@ class LinearizabilityTest {
         refused(5, cas(1, 3, 4), "error 22: another value");
         refused(5, cas(1, 3, 4), "error 22: another value");
         assertFalseError(
-                "key 1: process 5's cas from 3 to 4, from 0.004 s to 0.005 s, was refused because the key has another"
-                        + " value, but in every order of the 2 that had ended by then the key has 3");
+                "key 1: process 5's cas from 3 to 4, from 0.004 s to 0.005 s, was rejected because the key has a"
+                    + " different value, but in every valid order of the 2 operations completed by then, the key has"
+                    + " 3");
     }
 
     @Test
@@ -290,8 +291,8 @@ class LinearizabilityTest {
         now(0, read(1, 3));
         refused(5, read(1, null), "error 20: key does not exist");
         assertFalseError(
-                "key 1: process 5's read, from 0.004 s to 0.005 s, was refused because the key does not exist, but in"
-                        + " every order of the 2 that had ended by then the key has 3");
+                "key 1: process 5's read, from 0.004 s to 0.005 s, was rejected because the key does not exist, but in"
+                        + " every valid order of the 2 operations completed by then, the key has 3");
     }
 
     /** Had the compare-and-set found another value than 3, the write of 4 would have come, and nobody could have read 3. */
@@ -304,8 +305,9 @@ class LinearizabilityTest {
         op(1, Type.OK, write(1, 4));
         refused(5, cas(1, 3, 5), "error 22: another value");
         assertFalseError(
-                "key 1: process 5's cas from 3 to 5, from 0.003 s to 0.004 s, was refused because the key has another"
-                    + " value; if that were true, process 0's read of 3, from 0.005 s to 0.006 s, would fit nowhere");
+                "key 1: process 5's cas from 3 to 5, from 0.003 s to 0.004 s, was rejected because the key has a"
+                    + " different value; if that were true, process 0's read of 3, from 0.005 s to 0.006 s, could not"
+                    + " be linearized");
     }
 
     @Test
@@ -316,7 +318,8 @@ class LinearizabilityTest {
         var findings = new LinearizabilityChecker(1).check(new History<>(ops));
         assertTrue(findings.isValid());
         assertEquals(
-                "undecided: key 1 has too many possible orders to try, with 3 operations, 1 of them of unknown outcome",
+                "undecided: key 1 has too many possible orders to check, with 3 operations, 1 of them with an unknown"
+                        + " outcome",
                 findings.vacuous());
         assertEquals(Set.of("nonlinearizable"), findings.undecided()); // by which the judge keeps its warnings
     }

@@ -65,8 +65,8 @@ class SetCheckerTest {
         recorder.done(1, ASK, read(0, 1)).done(2, ASK, read(1));
         assertOnly("lost", 1, Severity.FAILS, check());
         assertEquals(
-                "value 0 was acknowledged to process 0 at 0.001 s; the last read, begun by process 2 at 0.006 s,"
-                        + " missed it",
+                "value 0 was acknowledged to process 0 at 0.001 s, but is missing from the last read, by process 2 at"
+                        + " 0.006 s",
                 check().anomalies().getFirst().text());
     }
 
@@ -143,7 +143,7 @@ class SetCheckerTest {
         recorder.inTheEnd().done(1, ASK, read(1)).done(2, ASK, read(0, 1)).done(3, ASK, read(1, 0));
         assertOnly("diverged", 1, Severity.WARNS, check());
         assertEquals(
-                "in the end process 3 at 0.009 s read value 0, and process 1 at 0.005 s did not",
+                "the final reads differ: process 3 at 0.009 s read value 0, but process 1 at 0.005 s did not",
                 check().anomalies().getFirst().text());
     }
 

@@ -63,7 +63,8 @@ class TxnListAppendTest {
         history.fail(0, "[append 1 1]").ok(1, "[r 1 [1]]");
         assertFails(RC, "G1a");
         assertHolds(RU);
-        assertTrue(text(history.lists(RC)).endsWith("with 1 by process 0's [[append 1 1]] at 0.000 s, which failed"));
+        assertTrue(text(history.lists(RC))
+                .endsWith("including 1 from process 0's [[append 1 1]] at 0.000 s, which failed"));
     }
 
     @Test
@@ -160,7 +161,7 @@ class TxnListAppendTest {
         history.ok(0, "[append 1 1]").ok(0, "[r 1 [1]] [append 1 2] [r 1 [1]]");
         assertEquals("internal", failures(history.lists(SERIALIZABLE)).getFirst());
         assertEquals(List.of("internal"), warnings(history.lists(RC)));
-        assertTrue(text(history.lists(SERIALIZABLE)).endsWith("where its own earlier steps make it [1 2]"));
+        assertTrue(text(history.lists(SERIALIZABLE)).endsWith(", but its own earlier operations imply [1 2]"));
     }
 
     /** To Elle 0.2.2 too, though nil becomes [] without a word. */
@@ -174,7 +175,7 @@ class TxnListAppendTest {
     void anOwnAppendMustEndWhatIsRead() {
         history.ok(0, "[append 1 1]").ok(0, "[append 1 2] [r 1 [1]]");
         assertTrue(text(history.lists("read-atomic"))
-                .endsWith("where its own earlier steps make it a list that ends with [2]"));
+                .endsWith(", but its own earlier operations imply a list that ends with [2]"));
     }
 
     @Test
@@ -216,7 +217,7 @@ class TxnListAppendTest {
     void anElementFromNowhereFailsUnderEveryModel() {
         history.ok(0, "[append 1 1]").ok(1, "[r 1 [1 7]]");
         assertFails(RU, "phantom");
-        assertTrue(text(history.lists(RU)).endsWith("read [r 1 [1 7]]: nobody appended 7"));
+        assertTrue(text(history.lists(RU)).endsWith("read [r 1 [1 7]], but no transaction appended 7"));
     }
 
     @Test
@@ -225,7 +226,7 @@ class TxnListAppendTest {
         assertFails(SI, "G-single-item");
         assertHolds("monotonic-view");
         assertTrue(text(history.lists(SI))
-                .endsWith("because T2 read key 1 = nil, and T1 appended 1 to that: a contradiction!"));
+                .endsWith("because T2 read key 1 = nil, and T1 appended 1 to that list: a contradiction!"));
     }
 
     @Test
@@ -297,7 +298,7 @@ class TxnListAppendTest {
     void nothingReadIsVacuous() {
         history.ok(0, "[append 1 1]").ok(0, "[append 2 5] [r 2 [5]]").together("[r 3 nil]", "[r 3 []]");
         assertEquals(
-                "no transaction read a value that another wrote",
+                "no transaction read a value that another transaction wrote",
                 history.lists(RC).vacuous());
     }
 }

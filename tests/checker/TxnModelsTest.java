@@ -85,7 +85,7 @@ class TxnModelsTest {
     @Test
     void aModelThatIsNotThereIsNamedAndTheOthersListed() {
         var e = assertThrows(IllegalArgumentException.class, () -> forbidden("serialisable"));
-        assertTrue(e.getMessage().startsWith("no consistency model is called \"serialisable\"; there are 1SR, PL-1, "));
+        assertTrue(e.getMessage().startsWith("unknown consistency model \"serialisable\"; choose from 1SR, PL-1, "));
         assertTrue(e.getMessage().contains("snapshot-isolation"));
     }
 
@@ -117,7 +117,7 @@ class TxnModelsTest {
             assertEquals(
                     new Models(List.of("read-uncommitted"), List.of()), ConsistencyModels.leftBy(List.of(anomaly)));
         assertEquals(
-                "not even read-uncommitted",
+                "violates even read-uncommitted",
                 ConsistencyModels.leftBy(List.of("G0")).inWords());
     }
 

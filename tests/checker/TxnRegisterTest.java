@@ -202,9 +202,9 @@ class TxnRegisterTest {
         assertEquals(
                 "T1 = process 100's [[w 1 10], [w 2 10]] at 0.000 s, T2 = process 101's [[w 1 20], [w 2 20]] at 0.001"
                     + " s. T1 < T2, because T2 wrote 20 to key 2 after 10 (process 102's [[r 1 10], [r 2 20]] at 0.002"
-                    + " s read 20, and saw what came with 10), which T1 wrote; but T2 < T1, because T1 wrote 10 to key"
-                    + " 1 after 20 (process 102's [[r 1 10], [r 2 20]] at 0.002 s read 10, and saw what came with 20),"
-                    + " which T2 wrote: a contradiction!",
+                    + " s read 20 and also observed the transaction that wrote 10), which T1 wrote; but T2 < T1,"
+                    + " because T1 wrote 10 to key 1 after 20 (process 102's [[r 1 10], [r 2 20]] at 0.002 s read 10"
+                    + " and also observed the transaction that wrote 20), which T2 wrote: a contradiction!",
                 text(history.registers(SERIALIZABLE)));
     }
 
@@ -260,7 +260,7 @@ class TxnRegisterTest {
         history.ok(0, "[w 1 1]").ok(1, "[r 1 nil]");
         assertHolds(SESSION);
         assertFails(STRICT, "G-single-item-realtime");
-        assertTrue(text(history.registers(STRICT)).contains("T1 was complete 0.001 s before T2 was invoked"));
+        assertTrue(text(history.registers(STRICT)).contains("T1 completed 0.001 s before T2 was invoked"));
     }
 
     @Test
@@ -335,9 +335,7 @@ class TxnRegisterTest {
         chainAndBystanders(4_200, false);
         var findings = history.registers("consistent-view");
         assertEquals(List.of(), findings.anomalies());
-        assertEquals(
-                "there are too many ways through the transactions to tell whether one is a G-single-item",
-                findings.vacuous());
+        assertEquals("the dependency graph has too many paths to check for G-single-item", findings.vacuous());
     }
 
     @Test
@@ -373,7 +371,7 @@ class TxnRegisterTest {
     void nothingReadIsVacuous() {
         history.ok(0, "[w 1 1]").ok(0, "[w 2 5] [r 2 5]").together("[r 3 nil]");
         assertEquals(
-                "no transaction read a value that another wrote",
+                "no transaction read a value that another transaction wrote",
                 history.registers(RC).vacuous());
     }
 
@@ -402,7 +400,7 @@ class TxnRegisterTest {
         history.inTheEnd().ok(0, "[r 1 1] [r 2 1]").ok(1, "[r 1 nil] [r 2 1]").ok(2, "[r 1 nil]");
         assertEquals(List.of("diverged"), warnings(history.registers(RC)));
         assertEquals(
-                "in the end key 1 is read as 1 by process 0's [[r 1 1], [r 2 1]] at 0.004 s"
+                "the final reads differ: key 1 was read as 1 by process 0's [[r 1 1], [r 2 1]] at 0.004 s"
                         + " and as nil by process 2's [[r 1 nil]] at 0.008 s",
                 text(history.registers(RC)));
     }
@@ -417,7 +415,7 @@ class TxnRegisterTest {
     void aValueWrittenTwiceCannotBeJudged() {
         history.ok(0, "[w 1 1]").ok(1, "[w 1 1]");
         var e = assertThrows(BadHistory.class, () -> history.registers(RC));
-        assertTrue(e.getMessage().startsWith("[w 1 1] is done more than once"));
+        assertTrue(e.getMessage().startsWith("[w 1 1] occurs more than once"));
     }
 
     @Test

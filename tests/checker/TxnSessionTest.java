@@ -23,8 +23,8 @@ class TxnSessionTest {
         history.ok(0, "[w 1 1]").ok(1, "[r 1 1]").ok(0, "[r 1 nil]");
         assertWarns("nonmonotonic-read");
         assertEquals(
-                "process 0's [[r 1 nil]] at 0.004 s read key 1 = nil again, though the same process had written 1"
-                        + " since, in process 0's [[w 1 1]] at 0.000 s",
+                "process 0's [[r 1 nil]] at 0.004 s read key 1 = nil again, although the same client had written 1 in"
+                        + " between, in process 0's [[w 1 1]] at 0.000 s",
                 text(history.registers(RC)));
     }
 
@@ -39,8 +39,8 @@ class TxnSessionTest {
         history.together("[w 1 1]", "[w 1 2]").ok(0, "[r 1 1]").ok(0, "[r 1 2]").ok(0, "[r 1 1]");
         assertWarns("nonmonotonic-read");
         assertEquals(
-                "process 0's [[r 1 1]] at 0.008 s read key 1 = 1 again, though the same process had read 2 since, in"
-                        + " process 0's [[r 1 2]] at 0.006 s",
+                "process 0's [[r 1 1]] at 0.008 s read key 1 = 1 again, although the same client had read 2 in"
+                        + " between, in process 0's [[r 1 2]] at 0.006 s",
                 text(history.registers(RC)));
     }
 
@@ -95,7 +95,7 @@ class TxnSessionTest {
                 .ok(0, "[r 1 [1]]");
         assertEquals(List.of("nonmonotonic-read"), warnings(history.lists(RC)));
         assertEquals(
-                "process 0's [[r 1 [1]]] at 0.006 s read key 1 = [1], though the same process had read [1 2] before,"
+                "process 0's [[r 1 [1]]] at 0.006 s read key 1 = [1], although the same client had read [1 2] earlier,"
                         + " in process 0's [[r 1 [1 2]]] at 0.004 s",
                 text(history.lists(RC)));
     }
@@ -104,7 +104,7 @@ class TxnSessionTest {
     void listsWithoutWhatTheReaderAppended() {
         history.ok(1, "[append 1 9]").ok(0, "[append 1 1]").ok(0, "[r 1 [9]]").ok(1, "[r 1 [9 1]]");
         assertEquals(List.of("nonmonotonic-read"), warnings(history.lists(RC)));
-        assertTrue(text(history.lists(RC)).contains("= [9], though the same process had appended 1 before"));
+        assertTrue(text(history.lists(RC)).contains("= [9], although the same client had appended 1 earlier"));
     }
 
     @Test

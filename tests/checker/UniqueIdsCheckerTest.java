@@ -25,7 +25,7 @@ class UniqueIdsCheckerTest {
         var duplicated = check(1, 2, 1, 3, 1, 2).anomalies().getFirst();
         assertEquals("duplicated", duplicated.type());
         assertEquals(2, duplicated.count());
-        assertEquals("1 was given to process 0 at 0.001 s and to process 0 at 0.005 s", duplicated.text());
+        assertEquals("id 1 was returned to process 0 at 0.001 s and to process 0 at 0.005 s", duplicated.text());
     }
 
     @Test
@@ -60,7 +60,7 @@ class UniqueIdsCheckerTest {
         recorder.invoke(0, new Generate(null)).info(0, new Generate(null));
         recorder.invoke(1, new Generate(null)).fail(1, new Generate(null));
         assertEquals(List.of(), check().anomalies());
-        assertEquals("no id was given", check().vacuous());
+        assertEquals("no id was generated", check().vacuous());
         assertNull(check(4).vacuous());
     }
 }

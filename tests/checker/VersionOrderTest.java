@@ -44,9 +44,9 @@ class VersionOrderTest {
         assertWarns(SESSION);
         assertWarns(STRICT, "G-single-item-realtime");
         assertEquals(
-                "T1 = process 1's [[w 1 2]] at 0.002 s, T2 = process 2's [[r 1 1]] at 0.004 s. T1 < T2, because T1 was"
-                    + " complete 0.001 s before T2 was invoked; but T2 < T1, because T2 read key 1 = 1, and T1 wrote 2"
-                    + " after 1 (which was there when process 0's [[w 1 1]] at 0.000 s was done, and 2 later, in"
+                "T1 = process 1's [[w 1 2]] at 0.002 s, T2 = process 2's [[r 1 1]] at 0.004 s. T1 < T2, because T1"
+                    + " completed 0.001 s before T2 was invoked; but T2 < T1, because T2 read key 1 = 1, and T1 wrote"
+                    + " 2 after 1 (the key held 1 when process 0's [[w 1 1]] at 0.000 s completed, and 2 later, in"
                     + " process 1's [[w 1 2]] at 0.002 s): a contradiction!",
                 text(history.registers(STRICT)));
     }
@@ -83,11 +83,11 @@ class VersionOrderTest {
         assertWarns(STRICT, "G-single-item-realtime");
         assertEquals(
                 "T1 = process 100's [[w 1 1], [w 2 1]] at 0.000 s, T2 = process 101's [[w 1 2], [w 2 2]] at 0.001 s."
-                        + " T1 < T2, because T2 wrote 2 to key 2 after 1 (which was there when process 100's"
-                        + " [[w 1 1], [w 2 1]] at 0.000 s was done, and 2 later, in process 3's [[r 2 2]] at 0.006 s),"
-                        + " which T1 wrote; but T2 < T1, because T1 wrote 1 to key 1 after 2 (which was there when"
-                        + " process 101's [[w 1 2], [w 2 2]] at 0.001 s was done, and 1 later, in process 2's [[r 1 1]]"
-                        + " at 0.004 s), which T2 wrote: a contradiction!",
+                    + " T1 < T2, because T2 wrote 2 to key 2 after 1 (the key held 1 when process 100's [[w 1 1], [w 2"
+                    + " 1]] at 0.000 s completed, and 2 later, in process 3's [[r 2 2]] at 0.006 s), which T1 wrote;"
+                    + " but T2 < T1, because T1 wrote 1 to key 1 after 2 (the key held 2 when process 101's [[w 1 2],"
+                    + " [w 2 2]] at 0.001 s completed, and 1 later, in process 2's [[r 1 1]] at 0.004 s), which T2"
+                    + " wrote: a contradiction!",
                 text(history.registers(STRICT)));
     }
 
@@ -122,7 +122,7 @@ class VersionOrderTest {
                 .installs("n0", 2, 1, 2);
         assertWarns(SERIALIZABLE);
         assertWarns(SESSION, "G-single-item-process");
-        assertTrue(text(history.registers(SESSION)).contains(" after 1 (one process met 1 in process 5's "));
+        assertTrue(text(history.registers(SESSION)).contains(" after 1 (the same client saw 1 in process 5's "));
     }
 
     @Test
@@ -149,9 +149,9 @@ class VersionOrderTest {
         assertWarns(RU, "G0");
         assertEquals(
                 "T1 = process 100's [[w 1 1], [w 2 1]] at 0.000 s, T2 = process 101's [[w 1 2], [w 2 2]] at 0.001 s."
-                        + " T1 < T2, because T2 wrote 2 to key 1 over 1 (so says n0), which T1 wrote;"
-                        + " but T2 < T1, because T1 wrote 1 to key 2 over 2 (so says n0), which T2 wrote:"
-                        + " a contradiction!",
+                    + " T1 < T2, because T2 wrote 2 to key 1 over 1 (according to the log of n0), which T1 wrote; but"
+                    + " T2 < T1, because T1 wrote 1 to key 2 over 2 (according to the log of n0), which T2 wrote: a"
+                    + " contradiction!",
                 text(history.registers(RU)));
     }
 
@@ -173,7 +173,7 @@ class VersionOrderTest {
 
     @Test
     void aNodeMayForgetWhatItHadInAnEarlierLife() {
-        dirtyWrites().installs("n0", 1, 1, 2).installs("n0", 2, 2).installs("n0 in its life 2", 2, 1);
+        dirtyWrites().installs("n0", 1, 1, 2).installs("n0", 2, 2).installs("n0 in incarnation 2", 2, 1);
         assertWarns(RU);
     }
 
@@ -199,7 +199,7 @@ class VersionOrderTest {
                 .installs("n0", 1, 1, 2, 3);
         assertWarns("read-committed", "dirty-update");
         assertEquals(
-                "n0 installed 3 by process 0's [[w 1 3]] at 0.004 s over 2 by process 0's [[w 1 2]] at 0.002 s,"
+                "n0 installed 3 from process 0's [[w 1 3]] at 0.004 s over 2 from process 0's [[w 1 2]] at 0.002 s,"
                         + " which failed",
                 text(history.registers("read-committed")));
     }

@@ -91,15 +91,15 @@ class EdnReaderTest {
             delimiter = '|',
             quoteCharacter = '`',
             value = {
-                "{:a 1}\\n[1 2\\n| line 3, column 1 | the text ends before the ']' of a bracket in line 2",
-                "{:a} | line 1, column 4 | a map's key :a has no value",
-                "{:a 1, :a 2} | line 1, column 11 | the key :a is twice in a map",
-                "{:a [1)} | line 1, column 7 | ')' where ']' is expected",
-                "{:a 1} \"abc\\n | line 2, column 1 | the text ends within a string that begins in line 1",
-                "[1] 2 | line 1, column 5 | something follows the ']'",
-                "[1 | line 1, column 3 | the text ends",
-                "1 ] | line 1, column 3 | ']' where a value or a name is expected",
-                "{:a \"\\q\"} | line 1, column 8 | no such escape",
+                "{:a 1}\\n[1 2\\n| line 3, column 1 | the file ends before the ']' that closes the bracket on line 2",
+                "{:a} | line 1, column 4 | the map key :a has no value",
+                "{:a 1, :a 2} | line 1, column 11 | the key :a appears twice in a map",
+                "{:a [1)} | line 1, column 7 | expected ']', found ')'",
+                "{:a 1} \"abc\\n | line 2, column 1 | the file ends inside a string that starts on line 1",
+                "[1] 2 | line 1, column 5 | unexpected text after the ']'",
+                "[1 | line 1, column 3 | the file ends",
+                "1 ] | line 1, column 3 | expected a value or a name, found ']'",
+                "{:a \"\\q\"} | line 1, column 8 | unknown escape sequence",
                 "12x | line 1, column 4 | not a number: 12x",
                 "1/x | line 1, column 4 | not a number: 1/x",
                 "{\"type\": 1} | line 1, column 9 | JSON",
@@ -107,7 +107,7 @@ class EdnReaderTest {
             })
     void whereTextIsNoEdnTheLineIsTold(String text, String place, String what) {
         var e = assertThrows(BadHistory.class, () -> Edn.readAll(text.replace("\\n", "\n")));
-        assertTrue(e.getMessage().startsWith(place + " is not EDN: "), e.getMessage());
+        assertTrue(e.getMessage().startsWith(place + " is not valid EDN: "), e.getMessage());
         assertTrue(e.getMessage().contains(what), e.getMessage());
     }
 

@@ -50,7 +50,7 @@ interface AwaitContract {
         talk("""
             c1 -> n0 {'type':'ask','msg_id':7,'timeout_millis':100}
             n0 -> n1 {'type':'add','msg_id':#a,'amount':1}
-            n0 -> c1 {'type':'error','in_reply_to':7,'code':0,'text':'n1 did not answer within 100 ms'} after 100 ms
+            n0 -> c1 {'type':'error','in_reply_to':7,'code':0,'text':'n1 did not reply within 100 ms'} after 100 ms
             n1 -> n0 {'type':'add_ok','in_reply_to':#a,'total':5}
             n1 -> n0 {'type':'add_ok','in_reply_to':#a,'total':6}
             c1 -> n0 {'type':'add','msg_id':8,'amount':1}
@@ -84,7 +84,7 @@ interface AwaitContract {
                     c1 -> n0 {'type':'ask','msg_id':7}
                     n0 -> n1 {'type':'add','msg_id':#a%1$d,'amount':1}
                     n1 -> n0 {'type':'error','in_reply_to':#a%1$d,'code':%1$d,'text':'no'}
-                    n0 -> c1 {'type':'error','in_reply_to':7,'code':%2$d,'text':'n1 answered error %1$d: no'}
+                    n0 -> c1 {'type':'error','in_reply_to':7,'code':%2$d,'text':'n1 replied with error %1$d: no'}
                     """.formatted(code, definite.contains(code) ? 13 : code))
                 .collect(Collectors.joining()));
     }
@@ -95,15 +95,15 @@ interface AwaitContract {
             c1 -> n0 {'type':'ask','msg_id':1}
             n0 -> n1 {'type':'add','msg_id':#a,'amount':1}
             n1 -> n0 {'type':'sub_ok','in_reply_to':#a}
-            n0 -> c1 {'type':'error','in_reply_to':1,'code':13,'text':'n1 gave no answer: expected add_ok, got ...'}
+            n0 -> c1 {'type':'error','in_reply_to':1,'code':13,'text':'n1 sent a malformed reply: expected add_ok, got ...'}
             c1 -> n0 {'type':'ask','msg_id':2}
             n0 -> n1 {'type':'add','msg_id':#b,'amount':1}
             n1 -> n0 {'type':'add_ok','in_reply_to':#b}
-            n0 -> c1 {'type':'error','in_reply_to':2,'code':13,'text':'n1 gave no answer: ...'}
+            n0 -> c1 {'type':'error','in_reply_to':2,'code':13,'text':'n1 sent a malformed reply: ...'}
             c1 -> n0 {'type':'ask','msg_id':3}
             n0 -> n1 {'type':'add','msg_id':#c,'amount':1}
             n1 -> n0 {'type':'add_ok','in_reply_to':#c,'total':'x'}
-            n0 -> c1 {'type':'error','in_reply_to':3,'code':13,'text':'n1 gave no answer: ...'}
+            n0 -> c1 {'type':'error','in_reply_to':3,'code':13,'text':'n1 sent a malformed reply: ...'}
             """);
     }
 
@@ -111,9 +111,9 @@ interface AwaitContract {
     default void whoseAnswerNobodyCouldReadIsNotAsked() {
         talk("""
             c1 -> n0 {'type':'fail','msg_id':1,'how':'indirect'}
-            n0 -> c1 {'type':'error','in_reply_to':1,'code':13,'text':'... must implement Request<...> itself...'}
+            n0 -> c1 {'type':'error','in_reply_to':1,'code':13,'text':'... must implement Request<...> directly...'}
             c1 -> n0 {'type':'fail','msg_id':2,'how':'type'}
-            n0 -> c1 {'type':'error','in_reply_to':2,'code':13,'text':'... Typed must name its type otherwise...'}
+            n0 -> c1 {'type':'error','in_reply_to':2,'code':13,'text':'... Typed must rename its field type...'}
             """);
     }
 
@@ -204,7 +204,7 @@ interface AwaitContract {
             c1 -> n0 {'type':'persist','msg_id':1}
             n0 -> n1 {'type':'add','msg_id':#a%1$d,'amount':1}
             n1 -> n0 {'type':'error','in_reply_to':#a%1$d,'code':%1$d,'text':'no'}
-            n0 -> c1 {'type':'error','in_reply_to':1,'code':13,'text':'n1 answered error %1$d: no'}
+            n0 -> c1 {'type':'error','in_reply_to':1,'code':13,'text':'n1 replied with error %1$d: no'}
             """::formatted).collect(Collectors.joining()));
     }
 
@@ -216,6 +216,6 @@ interface AwaitContract {
             n1 -> n0 {'type':'add_later','msg_id':1,'millis':4950}
             n0 -> n1 {'type':'add_ok','in_reply_to':1,'total':2} after 4950 ms
             """);
-        assertTrue(log.contains("no answer to c1's add_later"), log);
+        assertTrue(log.contains("dropped the reply to c1's add_later"), log);
     }
 }

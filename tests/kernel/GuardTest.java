@@ -344,7 +344,7 @@ class GuardTest {
                 throw new IllegalStateException(e);
             }
             """));
-        assertTrue(failure.startsWith("n0 acts on a thread of its own"), failure);
+        assertTrue(failure.startsWith("n0 used a thread of its own"), failure);
     }
 
     @Test

@@ -72,7 +72,7 @@ class JsonTest {
         record Fetch(long msgId) {}
         var refusal = assertThrows(IllegalArgumentException.class, () -> Json.typeOf(Fetch.class));
         assertEquals(
-                "Fetch must name its msgId otherwise: each message has one of the protocol's own",
+                "Fetch must rename its field msgId: the protocol reserves that name in every message",
                 refusal.getMessage());
     }
 
@@ -240,16 +240,16 @@ class JsonTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "hello | not JSON",
-                "{\"src\":\"a\" | not JSON",
+                "hello | invalid JSON",
+                "{\"src\":\"a\" | invalid JSON",
                 "'' | ",
-                "[] | no \"body\"",
-                "7 | no \"body\"",
-                "{\"src\":\"a\",\"dest\":\"b\"} | no \"body\"",
-                "{\"src\":\"a\",\"dest\":\"b\",\"body\":[]} | no \"body\"",
-                "{\"src\":1,\"dest\":\"b\",\"body\":{}} | no \"src\"",
-                "{\"src\":\"a\",\"body\":{}} | no \"dest\"",
-                "{\"src\":\"a\",\"dest\":\"b\",\"body\":{}} {} | not JSON"
+                "[] | \"body\" must be",
+                "7 | \"body\" must be",
+                "{\"src\":\"a\",\"dest\":\"b\"} | \"body\" must be",
+                "{\"src\":\"a\",\"dest\":\"b\",\"body\":[]} | \"body\" must be",
+                "{\"src\":1,\"dest\":\"b\",\"body\":{}} | \"src\" must be",
+                "{\"src\":\"a\",\"body\":{}} | \"dest\" must be",
+                "{\"src\":\"a\",\"dest\":\"b\",\"body\":{}} {} | invalid JSON"
             })
     void aLineThatIsNoMessageIsNamed(String line, String why) {
         var error = assertThrows(IllegalArgumentException.class, () -> parse(line));

@@ -66,7 +66,7 @@ class MisconductTest {
             node.send("n7", new Note(2));
             node.sleep(Duration.ofSeconds(1));
         });
-        assertEquals(Set.of("n0 sent a message to n7, which is nobody"), lab.world.failures());
+        assertEquals(Set.of("n0 sent a message to n7, which does not exist"), lab.world.failures());
     }
 
     @Test
@@ -116,7 +116,7 @@ class MisconductTest {
         var lab = lab("");
         var node = lab.settle("n0");
         lab.run(() -> node.send("c999", new Note(1)));
-        assertEquals(Set.of("n0 sent a message to c999, which is nobody"), lab.world.failures());
+        assertEquals(Set.of("n0 sent a message to c999, which does not exist"), lab.world.failures());
         assertEquals(Map.of(), lab.world.warnings());
     }
 }

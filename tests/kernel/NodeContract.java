@@ -188,7 +188,7 @@ abstract class NodeContract implements AwaitContract {
             n1 -> n0 {'type':'echo','msg_id':2,'value':%2$s}
             n0 -> n1 {'type':'echo_ok','in_reply_to':2,'value':%2$s}
             c1 -> n0 {'type':'echo','msg_id':3,'value':[%1$s1e5]}
-            n0 -> c1 {'type':'error','in_reply_to':3,'code':12,'text':'a number of more than 9900 digits'}
+            n0 -> c1 {'type':'error','in_reply_to':3,'code':12,'text':'a number has more than 9900 digits'}
             """.formatted("1".repeat(9_900), "1." + "1".repeat(9_899) + "E+9904"));
     }
 
@@ -220,7 +220,7 @@ abstract class NodeContract implements AwaitContract {
             n0 -> c1 {'type':'error','in_reply_to':1,'code':12,'text':'amount is missing'}
             """ + misfits.map("""
                 c1 -> n0 {'type':'add','msg_id':2,'amount':%s}
-                n0 -> c1 {'type':'error','in_reply_to':2,'code':12,'text':'amount is no integer'}
+                n0 -> c1 {'type':'error','in_reply_to':2,'code':12,'text':'amount is not an integer'}
                 """::formatted).collect(Collectors.joining()) + """
             c1 -> n0 {'type':'add','msg_id':2,'amount':3000000000}
             n0 -> c1 {'type':'error','in_reply_to':2,'code':12,'text':...}
@@ -272,6 +272,6 @@ abstract class NodeContract implements AwaitContract {
             c1 -> n0 {'type':'add','msg_id':2,'amount':1}
             n0 -> c1 {'type':'add_ok','in_reply_to':2,'total':2}
             """);
-        assertTrue(log.contains("msg_id is no integer of 64 bits: \"x\""), log);
+        assertTrue(log.contains("msg_id is not a 64-bit integer: \"x\""), log);
     }
 }

@@ -159,8 +159,8 @@ class ProcessNodeTest extends NodeContract {
             c1 -> n0 {'type':'echo','msg_id':2,'value':'still here'}
             n0 -> c1 {'type':'echo_ok','in_reply_to':2,'value':'still here'}
             """.formatted("[".repeat(5_000), nested(600)));
-        for (var reason : List.of("not JSON", "no \"body\"", "no \"src\"", "nested too deeply"))
-            assertTrue(log.contains("skipped a line that is no message (" + reason), log);
+        for (var reason : List.of("invalid JSON", "\"body\" must", "\"src\" must", "the JSON is nested too deeply"))
+            assertTrue(log.contains("skipped a line that is not a message (" + reason), log);
         assertTrue(log.contains("[1]"), log);
     }
 
@@ -205,7 +205,7 @@ class ProcessNodeTest extends NodeContract {
             node.play(INIT + "c1 -> n0 {'type':'spin','msg_id':1}");
             assertEquals(1, node.endOfStdin());
         }
-        assertTrue(Files.readString(log()).contains("stdin has ended, and a handler does not"));
+        assertTrue(Files.readString(log()).contains("stdin is closed, but a handler is still running"));
     }
 
     @Test

@@ -150,7 +150,7 @@ class ExecutableTest {
                 .redirectOutput(FULL.toFile())
                 .start();
         assertEquals(
-                "stdout cannot be written: No space left on device\n",
+                "cannot write to stdout: No space left on device\n",
                 new String(node.getErrorStream().readAllBytes()));
         assertEquals(1, node.waitFor());
     }

@@ -86,7 +86,7 @@ class ProcessRunTest {
         var node = Script.onEcho(folder, "printf '{\"src\":\"n0\",\"dest'; printf 'dying' >&2; kill -9 $$");
         assertTells(
                 runOne(node),
-                "ended by itself, with exit code 137 (signal 9)",
+                "exited unexpectedly with code 137 (signal 9)",
                 "dying",
                 "(its stdout ends in the middle of a line: {\"src\":\"n0\",\"dest)");
     }
@@ -108,18 +108,18 @@ class ProcessRunTest {
     @Test
     void aNodeThatEndsAtOnceIsToldWithItsLastWords() throws IOException {
         var outcome = runOne(Script.plain(folder, "echo 'cannot find my configuration' >&2; exit 3"));
-        assertTells(outcome, "n0 ended by itself, with exit code 3", "cannot find my configuration");
+        assertTells(outcome, "n0 exited unexpectedly with code 3", "cannot find my configuration");
     }
 
     @Test
     void aNodeThatEndsInTheMiddleEndsTheRun() throws IOException {
         var outcome = run(Script.onEcho(folder, "echo 'out of ideas' >&2; exit 7"), "--node-count 1 --time-limit 100");
-        assertTells(outcome, "n0 ended by itself, with exit code 7", "out of ideas");
+        assertTells(outcome, "n0 exited unexpectedly with code 7", "out of ideas");
     }
 
     @Test
     void aNodeKilledByASignalIsToldSo() throws IOException {
-        assertTells(runOne(Script.onEcho(folder, "kill -9 $$")), "n0 ended by itself, with exit code 137 (signal 9)");
+        assertTells(runOne(Script.onEcho(folder, "kill -9 $$")), "n0 exited unexpectedly with code 137 (signal 9)");
     }
 
     @Test
@@ -127,7 +127,7 @@ class ProcessRunTest {
         var outcome = runOne(Script.onEcho(folder, "echo 'Exception in thread main'"));
         assertTells(
                 outcome,
-                "n0 printed on stdout what is no message (not JSON at column 1",
+                "n0 printed a line to stdout that is not a message (invalid JSON at column 1",
                 "Exception in thread main",
                 "stderr");
     }
@@ -144,21 +144,22 @@ class ProcessRunTest {
     void aLineThatDoesNotEndIsTold() throws IOException {
         assertTells(
                 runOne(Script.onEcho(folder, "exec cat /dev/zero")),
-                "n0 broke its stdout: a line is longer than 16000000 bytes");
+                "n0 wrote unreadable output to stdout: a line is longer than 16000000 bytes");
     }
 
     @Test
     void aMessageInNobodysNameIsTold() throws IOException {
         assertTells(
                 runOne(Script.onEcho(folder, "me=chimera; " + Script.ECHO)),
-                "n0 sent a message as chimera, which is nobody");
+                "n0 sent a message as chimera, which does not exist");
     }
 
     @Test
     void aMessageInTheNameOfAClientThatHasGoneIsAWarning() throws IOException {
         var outcome = runOne(Script.onEcho(folder, "me=c0; send n0 '\"type\":\"hello\"'; me=n0; " + Script.ECHO));
         assertEquals(
-                List.of("n0 sent a message as a client that had gone, and Maelstrom would not hear it any more"),
+                List.of("n0 sent a message on behalf of a client that had already closed; Maelstrom would no longer"
+                        + " accept it"),
                 outcome.anomalies().stream().map(Anomaly::text).toList());
         assertEquals(Verdict.PASS, outcome.verdict());
     }
@@ -182,7 +183,7 @@ class ProcessRunTest {
     void aMessageToNobodyIsTold() throws IOException {
         assertTells(
                 runOne(Script.onEcho(folder, "send n7 '\"type\":\"hello\"'")),
-                "n0 sent a message to n7, which is nobody");
+                "n0 sent a message to n7, which does not exist");
     }
 
     @Test
@@ -190,11 +191,11 @@ class ProcessRunTest {
         var answer = "send $src '\"type\":\"echo_ok\",\"echo\":1,\"in_reply_to\":%s'";
         assertTells(
                 runOne(Script.onEcho(folder, answer.formatted("\"'$msg_id'\""))),
-                "n0 answered a client, but in_reply_to is a string where an integer belongs: {\"src\":\"n0\"",
+                "n0 replied to a client, but in_reply_to is a string instead of an integer: {\"src\":\"n0\"",
                 "\"in_reply_to\":\"");
         assertTells(
                 runOne(Script.onEcho(folder, answer.formatted("'$msg_id'.0"))),
-                "in_reply_to is a float where an integer belongs: ");
+                "in_reply_to is a float instead of an integer: ");
     }
 
     @Test
@@ -210,7 +211,7 @@ class ProcessRunTest {
                 .findFirst()
                 .orElseThrow();
         assertEquals(
-                "n0 answered with an error whose code is a string where an integer belongs; we take it for 13",
+                "n0 replied with an error whose code is a string instead of an integer; it is treated as error 13",
                 warning.text());
         assertEquals(Anomaly.Severity.WARNS, warning.severity());
     }
@@ -220,7 +221,7 @@ class ProcessRunTest {
         var outcome = run(Script.onEcho(folder, Script.ECHO + "; " + Script.ECHO), "--node-count 1 --time-limit 2");
         assertEquals(Verdict.PASS, outcome.verdict());
         var warning = outcome.anomalies().getFirst();
-        assertEquals("n0 answered a request twice", warning.text());
+        assertEquals("n0 replied twice to the same request", warning.text());
         assertEquals(Anomaly.Severity.WARNS, warning.severity());
     }
 
@@ -230,8 +231,8 @@ class ProcessRunTest {
                 folder, "asked=$msg_id; msg_id=4711; " + Script.ECHO + "; msg_id=$asked; " + Script.ECHO));
         assertTrue(
                 outcome.anomalies().stream()
-                        .anyMatch(anomaly -> anomaly.text()
-                                .matches("n0 sent (c\\d+) an answer to a request that \\1 never made; .*")),
+                        .anyMatch(anomaly ->
+                                anomaly.text().matches("n0 sent (c\\d+) a reply to a request that \\1 never sent; .*")),
                 () -> "" + outcome);
     }
 
@@ -252,21 +253,21 @@ class ProcessRunTest {
     @Test
     @Order(Integer.MAX_VALUE)
     void aNodeThatRunsForEverIsNamed() {
-        assertTells(endless.join(), "n0 runs on and on");
+        assertTells(endless.join(), "n0 seems stuck in a loop");
     }
 
     @Test
     void aNodeThatClosesItsStdoutIsNamed() throws IOException {
         assertTells(
                 run(Script.onEcho(folder, "exec >&-"), "--node-count 1"),
-                "n0 has closed its stdout, and lives on: it cannot answer any more");
+                "n0 closed its stdout but is still running, so it cannot reply");
     }
 
     @Test
     void aNodeThatClosesItsStdinIsNamed() throws IOException {
         assertTells(
                 run(Script.onEcho(folder, "exec sleep 1000 <&-"), "--node-count 1"),
-                "n0 has closed its stdin, and lives on: no message reaches it any more");
+                "n0 closed its stdin but is still running, so it cannot receive messages");
     }
 
     @Test

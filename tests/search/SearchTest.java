@@ -86,7 +86,7 @@ final class SearchTest {
         var toldOnce = "check " + NODES + "told-once.java -w broadcast --node-count 2 --search";
         Check.run((toldOnce + " --time 4").split(" ")).passes();
         Check.run((toldOnce + " --faults loss").split(" "))
-                .failsWith("    lost: ", "--schedule 2x2/lost-n", "lost on the way");
+                .failsWith("    lost: ", "--schedule 2x2/lost-n", "lost in the network");
     }
 
     /** Echoes make no difference to each other, so there are few orders. */

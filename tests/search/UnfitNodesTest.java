@@ -85,7 +85,7 @@ final class UnfitNodesTest {
     void aBusyHandlerIsNotTakenForChance() throws IOException {
         var busy = "var sum = new Object() { long it; }; for (int i = 0; i < 20_000_000; i++) sum.it += i;";
         var check = check("broadcast", busy + " if (true) return new BroadcastOk();", "--rate 5 --seed 1");
-        check.failsWith("✗ lost", "we did not look into the nodes");
+        check.failsWith("✗ lost", "too large to trace the nodes' state");
         assertFalse(check.out().contains("not deterministic"), check::toString);
     }
 

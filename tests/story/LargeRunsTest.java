@@ -61,6 +61,6 @@ class LargeRunsTest {
         var shrinker = new Shrinker((smaller, seed, its) -> outcome, type, failure);
         var story = Storyteller.tell(node, type, 1, failure, trace, Optional.empty(), shrinker, "");
         assertNull(story.cause(), () -> String.join("\n", story.words()));
-        assertTrue(story.why().contains("we did not look into the nodes"), story.why());
+        assertTrue(story.why().contains("too large to trace the nodes' state"), story.why());
     }
 }

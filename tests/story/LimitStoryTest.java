@@ -44,7 +44,7 @@ class LimitStoryTest {
     @Test
     void isTold() throws SourceProblem {
         var expected = """
-            tests/story/nodes/3d-tells-back  ✗ too many messages, seed 1 (42.2 an operation, the limit is 30)
+            tests/story/nodes/3d-tells-back  ✗ too many messages, seed 1 (42.2 per operation, the limit is 30)
                 20.9  deliver     (3d-tells-back.java:46)
                 20.9  deliver_ok
               Why: 10.4 of the 20.9 "deliver" an operation told a node what it had already, and it had itself

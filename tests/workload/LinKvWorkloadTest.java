@@ -83,7 +83,7 @@ class LinKvWorkloadTest {
     @ValueSource(ints = {3, 7})
     void threadsThatMakeNoWholeGroupsAreRefused(int threads) {
         var e = assertThrows(IllegalArgumentException.class, () -> generator(3, threads));
-        assertTrue(e.getMessage().contains("two threads a node, here of 6"), e.getMessage());
+        assertTrue(e.getMessage().contains("a multiple of 6 (two clients per node)"), e.getMessage());
     }
 
     @Test

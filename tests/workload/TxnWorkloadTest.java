@@ -212,6 +212,7 @@ class TxnWorkloadTest {
         var e = assertThrows(RpcError.class, () -> ask(LISTS, APPEND_AND_READ, "[[\"append\",1,2],[\"r\",3,5]]"));
         assertTrue(e.isMalformedReply());
         assertEquals(
-                "[r 3 5] read no list: asked [[append 1 2], [r 3 nil]], got [[append 1 2], [r 3 5]]", e.getMessage());
+                "[r 3 5] did not read a list: sent [[append 1 2], [r 3 nil]], received [[append 1 2], [r 3 5]]",
+                e.getMessage());
     }
 }

@@ -31,8 +31,8 @@ class WorkloadsTest {
     void namesThemToWhoAsksForAnother() {
         var e = assertThrows(IllegalArgumentException.class, () -> Workloads.named("brodcast"));
         assertEquals(
-                "no workload \"brodcast\"; there are broadcast, echo, g-counter, g-set, kafka, lin-kv, pn-counter, "
-                        + "txn-list-append, txn-rw-register, unique-ids",
+                "unknown workload \"brodcast\"; choose from broadcast, echo, g-counter, g-set, kafka, lin-kv,"
+                        + " pn-counter, txn-list-append, txn-rw-register, unique-ids",
                 e.getMessage());
     }
 }

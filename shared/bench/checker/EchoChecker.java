@@ -32,13 +32,14 @@ public final class EchoChecker implements Checker<EchoChecker.Echo> {
             if (!operation.isOk())
                 unanswered.add(
                         Evidence.of(operation.invocation()).ofValue(sent),
-                        () -> Tally.at(operation.invocation()) + " sent " + Tally.json(sent) + " and got no echo");
+                        () -> Tally.at(operation.invocation()) + " sent " + Tally.json(sent) + " but received no echo");
             else if (!Objects.equals(sent, operation.completion().action().value()))
                 mismatch.add(
                         Evidence.of(operation.completion()).ofValue(sent),
-                        () -> Tally.at(operation.completion()) + " sent " + Tally.json(sent) + " and got "
+                        () -> Tally.at(operation.completion()) + " sent " + Tally.json(sent) + " but received "
                                 + Tally.json(operation.completion().action().value()));
         }
-        return Findings.of(Tally.anomalies(mismatch, unanswered), operations.isEmpty() ? "nothing was sent" : null);
+        return Findings.of(
+                Tally.anomalies(mismatch, unanswered), operations.isEmpty() ? "no echo request was sent" : null);
     }
 }

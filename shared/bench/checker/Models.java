@@ -10,10 +10,10 @@ import java.util.List;
  */
 public record Models(List<String> ruledOut, List<String> possible) {
     public String inWords() {
-        if (possible.isEmpty()) return "not even " + String.join(", ", ruledOut);
+        if (possible.isEmpty()) return "violates even " + String.join(", ", ruledOut);
         var left = String.join(", ", possible);
         return ruledOut.isEmpty()
-                ? "nothing rules out " + left
-                : "no " + String.join(", no ", ruledOut) + "; nothing rules out " + left;
+                ? "consistent with " + left
+                : "violates " + String.join(", ", ruledOut) + "; consistent with " + left;
     }
 }

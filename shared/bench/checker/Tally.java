@@ -55,9 +55,9 @@ public final class Tally {
         return new Anomaly(type, count, first, severity, evidence);
     }
 
-    /** Who did {@code op} and when, for a sentence: {@code process 3 at 12.345 s}. */
+    /** Who did {@code op} and when, for a sentence: {@code client c3 at 12.345 s}. */
     public static String at(Op<?> op) {
-        return "process " + op.process() + " at " + seconds(op);
+        return op.client() + " at " + seconds(op);
     }
 
     /** When {@code op} was, for a sentence. */

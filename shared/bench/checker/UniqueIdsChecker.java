@@ -37,8 +37,9 @@ public final class UniqueIdsChecker implements Checker<UniqueIdsChecker.Generate
             if (owner != null && reported.add(id))
                 duplicated.add(
                         Evidence.of(owner, op).ofValue(id),
-                        () -> Tally.json(id) + " was given to " + Tally.at(owner) + " and to " + Tally.at(op));
+                        () -> "id " + Tally.json(id) + " was returned to " + Tally.at(owner) + " and to "
+                                + Tally.at(op));
         }
-        return Findings.of(Tally.anomalies(duplicated), owners.isEmpty() ? "no id was given" : null);
+        return Findings.of(Tally.anomalies(duplicated), owners.isEmpty() ? "no id was generated" : null);
     }
 }

@@ -22,7 +22,7 @@ public final class EchoNotation implements Notation<Echo> {
     public Echo read(Op.Type type, String name, Object value, Map<String, Object> fields) {
         if (type != Op.Type.OK) return new Echo(value);
         if (value instanceof Map<?, ?> reply && reply.containsKey("echo")) return new Echo(reply.get("echo"));
-        throw new IllegalArgumentException("the reply, as {:type \"echo_ok\", :echo \"hello\"}");
+        throw new IllegalArgumentException("the reply, such as {:type \"echo_ok\", :echo \"hello\"}");
     }
 
     @Override

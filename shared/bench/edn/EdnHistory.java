@@ -55,11 +55,11 @@ public record EdnHistory<A>(History<A> history, long[] lines) {
         try {
             lines.read(new InputStreamReader(isCompressed(bytes) ? new GZIPInputStream(bytes) : bytes, decoder));
         } catch (EOFException e) {
-            throw new BadHistory("the compressed file is cut off" + lines.after() + "; copy it again");
+            throw new BadHistory("the compressed file is truncated" + lines.after() + "; copy it again");
         } catch (ZipException e) {
             throw new BadHistory("the compressed file is damaged" + lines.after() + ": " + e.getMessage());
         } catch (CharacterCodingException e) {
-            throw new BadHistory("what it holds" + lines.after() + " is not text in UTF-8");
+            throw new BadHistory("the content" + lines.after() + " is not UTF-8 text");
         }
         return lines.finish();
     }
@@ -152,16 +152,17 @@ public record EdnHistory<A>(History<A> history, long[] lines) {
                 line = edn.line();
                 source = edn.next();
                 if (!(source instanceof Map<?, ?> map))
-                    throw wrong(shown(source) + " is no operation; that is a map, as {:index 0, :type :invoke, ...}");
+                    throw wrong(shown(source)
+                            + " is not an operation; expected a map such as {:index 0, :type :invoke, ...}");
                 for (var name : map.keySet())
                     if (name instanceof String)
-                        throw wrong("an operation's fields are named by keywords, as :index; is this JSON?");
+                        throw wrong("an operation's keys must be keywords such as :index; is this JSON?");
                 op(Plain.fields(map));
             }
         }
 
         EdnHistory<A> finish() {
-            if (ops.isEmpty()) throw new BadHistory("there is no operation of a client in it");
+            if (ops.isEmpty()) throw new BadHistory("the history contains no client operations");
             var history = new History<>(List.copyOf(ops), Math.min(finalPhase, ops.size()), List.copyOf(installations));
             return new EdnHistory<>(history, Arrays.copyOf(lines, ops.size()));
         }
@@ -225,13 +226,14 @@ public record EdnHistory<A>(History<A> history, long[] lines) {
             boolean isAtWork = before != null && before.op.type() == Op.Type.INVOKE;
             if (op.type() == Op.Type.INVOKE) {
                 if (isAtWork)
-                    throw wrong("process " + op.process() + " begins :" + op.f() + " while its :" + before.op.f()
-                            + " of line " + before.line + " has not ended");
+                    throw wrong("process " + op.process() + " invokes :" + op.f() + " before its :" + before.op.f()
+                            + " on line " + before.line + " has completed");
             } else if (!isAtWork) {
-                throw wrong("process " + op.process() + " ends :" + op.f() + ", which "
-                        + (before == null ? "it never began" : "had ended in line " + before.line));
+                throw wrong("process " + op.process() + " completes :" + op.f() + ", which "
+                        + (before == null ? "it never invoked" : "already completed on line " + before.line));
             } else if (!op.f().equals(before.op.f()) || !notation.canEnd(before.op.action(), op.action())) {
-                throw wrong("process " + op.process() + " ends another operation than it began in line " + before.line);
+                throw wrong("process " + op.process() + " completes a different operation than it invoked on line "
+                        + before.line);
             }
         }
 

@@ -72,7 +72,7 @@ public final class EdnReader {
         if (closing == 0 || next != closing) return closing != 0 || next != END;
         advance();
         skipBlank();
-        if (next != END) throw wrong("something follows the '" + closing + "' that ends the history");
+        if (next != END) throw wrong("unexpected text after the '" + closing + "' that ends the history");
         closing = 0;
         return false;
     }
@@ -89,7 +89,7 @@ public final class EdnReader {
     private Object value() throws IOException {
         skipBlank();
         return switch (next) {
-            case END -> throw wrong("the text ends where a value is expected: it is cut off");
+            case END -> throw wrong("expected a value, but the file ends; is it truncated?");
             case '(' -> sequence(')');
             case '[' -> sequence(']');
             case '{' -> map();
@@ -114,8 +114,8 @@ public final class EdnReader {
         while (!closes('}', began)) {
             var key = value();
             skipBlank();
-            if (next == '}') throw wrong("a map's key " + key + " has no value");
-            if (map.containsKey(key)) throw wrong("the key " + key + " is twice in a map");
+            if (next == '}') throw wrong("the map key " + key + " has no value");
+            if (map.containsKey(key)) throw wrong("the key " + key + " appears twice in a map");
             map.put(key, value());
         }
         return map;
@@ -138,9 +138,9 @@ public final class EdnReader {
 
     private boolean closes(char end, long began) throws IOException {
         skipBlank();
-        if (next == END) throw wrong("the text ends before the '" + end + "' of a bracket in line " + began);
+        if (next == END) throw wrong("the file ends before the '" + end + "' that closes the bracket on line " + began);
         if (next != ')' && next != ']' && next != '}') return false;
-        if (next != end) throw wrong("'" + (char) next + "' where '" + end + "' is expected");
+        if (next != end) throw wrong("expected '" + end + "', found '" + (char) next + "'");
         advance();
         depth--;
         return true;
@@ -151,7 +151,7 @@ public final class EdnReader {
         advance();
         text.setLength(0);
         while (next != '"') {
-            if (next == END) throw wrong("the text ends within a string that begins in line " + began);
+            if (next == END) throw wrong("the file ends inside a string that starts on line " + began);
             if (next == '\\') text.append(escaped());
             else {
                 text.append((char) next);
@@ -174,7 +174,7 @@ public final class EdnReader {
             case 'f' -> '\f';
             case '"', '\\' -> (char) escape;
             case 'u' -> codeUnit();
-            default -> throw wrong("no such escape in a string");
+            default -> throw wrong("unknown escape sequence in a string");
         };
     }
 
@@ -201,13 +201,13 @@ public final class EdnReader {
             case "return" -> '\r';
             case "space" -> ' ';
             case "tab" -> '\t';
-            default -> throw wrong("no such character: \\" + name);
+            default -> throw wrong("unknown character: \\" + name);
         };
     }
 
     private Keyword keyword() throws IOException {
         advance();
-        if (next == END) throw wrong("the text ends after a ':': it is cut off");
+        if (next == END) throw wrong("the file ends after a ':'; is it truncated?");
         if (isDelimiter(next)) throw wrong("a ':' without a name; is this JSON?");
         return keywords.computeIfAbsent(word(), Keyword::new);
     }
@@ -237,7 +237,7 @@ public final class EdnReader {
     }
 
     private void deeper() {
-        if (++depth > DEEPEST) throw wrong("values in values, more than " + DEEPEST + " deep");
+        if (++depth > DEEPEST) throw wrong("values are nested more than " + DEEPEST + " levels deep");
     }
 
     private Double symbolicNumber(String name) {
@@ -245,7 +245,7 @@ public final class EdnReader {
             case "Inf" -> Double.POSITIVE_INFINITY;
             case "-Inf" -> Double.NEGATIVE_INFINITY;
             case "NaN" -> Double.NaN;
-            default -> throw wrong("no such number: ##" + name);
+            default -> throw wrong("unknown symbolic number: ##" + name);
         };
     }
 
@@ -268,7 +268,7 @@ public final class EdnReader {
     }
 
     private Number number(String word) {
-        if (word.length() > LONGEST_NUMBER) throw wrong("a number of " + word.length() + " digits");
+        if (word.length() > LONGEST_NUMBER) throw wrong("a number with " + word.length() + " digits is too long");
         try {
             char last = word.charAt(word.length() - 1);
             if (word.indexOf('x') > 0) return Long.decode(word);
@@ -302,12 +302,12 @@ public final class EdnReader {
             text.append((char) next);
             advance();
         }
-        if (text.isEmpty()) throw wrong(shown(next) + " where a value or a name is expected");
+        if (text.isEmpty()) throw wrong("expected a value or a name, found " + shown(next));
         return text.toString();
     }
 
     private static String shown(int c) {
-        if (c == END) return "the end";
+        if (c == END) return "the end of the file";
         return c < ' ' ? String.format("the control character 0x%02x", c) : "'" + (char) c + "'";
     }
 
@@ -357,6 +357,6 @@ public final class EdnReader {
     }
 
     private BadHistory wrong(String what) {
-        return new BadHistory("line " + line + ", column " + column + " is not EDN: " + what);
+        return new BadHistory("line " + line + ", column " + column + " is not valid EDN: " + what);
     }
 }

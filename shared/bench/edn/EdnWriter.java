@@ -26,7 +26,7 @@ final class EdnWriter {
             case Collection<?> values ->
                 values.stream().map(EdnWriter::write).collect(Collectors.joining(" ", "[", "]"));
             case Long _, Integer _, Boolean _, Keyword _, Symbol _ -> value.toString();
-            default -> throw new IllegalArgumentException("no EDN for " + value.getClass());
+            default -> throw new IllegalArgumentException("cannot write EDN for " + value.getClass());
         };
     }
 

@@ -53,8 +53,8 @@ public final class LogNotation implements Notation<KafkaAction> {
         }
         throw new IllegalArgumentException(
                 isOk
-                        ? "a key, an offset and a message, as [[:send \"1\" [0 7]]]"
-                        : "a key and a message, as [[:send \"1\" 7]]");
+                        ? "a key, an offset and a message, such as [[:send \"1\" [0 7]]]"
+                        : "a key and a message, such as [[:send \"1\" 7]]");
     }
 
     private static Polled polled(Op.Type type, Object value) {
@@ -76,7 +76,7 @@ public final class LogNotation implements Notation<KafkaAction> {
     }
 
     private static IllegalArgumentException notPolled() {
-        return new IllegalArgumentException("offsets and messages by key, as [[:poll {\"1\" [[0 7] [1 8]]}]]");
+        return new IllegalArgumentException("offsets and messages by key, such as [[:poll {\"1\" [[0 7] [1 8]]}]]");
     }
 
     /** The only step of a transaction, or null where {@code value} is none. */
@@ -95,7 +95,7 @@ public final class LogNotation implements Notation<KafkaAction> {
     private static List<String> keys(Object value) {
         if (value instanceof List<?> keys && keys.stream().allMatch(LogNotation::isKey))
             return keys.stream().map(Object::toString).toList();
-        throw new IllegalArgumentException("a list of keys, as [\"1\" \"2\"]");
+        throw new IllegalArgumentException("a list of keys, such as [\"1\" \"2\"]");
     }
 
     /** Maelstrom's are texts, and Jepsen's own numbers. */

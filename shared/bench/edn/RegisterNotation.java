@@ -31,14 +31,14 @@ public final class RegisterNotation implements Notation<KvAction> {
     public KvAction read(Op.Type type, String name, Object value, Map<String, Object> fields) {
         var pair = isKeyed(name, value) ? (List<?>) value : Arrays.asList(ONLY_KEY, value);
         if (pair.size() != 2 || pair.getFirst() == null)
-            throw new IllegalArgumentException("a key and its value, as [0 3]");
+            throw new IllegalArgumentException("a key and its value, such as [0 3]");
         var key = pair.get(0);
         return switch (name) {
             case "read" -> new Read(new Keyed<>(key, pair.get(1)));
             case "write" -> new Write(new Keyed<>(key, pair.get(1)));
             default -> {
                 if (!(pair.get(1) instanceof List<?> change) || change.size() != 2)
-                    throw new IllegalArgumentException("a key and its values before and after, as [0 [3 4]]");
+                    throw new IllegalArgumentException("a key and its old and new values, such as [0 [3 4]]");
                 yield new Cas(new Keyed<>(key, new Change(change.get(0), change.get(1))));
             }
         };

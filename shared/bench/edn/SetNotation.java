@@ -39,7 +39,7 @@ public final class SetNotation implements Notation<SetAction> {
         if (name.equals(addition)) return add.apply(value);
         if (value instanceof List<?> values) return new SetAction.Read(values);
         if (value == null && type != Op.Type.OK) return new SetAction.Read(null);
-        throw new IllegalArgumentException("the values that were read, as [1 2 3]");
+        throw new IllegalArgumentException("the values that were read, such as [1 2 3]");
     }
 
     @Override

@@ -54,8 +54,8 @@ public final class TxnNotation implements Notation<Txn> {
     }
 
     private IllegalArgumentException mismatch() {
-        return new IllegalArgumentException(
-                "a list of steps, as [[:r 1 %s] [:%s 2 3]]".formatted(ofLists ? "[4 5]" : "4", write.symbol()));
+        return new IllegalArgumentException("a list of operations, such as [[:r 1 %s] [:%s 2 3]]"
+                .formatted(ofLists ? "[4 5]" : "4", write.symbol()));
     }
 
     @Override

@@ -12,9 +12,26 @@ import node.RpcError;
  * @param process the logical thread that acts: one operation at a time, retired after an indefinite result
  * @param action what is done; a record whose name is the operation's kind and whose only component is its value
  * @param error why it failed, or why nobody knows; null where nothing went wrong
+ * @param clientId the client's address on the network, such as {@code c3}; null in a history read from a file
  */
-public record Op<A>(int index, long timeNanos, int process, Type type, A action, String error) {
+public record Op<A>(int index, long timeNanos, int process, Type type, A action, String error, String clientId) {
     private static final Pattern ANSWER = Pattern.compile("error ([0-9]+): .*", Pattern.DOTALL);
+
+    /** An operation whose client is known only by its process number. */
+    public Op(int index, long timeNanos, int process, Type type, A action, String error) {
+        this(index, timeNanos, process, type, action, error, null);
+    }
+
+    /**
+     * Names the client in a sentence: {@code client c3}, as in messages and timelines. History files do not record
+     * client ids, so for those it is {@code process 4}, which matches {@code :process 4} in the file.
+     *
+     * <p>The id cannot be computed from the process number: after an indefinite result a thread always takes a new
+     * process number, but it takes a new id only if the workload's client is not reusable.
+     */
+    public String client() {
+        return clientId == null ? "process " + process : "client " + clientId;
+    }
 
     /** What an answer of this error is called in a history. */
     public static String error(RpcError error) {

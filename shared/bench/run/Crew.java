@@ -303,7 +303,7 @@ final class Crew<A> {
     }
 
     private Op<A> record(Worker worker, Op.Type type, A action, String error) {
-        var op = new Op<>(ops.size(), elapsedNanos(), worker.process, type, action, error);
+        var op = new Op<>(ops.size(), elapsedNanos(), worker.process, type, action, error, worker.clientId);
         ops.add(op);
         generator.observe(op);
         if (type != Op.Type.INVOKE && world.trace() != null) world.trace().completed(op.index(), worker.clientId);

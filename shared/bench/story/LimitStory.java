@@ -37,17 +37,14 @@ final class LimitStory {
 
     private static final Diagnosis NOTHING_STANDS_OUT = new Diagnosis(
             null,
-            "nothing stands out: each kind of message that we know how to spare is a small part of them. This is where"
-                    + " they go.",
+            "no known kind of waste accounts for many of the messages. The table shows the most frequent types.",
             null);
 
     private static final Diagnosis HIDDEN = new Diagnosis(
-            null,
-            "we do not know: messages do not say the values as clients do, so we cannot see what each of them told.",
-            null);
+            null, "the cause is unknown: the nodes encode the broadcast values, so the judge cannot trace them.", null);
 
     private static final Diagnosis UNKNOWN = new Diagnosis(
-            null, "we do not know: no message that we can read brought the value to the node that was late.", null);
+            null, "the cause is unknown: the judge found no message that carried the value to the late node.", null);
 
     private final String subject;
     private final Failure failure;
@@ -101,7 +98,7 @@ final class LimitStory {
                 new Overrun(
                         (double) stats.serverMessages() / stats.invocations(),
                         limits.serverMessagesPerOp(),
-                        "an operation",
+                        "per operation",
                         costs.subList(0, Math.min(MOST_TYPES, costs.size()))),
                 List.of(),
                 spread.isPlain() ? spending.cause().orElse(NOTHING_STANDS_OUT) : HIDDEN);
@@ -120,7 +117,7 @@ final class LimitStory {
                 new Overrun(
                         isMedian ? latency.p50() : latency.max(),
                         isMedian ? limits.medianMillis() : limits.maxMillis(),
-                        isMedian ? "ms in the median" : "ms at most",
+                        isMedian ? "ms median" : "ms max",
                         List.of()),
                 way.map(this::lines).orElse(List.of()),
                 way.map(one -> one.cause(role)).orElse(spread.isPlain() ? UNKNOWN : HIDDEN));
@@ -148,13 +145,15 @@ final class LimitStory {
         lines.add(line(broadcast.nanos(), broadcast.client() + " -> " + broadcast.server(), "broadcast " + value, ""));
         for (var hop : shown(way.hops())) lines.add(line(hop, value));
         int more = way.hops().size() - shown(way.hops()).size();
-        if (more > 0) lines.add(1 + HOPS_OF_AN_END, new Line("...", null, "", more + " more", ""));
+        if (more > 0)
+            lines.add(
+                    1 + HOPS_OF_AN_END, new Line("...", null, "", more + (more == 1 ? " more hop" : " more hops"), ""));
         var read = way.read();
         var miss = line(
                 read.nanos(),
                 read.client() + " -> " + read.server(),
                 "read",
-                read.server() + " has no " + value + " yet");
+                read.server() + " does not have " + value + " yet");
         boolean isBeforeLast = !way.hops().isEmpty()
                 && read.nanos() < way.hops().getLast().letter().nanos();
         lines.add(lines.size() - (isBeforeLast ? 1 : 0), miss);
@@ -172,8 +171,8 @@ final class LimitStory {
     private Line line(Hop hop, String value) {
         var letter = hop.letter();
         var held = hop.heldNanos() < NANOS_PER_MILLI
-                ? "sent on at once"
-                : letter.src() + " had " + value + " for " + Words.time(hop.heldNanos());
+                ? "forwarded immediately"
+                : letter.src() + " held " + value + " for " + Words.time(hop.heldNanos());
         var type = letter.type();
         return line(letter.nanos(), letter.src() + " -> " + letter.dest(), type, held + Words.at(hop.place()));
     }

@@ -194,7 +194,7 @@ final class Narrator {
     }
 
     private static Line more(int lines) {
-        return new Line("...", null, "", lines + " more", "");
+        return new Line("...", null, "", lines + (lines == 1 ? " more event" : " more events"), "");
     }
 
     private static String words(Change change) {
@@ -253,11 +253,11 @@ final class Narrator {
             for (var effect : effects(arrival.task())) notes.add(letter.dest() + "'s " + effect);
         var answer = account.answerTo(letter).filter(reply -> !shown.contains(reply.position()));
         if (notes.isEmpty() && answer.isPresent())
-            notes.add(answer.get().src() + " answers "
+            notes.add(answer.get().src() + " replies "
                     + Words.answer(answer.get().body())
                     + (account.gaveUp(letter).isEmpty()
                             ? ""
-                            : ", too late: at "
+                            : " too late, at "
                                     + Words.time(account.sinceStart(answer.get().nanos()))));
         return String.join("; ", notes);
     }
@@ -288,7 +288,7 @@ final class Narrator {
         requests.stream().skip(1).forEach(this::laterRequest);
         var answer = account.answerTo(request);
         if (answer.isEmpty()) {
-            notes.add("no answer");
+            notes.add("no reply");
         } else if (isSoon(deed, answer.get())) {
             if (isSameTxn(request, answer.get()))
                 what = "txn " + Words.answer(answer.get().body());
@@ -298,7 +298,7 @@ final class Narrator {
                     || Words.isError(answer.get().body()))
                 notes.add(
                         Clues.writes(deed) ? notes.size() : 0,
-                        deed.server() + " answers " + Words.answer(clues.excerpt(answer.get())) + remark(deed));
+                        deed.server() + " replies " + Words.answer(clues.excerpt(answer.get())) + remark(deed));
         } else {
             put(
                     answer.get().position(),
@@ -348,10 +348,12 @@ final class Narrator {
         return switch (anomaly.type()) {
             case "lost" ->
                 ": " + Words.json(anomaly.evidence().value())
-                        + (Clues.written(evidence.getFirst(), null).isEmpty() ? " was read" : " was acknowledged")
-                        + " and is not here";
+                        + (Clues.written(evidence.getFirst(), null).isEmpty()
+                                ? " was read earlier"
+                                : " was acknowledged")
+                        + " but is missing";
             case "wrong final read" -> anomaly.text().replaceFirst("^[^;]*;", ":");
-            case "nonlinearizable" -> ": no order explains that";
+            case "nonlinearizable" -> ", which is not linearizable";
             default -> "";
         };
     }

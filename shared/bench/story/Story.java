@@ -56,7 +56,7 @@ public record Story(
             words.add(nodes == 1 ? "1 node" : nodes + " nodes");
             words.addAll(operations);
             words.addAll(faults);
-            return (inPart ? "shrunk in part: " : "shrunk: ") + String.join(", ", words);
+            return (inPart ? "partly shrunk to " : "shrunk to ") + String.join(", ", words);
         }
     }
 
@@ -95,12 +95,11 @@ public record Story(
          */
         public static Line of(Operation<?> operation, Object key) {
             long nanos = operation.startNanos();
-            var outcome =
-                    operation.isOk() ? "" : operation.isFailed() ? "this failed" : "nobody knows whether this happened";
+            var outcome = operation.isOk() ? "" : operation.isFailed() ? "failed" : "outcome unknown";
             return new Line(
                     Words.time(nanos),
                     nanos / 1e6,
-                    "process " + operation.process(),
+                    operation.invocation().client(),
                     Words.did(operation, key),
                     outcome);
         }

@@ -34,11 +34,11 @@ import node.Json;
 /** Tells why a run failed. */
 public final class Storyteller {
     private static final String UNKNOWN =
-            "we do not know: none of the causes that we can recognise fits. This is what happened.";
+            "the cause is unknown: the run matches no known mistake. The timeline shows what happened.";
 
     private static final String UNSEEN =
-            "we do not know: so much happened that we did not look into the nodes, and what they sent does not tell."
-                    + " This is what happened.";
+            "the cause is unknown: the run was too large to trace the nodes' state, and their messages do not"
+                    + " reveal it. The timeline shows what happened.";
 
     private static final String OF_THE_SOURCE = "the problem is in the source file, not in a particular run";
 

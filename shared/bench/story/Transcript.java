@@ -55,9 +55,10 @@ public final class Transcript {
         return millis
                 + switch (event) {
                     case Event.Invoked(long time, int op, String client, String server) ->
-                        client + " begins an operation at " + server + ": " + op(op).action();
+                        client + " invokes an operation on " + server + ": " + op(op).action();
                     case Event.Completed(long time, int op, String client) ->
-                        client + " ends it, " + op(op).type().name().toLowerCase(Locale.ROOT) + ": " + result(op(op));
+                        client + " completes its operation, "
+                                + op(op).type().name().toLowerCase(Locale.ROOT) + ": " + result(op(op));
                     case Event.Sent message ->
                         message(message.message()) + " sets out"
                                 + at(message.place().map(Object::toString));
@@ -69,20 +70,20 @@ public final class Transcript {
                     case Event.Received(long time, int message, int task, String node) ->
                         message(message) + " arrives: task " + task;
                     case Event.Woke(long time, int task, String node, Optional<Integer> setBy) ->
-                        node + " task " + task + " begins by a timer"
-                                + setBy.map(by -> " of task " + by).orElse("");
+                        node + " task " + task + " is started by a timer"
+                                + setBy.map(by -> " that task " + by + " set").orElse("");
                     case Event.Changed change ->
                         change.node() + " task " + change.task() + ": "
                                 + Words.change(change.field(), change.before(), change.after())
                                 + Words.at(change.place());
                     case Event.Unseen _ ->
-                        "from here on the nodes' states are left out: there is too much; a shorter --time-limit shows"
-                                + " more";
+                        "state changes are omitted from here on because the state is too large; try a shorter"
+                                + " --time-limit";
                     case Event.Logged(long time, String node, String text, var place) ->
-                        node + " writes to its log: " + text + at(place.map(Object::toString));
+                        node + " logs: " + text + at(place.map(Object::toString));
                     case Event.Awaits(long time, int task, String node, var place) ->
                         node + " task " + task + " awaits" + at(place.map(Object::toString));
-                    case Event.Resumes(long time, int task, String node) -> node + " task " + task + " goes on";
+                    case Event.Resumes(long time, int task, String node) -> node + " task " + task + " resumes";
                     case Event.Ended(long time, int task, String node, var place) -> node + " task " + task + " ends";
                 };
     }

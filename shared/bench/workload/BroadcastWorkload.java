@@ -87,7 +87,7 @@ final class BroadcastWorkload implements Workload<SetAction> {
                     ask(server, new Broadcast(message));
                     yield action;
                 }
-                case SetAction.Add add -> throw new IllegalArgumentException(add + " is no broadcast");
+                case SetAction.Add add -> throw new IllegalArgumentException(add + " is not a broadcast operation");
             };
         }
     }

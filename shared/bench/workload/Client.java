@@ -76,14 +76,14 @@ public abstract class Client<A> extends Node {
         if (type == InitOk.class) return super.read(body, type); // of which Maelstrom looks at the type alone
         var msgId = body.get("msg_id");
         if (msgId != null && !msgId.isIntegralNumber())
-            throw RpcError.malformedReply("msg_id is no integer in " + body);
+            throw RpcError.malformedReply("msg_id is not an integer in " + body);
         ObjectNode fields =
                 Json.MAPPER.createObjectNode().setAll(body).remove(List.of("type", "msg_id", "in_reply_to"));
         try {
             return type.cast(READERS.get(type).readValue(fields));
         } catch (UnrecognizedPropertyException e) {
             throw RpcError.malformedReply(
-                    "Maelstrom's clients take no field \"" + e.getPropertyName() + "\" in " + body);
+                    "Maelstrom's clients reject the unknown field \"" + e.getPropertyName() + "\" in " + body);
         }
     }
 }

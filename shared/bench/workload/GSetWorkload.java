@@ -60,7 +60,7 @@ final class GSetWorkload implements Workload<SetAction> {
                     yield action;
                 }
                 case SetAction.Broadcast broadcast ->
-                    throw new IllegalArgumentException(broadcast + " is nothing to add");
+                    throw new IllegalArgumentException(broadcast + " is not a g-set operation");
             };
         }
     }

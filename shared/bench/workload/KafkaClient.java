@@ -28,7 +28,7 @@ final class KafkaClient extends Client<KafkaAction> {
         PollOk {
             msgs.replaceAll((key, entries) -> entries == null ? List.of() : entries); // as Maelstrom takes it
             if (msgs.values().stream().anyMatch(entries -> entries.stream().anyMatch(Objects::isNull)))
-                throw new IllegalArgumentException("null instead of a message in " + msgs);
+                throw new IllegalArgumentException("expected a message, got null in " + msgs);
         }
     }
 
@@ -40,7 +40,7 @@ final class KafkaClient extends Client<KafkaAction> {
 
     private record ListCommittedOffsetsOk(Map<String, Long> offsets) {
         ListCommittedOffsetsOk {
-            if (offsets.containsValue(null)) throw new IllegalArgumentException("null instead of an offset");
+            if (offsets.containsValue(null)) throw new IllegalArgumentException("expected an offset, got null");
         }
     }
 
@@ -60,7 +60,8 @@ final class KafkaClient extends Client<KafkaAction> {
             }
             case KafkaAction.Poll poll -> poll(server);
             case KafkaAction.Assign assign -> assign(server, assign);
-            case KafkaAction.Crash crash -> throw new RpcError(RpcError.CRASH, "the client crashed, as it was told");
+            case KafkaAction.Crash crash ->
+                throw new RpcError(RpcError.CRASH, "the workload crashed the client on purpose");
         };
     }
 

@@ -26,7 +26,7 @@ final class TxnClient extends Client<Txn> {
         var answered = ask(server, action).txn();
         if (answered.size() != asked.size())
             throw malformed(
-                    "the number of its steps is " + answered.size() + ", and that of the transaction's " + asked.size(),
+                    "wrong number of operations (" + answered.size() + " instead of " + asked.size() + ")",
                     asked,
                     answered);
         for (int i = 0; i < asked.size(); i++) {
@@ -39,14 +39,15 @@ final class TxnClient extends Client<Txn> {
     /** Why {@code answer} does not complete {@code request}, or null. */
     private String problem(MicroOp request, MicroOp answer) {
         if (answer == null || answer.kind() != request.kind() || !request.key().equals(answer.key()))
-            return request + " was answered with " + answer;
+            return request + " came back as " + answer;
         if (!request.isRead() && !request.value().equals(answer.value())) return request + " came back as " + answer;
         boolean ofList = write == Kind.APPEND && request.isRead();
-        if (ofList && answer.value() != null && !(answer.value() instanceof List)) return answer + " read no list";
+        if (ofList && answer.value() != null && !(answer.value() instanceof List))
+            return answer + " did not read a list";
         return null;
     }
 
     private static RpcError malformed(String what, List<MicroOp> asked, List<MicroOp> answered) {
-        return RpcError.malformedReply(what + ": asked " + asked + ", got " + answered);
+        return RpcError.malformedReply(what + ": sent " + asked + ", received " + answered);
     }
 }

@@ -29,6 +29,6 @@ public final class Workloads {
                 .filter(workload -> workload.name().equals(name))
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException(
-                        "no workload \"" + name + "\"; there are " + String.join(", ", names())));
+                        "unknown workload \"" + name + "\"; choose from " + String.join(", ", names())));
     }
 }

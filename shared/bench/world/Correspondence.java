@@ -23,15 +23,16 @@ final class Correspondence {
     Optional<Warning> received(Message message) {
         var request = message.inReplyTo();
         if (request == null)
-            return Optional.of(new Warning("stray message", message.src() + " sent a client what is no answer"));
+            return Optional.of(
+                    new Warning("stray message", message.src() + " sent a client a message that is not a reply"));
         if (!asked.containsKey(request))
             return Optional.of(new Warning(
                     "stray answer",
-                    message.src() + " sent " + message.dest() + " an answer to a request that " + message.dest()
-                            + " never made; was it another client's?"));
+                    message.src() + " sent " + message.dest() + " a reply to a request that " + message.dest()
+                            + " never sent; was it meant for another client?"));
         return answered.add(request)
                 ? Optional.empty()
-                : Optional.of(new Warning("second answer", message.src() + " answered a request twice"));
+                : Optional.of(new Warning("second answer", message.src() + " replied twice to the same request"));
     }
 
     /** The same answer from whom the client asked, which is whom a node takes answers from. */

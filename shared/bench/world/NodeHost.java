@@ -160,7 +160,7 @@ final class NodeHost implements Driver, Inhabitant {
     /** Where a node has threads of its own, their doings are not for the seed to decide, and nothing here could stand them. */
     private void requireOwnTurn() {
         if (world.loop().isRunBy(Thread.currentThread())) return;
-        var what = "acts on a thread of its own; every(), go() and sleep() are there instead";
+        var what = "used a thread of its own; use every(), go() and sleep() instead";
         world.fail(id + " " + what);
         throw new NodeEnded(what);
     }

@@ -113,7 +113,7 @@ public final class ProcessHost implements Inhabitant {
                 unreadBytes.addAndGet(-line.length);
             }
         } catch (IOException e) {
-            endUnlessDying("has closed its stdin, and lives on: no message reaches it any more");
+            endUnlessDying("closed its stdin but is still running, so it cannot receive messages");
         } catch (InterruptedException e) {
             // The process has ended: nothing is left to write to.
         }
@@ -129,9 +129,10 @@ public final class ProcessHost implements Inhabitant {
             }
             var rest = lines.rest(); // no line: whoever dies in the middle of one is not to be blamed for that
             if (rest.length > 0) remember("(its stdout ends in the middle of a line: " + shown(rest) + ")");
-            endUnlessDying("has closed its stdout, and lives on: it cannot answer any more");
+            endUnlessDying("closed its stdout but is still running, so it cannot reply");
         } catch (IOException e) {
-            if (process.isAlive()) loop.submit(List.of(() -> end("broke its stdout: " + e.getMessage())));
+            if (process.isAlive())
+                loop.submit(List.of(() -> end("wrote unreadable output to stdout: " + e.getMessage())));
         }
     }
 
@@ -152,11 +153,11 @@ public final class ProcessHost implements Inhabitant {
                     && message.body().hasNonNull("in_reply_to")
                     && !isInteger(message, "in_reply_to"))
                 return () -> end(
-                        "answered a client, but in_reply_to " + instead(message, "in_reply_to") + ": " + shown(line));
+                        "replied to a client, but in_reply_to " + instead(message, "in_reply_to") + ": " + shown(line));
             return () -> send(envelope);
         } catch (IllegalArgumentException e) {
-            return () -> end("printed on stdout what is no message (" + e.getMessage() + "): " + shown(line)
-                    + "; a line for a person belongs on stderr");
+            return () -> end("printed a line to stdout that is not a message (" + e.getMessage() + "): " + shown(line)
+                    + "; print logs to stderr instead");
         }
     }
 
@@ -174,7 +175,7 @@ public final class ProcessHost implements Inhabitant {
                 "an " + message.body().path(field).getNodeType().name().toLowerCase(Locale.ROOT);
             default -> "a " + message.body().path(field).getNodeType().name().toLowerCase(Locale.ROOT);
         };
-        return "is " + kind + " where an integer belongs";
+        return "is " + kind + " instead of an integer";
     }
 
     private void send(Envelope envelope) {
@@ -184,7 +185,8 @@ public final class ProcessHost implements Inhabitant {
         if (Envelope.isClient(envelope.dest()) && message.type().equals("error") && !isInteger(message, "code"))
             world.warn(new Warning(
                     "malformed error",
-                    id + " answered with an error whose code " + instead(message, "code") + "; we take it for 13"));
+                    id + " replied with an error whose code " + instead(message, "code")
+                            + "; it is treated as error 13"));
         if (!world.network().knows(envelope.src())) {
             disown(envelope);
             return;
@@ -198,11 +200,13 @@ public final class ProcessHost implements Inhabitant {
 
     /** A node may pass on a request in its client's name, as Maelstrom's own Raft does, but the client may have gone. */
     private void disown(Envelope envelope) {
-        if (!world.wasOnceClient(envelope.src())) end("sent a message as " + envelope.src() + ", which is nobody");
+        if (!world.wasOnceClient(envelope.src())) end("sent a message as " + envelope.src() + ", which does not exist");
         else
             world.warn(new Warning(
                     "late request",
-                    id + " sent a message as a client that had gone, and Maelstrom would not hear it any more"));
+                    id
+                            + " sent a message on behalf of a client that had already closed; Maelstrom would"
+                            + " no longer accept it"));
     }
 
     private void readLog() {
@@ -228,7 +232,7 @@ public final class ProcessHost implements Inhabitant {
 
     private synchronized String lastWords() {
         return lastLogLines.isEmpty()
-                ? "; it wrote nothing on stderr"
+                ? "; it wrote nothing to stderr"
                 : "; its last lines on stderr:\n    " + String.join("\n    ", lastLogLines);
     }
 
@@ -244,7 +248,7 @@ public final class ProcessHost implements Inhabitant {
             messageWriter.interrupt();
             logReader.join(LAST_WORDS_TAKE_AT_MOST); // something it left behind may hold them open
             messageReader.join(LAST_WORDS_TAKE_AT_MOST);
-            loop.submit(List.of(() -> end("ended by itself, with exit code " + code + signal(code) + lastWords())));
+            loop.submit(List.of(() -> end("exited unexpectedly with code " + code + signal(code) + lastWords())));
         } catch (InterruptedException e) {
             throw new IllegalStateException(e); // nobody interrupts this thread
         }
@@ -262,8 +266,8 @@ public final class ProcessHost implements Inhabitant {
         if (silence.compareTo(LONGEST_SILENCE) < 0) return;
         var computed = cpu().minus(cpuWhenSuspected);
         if (computed.compareTo(CPU_OF_A_LOOP) > 0)
-            end("runs on and on: asked " + silence.toSeconds()
-                    + " s ago, it has printed nothing since and computes all the time" + lastWords());
+            end("seems stuck in a loop: it received a request " + silence.toSeconds()
+                    + " s ago and has used the CPU ever since without printing anything" + lastWords());
     }
 
     /** The processor time that the process and all that it started have used, where the system tells. */

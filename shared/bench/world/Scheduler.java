@@ -106,7 +106,7 @@ public final class Scheduler extends Loop {
     public void after(long delayNanos, Runnable task) {
         if (delayNanos <= 0) {
             if (++tasksOfThisStep > MOST_TASKS_OF_A_STEP)
-                throw new NodeEnded("starts one task after the other without letting time pass");
+                throw new NodeEnded("keeps starting tasks without letting time pass");
             atOnce.add(task);
         } else {
             long dueNanos = delayNanos < Long.MAX_VALUE - timeNanos ? timeNanos + delayNanos : Long.MAX_VALUE;

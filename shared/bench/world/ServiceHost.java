@@ -16,8 +16,8 @@ record ServiceHost(World world, String id, Service service) implements Inhabitan
         var request = envelope.message();
         var answer = service.answer(request);
         if (answer.isEmpty()) {
-            var text = " for \"" + request.type() + "\", which it does not know: it answers nothing";
-            world.warn(new Warning("unknown request", request.src() + " asked " + id + text));
+            var text = " a request of the unsupported type \"" + request.type() + "\" and will get no reply";
+            world.warn(new Warning("unknown request", request.src() + " sent " + id + text));
             return;
         }
         world.network().send(Envelope.seal(answer.get()));

@@ -35,7 +35,7 @@ final class StackTraces {
     List<Warning> read(String node, String text) {
         var warnings = text.lines().flatMap(line -> readOn(node, line).stream()).toList();
         if (!text.contains("\n")) return warnings; // a process writes line by line, and more may come
-        var without = thrown(node, " at none of its own lines");
+        var without = thrown(node, " outside its own code");
         return warnings.isEmpty() ? without.stream().toList() : warnings;
     }
 

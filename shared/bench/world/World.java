@@ -93,7 +93,7 @@ public final class World {
                         ? new LwwKvService(scheduler.choiceOf(id))
                         : new LwwKvService(chanceOfLife(id));
             case "lin-tso" -> new LinTsoService();
-            default -> throw new IllegalArgumentException("no service " + id);
+            default -> throw new IllegalArgumentException("unknown service " + id);
         };
         network.attach(id, new ServiceHost(this, id, service));
     }
@@ -119,13 +119,16 @@ public final class World {
      */
     private void blame(Envelope lost) {
         long sinceNanos = loop.nanoTime() - CLIENTS_WAIT_NANOS;
-        if (!wasOnceClient(lost.dest())) fail(lost.src() + " sent a message to " + lost.dest() + ", which is nobody");
+        if (!wasOnceClient(lost.dest()))
+            fail(lost.src() + " sent a message to " + lost.dest() + ", which does not exist");
         else if (!wasOut(lost.src(), sinceNanos)
                 && !slownesses.since(lost.src(), sinceNanos)
                 && !network.wasStruck(lost.src(), sinceNanos))
             warn(new Warning(
                     "late answer",
-                    lost.src() + " answered a client that had gone, and Maelstrom would not hear it any more"));
+                    lost.src()
+                            + " replied to a client that had already closed; Maelstrom would no longer accept"
+                            + " the reply"));
     }
 
     /** Whether {@code id}, who is not on the network, is a client that has gone: nobody else goes. */
@@ -261,7 +264,7 @@ public final class World {
     /** @throws NodeEnded where a node that has set so many timers by now has gone wild */
     void requireTame(long timersSet) {
         if (timersSet > TIMERS_PER_MESSAGE * mostAtOnce && timersSet > TIMERS_PER_MESSAGE * mostMessages())
-            throw new NodeEnded("sets timers without end: more than " + TIMERS_PER_MESSAGE * mostMessages());
+            throw new NodeEnded("sets timers without end: it has set more than " + TIMERS_PER_MESSAGE * mostMessages());
     }
 
     /** Notes that a node did what no node may do, which no history would show. */
@@ -290,7 +293,7 @@ public final class World {
         if (trace != null) trace.logged(id, line);
         if (nodeIds.contains(id)) stackTraces.read(id, line).forEach(this::warn);
         int life = lives.getOrDefault(id, 1);
-        var installation = Installation.in(life == 1 ? id : id + " in its life " + life, line);
+        var installation = Installation.in(life == 1 ? id : id + " in incarnation " + life, line);
         if (installation.isPresent()) {
             if (installations.size() < INSTALLATIONS_KEPT) installations.add(installation.get());
         } else if (log.size() < LOG_LINES_KEPT) log.add(id + ": " + line);

@@ -6,7 +6,7 @@
 
 // run: 1 --concurrency 4 --rate 50
 // caught for: mismatch
-// told: sent "Please echo \d+" and got "Please echo \d+"
+// told: sent "Please echo \d+" but received "Please echo \d+"
 // seeds: 10
 // look-alike: tests/gallery/nodes/1-in-turn.java
 

@@ -6,7 +6,7 @@
 
 // run: 1
 // caught for: mismatch
-// told: sent "Please echo (\d)\d+" and got "Please echo \1"
+// told: sent "Please echo (\d)\d+" but received "Please echo \1"
 // seeds: 5
 // look-alike: challenges/1.java
 

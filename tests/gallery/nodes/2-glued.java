@@ -6,7 +6,7 @@
 
 // run: 2 --time-limit 5 --rate 400 --node-count 12
 // caught for: duplicated
-// told: "n1\d+" was given
+// told: "n1\d+" was returned
 // seeds: 5
 // look-alike: tests/gallery/nodes/2-node-and-counter.java
 

@@ -6,7 +6,7 @@
 
 // run: 2 --time-limit 5 --rate 100
 // caught for: duplicated
-// told: "\d+-\d+" was given to process \d+ at .* and to process \d+ at
+// told: "\d+-\d+" was returned to client c\d+ at .* and to client c\d+ at
 // seeds: 5
 // look-alike: challenges/2.java
 

@@ -7,7 +7,7 @@
 
 // run: 3a
 // warned of: phantom
-// told: read 0, which nobody had sent
+// told: read 0, which no client sent
 // warned of: duplicated
 // seeds: 10
 // look-alike: challenges/3a.java

@@ -7,7 +7,7 @@
 
 // run: 3b
 // warned of: stray message
-// told: sent a client what is no answer
+// told: sent a client a message that is not a reply
 // seeds: 1
 // look-alike: challenges/3b.java
 

@@ -7,7 +7,7 @@
 
 // run: 3b
 // warned of: phantom
-// told: read -1, which nobody had sent
+// told: read -1, which no client sent
 // seeds: 5
 // look-alike: challenges/3b.java
 

@@ -7,7 +7,7 @@
 
 // run: 3b
 // warned of: duplicated
-// told: read \d+ twice in one answer
+// told: read \d+ twice in one reply
 // seeds: 5
 // look-alike: challenges/3b.java
 

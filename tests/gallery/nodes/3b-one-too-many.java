@@ -7,7 +7,7 @@
 
 // run: 3b
 // caught for: node failure
-// told: sent a message to n5, which is nobody
+// told: sent a message to n5, which does not exist
 // seeds: 1
 // look-alike: challenges/3b.java
 

@@ -7,7 +7,7 @@
 
 // run: 3c
 // caught for: lost
-// told: value \d+ was acknowledged to .*; the last read, .*, missed it
+// told: value \d+ was acknowledged to .*, but is missing from the last read
 // seeds: 10
 // look-alike: challenges/3c.java
 

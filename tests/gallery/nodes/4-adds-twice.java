@@ -7,7 +7,7 @@
 
 // run: 4
 // caught for: wrong final read
-// told: finally read \d+; the adds come to \d+
+// told: final read by .* returned \d+; the adds sum to \d+
 // seeds: 20
 // look-alike: challenges/4.java
 

@@ -8,7 +8,7 @@
 
 // run: 4 --faults service-timeout
 // warned of: stray message
-// told: sent a client what is no answer|answered a client that had gone
+// told: sent a client a message that is not a reply|replied to a client that had already closed
 // seeds: 5
 // look-alike: challenges/4.java
 

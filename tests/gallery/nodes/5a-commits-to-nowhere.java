@@ -8,7 +8,7 @@
 
 // run: 5a --time-limit 5 --rate 200
 // warned of: committed-offset-backwards
-// told: no offset of key \d+ is committed
+// told: listed no committed offset for key \d+
 // seeds: 5
 
 import java.util.Map;

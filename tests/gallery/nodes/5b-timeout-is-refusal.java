@@ -7,7 +7,7 @@
 
 // run: 5b --time-limit 5 --rate 200 --faults loss
 // caught for: G1a
-// told: whose send by .* had failed
+// told: although its send by .* had failed
 // seeds: 20
 // look-alike: challenges/5b.java
 

@@ -7,7 +7,7 @@
 
 // run: 5b --time-limit 5 --rate 200
 // caught for: inconsistent-offsets
-// told: offset \d+ of key \d+ held the messages \d+ and \d+
+// told: offset \d+ of key \d+ held different messages: \d+ and \d+
 // seeds: 5
 // look-alike: tests/gallery/nodes/5b-one-owner.java
 

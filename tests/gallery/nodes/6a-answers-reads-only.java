@@ -7,7 +7,7 @@
 
 // run: 6a --time-limit 5 --rate 200
 // caught for: malformed answer
-// told: the number of its steps is \d+, and that of the transaction's \d+
+// told: wrong number of operations \(\d+ instead of \d+\)
 // seeds: 1
 // look-alike: challenges/6a.java
 

@@ -7,7 +7,7 @@
 
 // run: 6a --time-limit 5 --rate 200
 // warned of: nonmonotonic-read
-// told: read key \d+ = nil again, though the same process had written \d+ since
+// told: read key \d+ = nil again, although the same client had written \d+ in between
 // seeds: 5
 
 import java.util.HashMap;

@@ -7,7 +7,7 @@
 
 // run: 6a --time-limit 5 --rate 200
 // caught for: vacuous
-// told: no transaction read a value that another wrote
+// told: no transaction read a value that another transaction wrote
 // warned of: nothing-read
 // seeds: 5
 

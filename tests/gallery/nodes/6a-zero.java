@@ -7,7 +7,7 @@
 
 // run: 6a --time-limit 5 --rate 200
 // warned of: phantom
-// told: read \[r \d+ 0\], which nobody wrote
+// told: read \[r \d+ 0\], which no transaction wrote
 // seeds: 5
 // look-alike: challenges/6a.java
 

@@ -16,7 +16,7 @@
 //
 // run: 6c --time-limit 5 --rate 200
 // caught for: G1b
-// told: read \[r \d+ \d+\], which process .* overwrote itself
+// told: read \[r \d+ \d+\], an intermediate write of client
 // seeds: 5
 // look-alike: challenges/6c.java
 

@@ -7,7 +7,7 @@
 
 // run: 6c --time-limit 6 --rate 200 --nemesis-interval 2
 // caught for: G1a
-// told: read \[r \d+ \d+\], written by process .*, which failed
+// told: read \[r \d+ \d+\], written by client .*, which failed
 // caught for: unavailable
 // warned of: dirty-update
 // seeds: 10

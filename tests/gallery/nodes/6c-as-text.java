@@ -7,7 +7,7 @@
 
 // run: 6c --time-limit 10 --rate 100
 // warned of: phantom
-// told: read \[r \d+ "\d+"\], which nobody wrote
+// told: read \[r \d+ "\d+"\], which no transaction wrote
 // seeds: 5
 // look-alike: challenges/6c.java
 

@@ -9,7 +9,7 @@
 
 // run: -w lin-kv --node-count 3 --concurrency 2n --rate 30 --time-limit 10
 // warned of: false error
-// told: was refused because the key has another value
+// told: was rejected because the key has a different value
 // seeds: 5
 // look-alike: tests/gallery/nodes/lin-kv-proxy.java
 

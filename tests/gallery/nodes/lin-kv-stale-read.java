@@ -9,7 +9,7 @@
 
 // run: -w lin-kv --node-count 3 --concurrency 2n --rate 30 --time-limit 20
 // caught for: nonlinearizable
-// told: process \d+'s read of \d, .*, fits nowhere
+// told: client c\d+'s read of \d, .*, cannot be linearized
 // seeds: 5
 // look-alike: tests/gallery/nodes/lin-kv-proxy.java
 

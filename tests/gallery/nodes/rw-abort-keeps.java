@@ -8,7 +8,7 @@
 // run: -w txn-rw-register --node-count 2 --concurrency 4n --rate 100 --time-limit 5 --latency 20
 // --consistency-models read-committed
 // caught for: G1a
-// told: read \[r \d+ \d+\], written by process .*, which failed
+// told: read \[r \d+ \d+\], written by client .*, which failed
 // warned of: dirty-update
 // seeds: 10
 // look-alike: tests/gallery/nodes/rw-primary.java

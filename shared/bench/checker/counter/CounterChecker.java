@@ -54,7 +54,9 @@ public final class CounterChecker implements Checker<CounterAction> {
             if (!acceptable.mayContain(value)) wrong.add(Evidence.of(read), () -> tell(read, believed));
             else if (!believed.surelyContain(value) && !acceptable.surelyContain(value)) undecided = undecided(read);
             else if (!believed.mayContain(value))
-                aborted.add(Evidence.of(read), () -> tell(read, believed) + ": an add that was refused is in it");
+                aborted.add(
+                        Evidence.of(read),
+                        () -> tell(read, believed) + ", so the read includes an add that was rejected");
         }
         var diverged = wrong.count() > 0 ? Tally.warns("diverged") : diverged(finals);
         var earlier = new ReadBounds(history, operations);
@@ -73,8 +75,8 @@ public final class CounterChecker implements Checker<CounterAction> {
             if (value(read) == value(first)) continue;
             diverged.add(
                     Evidence.of(first, read),
-                    () -> Tally.at(first) + " finally read " + value(first) + ", and " + Tally.at(read) + " "
-                            + value(read));
+                    () -> "the final reads differ: " + Tally.at(first) + " read " + value(first) + ", but "
+                            + Tally.at(read) + " read " + value(read));
         }
         return diverged;
     }
@@ -95,18 +97,18 @@ public final class CounterChecker implements Checker<CounterAction> {
     }
 
     private static String tell(Op<CounterAction> read, Sums acceptable) {
-        return Tally.at(read) + " finally read " + value(read) + "; the adds come to " + acceptable;
+        return "the final read by " + Tally.at(read) + " returned " + value(read) + "; the adds sum to " + acceptable;
     }
 
     private static String undecided(Op<CounterAction> read) {
-        return "undecided: " + Tally.at(read) + " finally read " + value(read)
-                + "; the adds of unknown outcome have too many possible sums to tell whether it is one";
+        return "undecided: the final read by " + Tally.at(read) + " returned " + value(read)
+                + "; the adds with unknown outcomes have too many possible sums to check it";
     }
 
     /** @param undecided what could not be told; null where all could */
     private static String vacuous(List<Operation<CounterAction>> operations, boolean nothingRead, String undecided) {
         if (operations.stream().noneMatch(operation -> operation.isOk() && operation.action() instanceof Add))
-            return "nothing was added";
+            return "no add succeeded";
         return nothingRead ? "no final read returned a value" : undecided;
     }
 }

@@ -58,7 +58,7 @@ final class ReadBounds {
         if (!possible.mayContain(value)) {
             impossible.add(
                     Evidence.of(op),
-                    () -> Tally.at(op) + " read " + value + "; the adds begun by then can make " + possible);
+                    () -> Tally.at(op) + " read " + value + "; the adds invoked by then can only sum to " + possible);
             return;
         }
         var least = possible.least().add(knownAdded.getOrDefault(op.process(), BigInteger.ZERO));
@@ -67,7 +67,7 @@ final class ReadBounds {
         if (isLess || value.compareTo(most) > 0)
             stale.add(
                     Evidence.of(op),
-                    () -> Tally.at(op) + " read " + value + "; what it had read and added before makes at "
+                    () -> Tally.at(op) + " read " + value + "; its own earlier reads and adds imply at "
                             + (isLess ? "least " + least : "most " + most));
         knownAdded.merge(op.process(), value, BigInteger::max); // no negative add makes it more
         knownTaken.merge(op.process(), value, BigInteger::min);

@@ -78,14 +78,15 @@ final class CommitErrors {
         if (before != null && offset < before.offset)
             backwards.add(
                     Evidence.of(before.op, op).ofKey(key).ofValue(offset),
-                    () -> Tally.at(op) + " was told that " + (offset < 0 ? "no offset" : "offset " + offset)
-                            + " of key " + key + " is committed, after offset " + before.offset + " had been");
+                    () -> Tally.at(op) + " listed "
+                            + (offset < 0 ? "no committed offset" : "committed offset " + offset) + " for key " + key
+                            + ", but offset " + before.offset + " was already committed");
         long end = ends.getOrDefault(key, -1L);
         if (offset > end)
             beyondEnd.add(
                     Evidence.of(op).ofKey(key).ofValue(offset),
-                    () -> Tally.at(op) + " was told that offset " + offset + " of key " + key + " is committed, and "
-                            + (end < 0 ? "nothing was sent there" : "the last one is " + end));
+                    () -> Tally.at(op) + " listed committed offset " + offset + " for key " + key + ", but "
+                            + (end < 0 ? "nothing was sent to that key" : "the log ends at offset " + end));
         known.merge(key, new Known(offset, op), Known::max);
     }
 }

@@ -64,9 +64,9 @@ final class DeliveryErrors {
         firstEmptyPolls.keySet().removeAll(bounds.keySet());
         firstEmptyPolls.forEach((key, poll) -> onlyEmptyPolls.add(
                 Evidence.of(poll.completion()).ofKey(key),
-                () -> Tally.at(poll.completion()) + " got an empty list for key " + key
-                        + ", of which nobody ever polled a message. Maelstrom comes to no verdict then: leave such keys"
-                        + " out of the answer"));
+                () -> Tally.at(poll.completion()) + " received an empty list for key " + key
+                        + ", and no poll ever returned a message for that key. Maelstrom cannot check such a history:"
+                        + " omit keys without messages from poll_ok"));
         sends.forEach((message, send) -> {
             if (send.isOk() && !firstPolls.containsKey(message)) unpolled(message, send, logs.get(message.key));
         });
@@ -79,11 +79,11 @@ final class DeliveryErrors {
         if (send == null)
             phantom.add(
                     message.evidence(poll.completion()),
-                    () -> Tally.at(poll.completion()) + " polled " + message + ", which nobody had sent");
+                    () -> Tally.at(poll.completion()) + " polled " + message + ", which no client sent");
         else if (send.isFailed())
             abortedRead.add(
                     message.evidence(poll.completion(), send.completion()),
-                    () -> Tally.at(poll.completion()) + " polled " + message + ", whose send by "
+                    () -> Tally.at(poll.completion()) + " polled " + message + ", although its send by "
                             + Tally.at(send.completion()) + " had failed");
         else if (poll.completion().index() < send.invocation().index())
             readFromTheFuture.add(
@@ -95,13 +95,14 @@ final class DeliveryErrors {
     private void unpolled(Message message, Operation<KafkaAction> send, Log log) {
         unseen.add(
                 message.evidence(send.completion()),
-                () -> message + " was acknowledged to " + Tally.at(send.completion()) + " and never polled");
+                () -> message + " was acknowledged to " + Tally.at(send.completion()) + " but never polled");
         int place = log.lastPlace(message.message);
         var bound = bounds.get(message.key);
         if (bound != null && place <= bound.place)
             lostWrite.add(
                     message.evidence(send.completion(), bound.by.completion()),
                     () -> message + ", acknowledged to " + Tally.at(send.completion()) + " with offset "
-                            + log.offset(place) + ", was never polled, and offset " + log.offset(bound.place) + " was");
+                            + log.offset(place) + ", was never polled, although polls reached offset "
+                            + log.offset(bound.place));
     }
 }

@@ -71,9 +71,9 @@ final class FinalPolls {
         if (end == null || last == null || end.entry.offset() <= offset || isGiven(last, key)) return;
         diverged.add(
                 Evidence.of(end.by.completion(), last.completion()).ofKey(key).ofValue(end.entry.message()),
-                () -> "in the end " + Tally.at(end.by.completion()) + " polled key " + key + " up to offset "
-                        + end.entry.offset() + ", and " + Tally.at(last.completion()) + " got nothing "
-                        + (offset < 0 ? "of it" : "beyond " + offset));
+                () -> "the final polls differ: " + Tally.at(end.by.completion()) + " polled key " + key
+                        + " up to offset " + end.entry.offset() + ", but " + Tally.at(last.completion())
+                        + " received nothing " + (offset < 0 ? "for that key" : "after offset " + offset));
     }
 
     private static boolean isGiven(Operation<KafkaAction> poll, String key) {

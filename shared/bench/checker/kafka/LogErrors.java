@@ -27,7 +27,7 @@ final class LogErrors {
                         Evidence.of(messages.values().toArray(Op<?>[]::new))
                                 .ofKey(key)
                                 .ofValue(offset),
-                        () -> "offset " + offset + " of key " + key + " held the messages "
+                        () -> "offset " + offset + " of key " + key + " held different messages: "
                                 + String.join(
                                         " and ",
                                         messages.keySet().stream()
@@ -40,7 +40,7 @@ final class LogErrors {
                             Evidence.of(log.messages().get(before).get(message), op)
                                     .ofKey(key)
                                     .ofValue(message),
-                            () -> "message " + Tally.json(message) + " of key " + key + " stood at offset " + before
+                            () -> "message " + Tally.json(message) + " of key " + key + " appeared at offset " + before
                                     + " and at offset " + offset);
             });
         });

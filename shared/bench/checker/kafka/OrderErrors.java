@@ -99,8 +99,10 @@ final class OrderErrors {
                 .add(
                         Evidence.of(last.op, op).ofKey(key).ofValue(next.message()),
                         () -> at(last.op) + " polled key " + key + " up to message " + json(last.message)
-                                + (last.foundNothingSince ? ", then nothing, and then, at " : " and next, at ")
-                                + seconds(op) + ", from message " + json(next.message()) + " on: " + because(step));
+                                + (last.foundNothingSince
+                                        ? ", then received nothing; its poll at "
+                                        : "; its next poll at ")
+                                + seconds(op) + " started with message " + json(next.message()) + ": " + because(step));
     }
 
     private void followInside(Log log, String key, Entry entry, Entry next, Op<KafkaAction> op) {
@@ -109,8 +111,8 @@ final class OrderErrors {
         (step > 1 ? intPollSkip : intNonmonotonicPoll)
                 .add(
                         Evidence.of(op).ofKey(key).ofValue(next.message()),
-                        () -> at(op) + " polled key " + key + " and got " + json(next.message()) + " right after "
-                                + json(entry.message()) + ": " + because(step));
+                        () -> at(op) + " polled key " + key + " and received " + json(next.message())
+                                + " directly after " + json(entry.message()) + ": " + because(step));
     }
 
     private void send(Op<KafkaAction> op, Sent sent) {
@@ -128,7 +130,7 @@ final class OrderErrors {
     }
 
     private static String because(int step) {
-        if (step > 1) return step == 2 ? "one message is missing" : step - 1 + " messages are missing";
-        return step == 0 ? "the same offset comes twice" : "that one comes before it in the log";
+        if (step > 1) return step == 2 ? "1 message was skipped" : step - 1 + " messages were skipped";
+        return step == 0 ? "the offset repeats" : "the offset goes backwards";
     }
 }

@@ -63,7 +63,8 @@ public final class LinearizabilityChecker implements Checker<KvAction> {
                     "null read",
                     nullReads,
                     nullReads + " of " + reads
-                            + " reads returned null, which says nothing; a key that does not exist is error 20"));
+                            + " reads returned null, which cannot be checked; reply with error 20 if the key"
+                            + " does not exist"));
         if (reads == nullReads) return Findings.of(anomalies, "no read returned a value");
         if (undecided.isEmpty()) return Findings.of(anomalies, null);
         return new Findings(List.copyOf(anomalies), undecided.getFirst(), null, null, null, Set.of("nonlinearizable"));

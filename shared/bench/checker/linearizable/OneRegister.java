@@ -57,7 +57,7 @@ final class OneRegister {
                 var misfit = operations.get(call);
                 nonlinearizable.add(
                         evidence(misfit).in(origins(misfit, contents)),
-                        () -> "key " + key + ": " + show(misfit) + ", fits nowhere: "
+                        () -> "key " + key + ": " + show(misfit) + ", cannot be linearized: "
                                 + inEveryOrder(operations, misfit, contents));
             }
             case Undecided<Content> _ -> {
@@ -123,7 +123,7 @@ final class OneRegister {
         var victim = judged.get(misfit.call());
         var contradiction = victim.equals(refusal)
                 ? ", but " + inEveryOrder(judged, refusal, misfit.states())
-                : "; if that were true, " + show(victim) + ", would fit nowhere";
+                : "; if that were true, " + show(victim) + ", could not be linearized";
         falseErrors.add(evidence(refusal), () -> falseError(refusal) + contradiction);
     }
 
@@ -164,15 +164,15 @@ final class OneRegister {
     }
 
     private String undecided() {
-        return "undecided: key " + key + " has too many possible orders to try, with " + operations.size()
+        return "undecided: key " + key + " has too many possible orders to check, with " + operations.size()
                 + " operations, "
                 + operations.stream().filter(Operation::isIndefinite).count()
-                + " of them of unknown outcome";
+                + " of them with an unknown outcome";
     }
 
     private String falseError(Operation<KvAction> refusal) {
-        return "key " + key + ": " + show(refusal) + ", was refused because "
-                + (saysThatKeyIsAbsent(refusal) ? "the key does not exist" : "the key has another value");
+        return "key " + key + ": " + show(refusal) + ", was rejected because "
+                + (saysThatKeyIsAbsent(refusal) ? "the key does not exist" : "the key has a different value");
     }
 
     /** What the register can have had when {@code misfit} ended, and how much of the history can be put in order until then. */
@@ -182,7 +182,8 @@ final class OneRegister {
                 .filter(other -> !other.isIndefinite()
                         && other.completion().index() < misfit.completion().index())
                 .count();
-        return "in every order of the " + ended + " that had ended by then the key has "
+        return "in every valid order of the " + ended + (ended == 1 ? " operation" : " operations")
+                + " completed by then, the key has "
                 + contents.stream().map(Content::toString).sorted().collect(joining(" or "));
     }
 
@@ -196,8 +197,8 @@ final class OneRegister {
         };
         return String.format(
                 Locale.ROOT,
-                "process %d's %s, from %.3f s to %.3f s",
-                operation.process(),
+                "%s's %s, from %.3f s to %.3f s",
+                operation.invocation().client(),
                 action,
                 operation.startNanos() / 1e9,
                 operation.endNanos() / 1e9);

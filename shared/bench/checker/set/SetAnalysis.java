@@ -74,11 +74,11 @@ record SetAnalysis(List<Element> elements, Tally duplicated, Tally phantom, bool
                 if (element == null)
                     phantom.add(
                             Evidence.of(completion).ofValue(value),
-                            () -> Tally.at(completion) + " read " + Tally.json(value) + ", which nobody had sent");
+                            () -> Tally.at(completion) + " read " + Tally.json(value) + ", which no client sent");
                 else if (!element.see(invocation, completion))
                     duplicated.add(
                             Evidence.of(completion).ofValue(value),
-                            () -> Tally.at(completion) + " read " + Tally.json(value) + " twice in one answer");
+                            () -> Tally.at(completion) + " read " + Tally.json(value) + " twice in one reply");
             }
             for (var element : elements.values())
                 element.missUnlessSeen(invocation, completion, invocation.index() >= finalPhase);

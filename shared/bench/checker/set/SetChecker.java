@@ -55,7 +55,7 @@ public final class SetChecker implements Checker<SetAction> {
     }
 
     private static String tell(Element element) {
-        return known(element) + "; the last read, begun by " + Tally.at(element.lastAbsent()) + ", missed it";
+        return known(element) + ", but is missing from the last read, by " + Tally.at(element.lastAbsent());
     }
 
     private static String known(Element element) {
@@ -68,7 +68,7 @@ public final class SetChecker implements Checker<SetAction> {
     }
 
     private static String tellNeverRead(Element element) {
-        return known(element) + ", and no read that began later was answered: nobody knows whether it stayed";
+        return known(element) + ", but no later read succeeded, so it may have been lost";
     }
 
     private static String tellStale(Element element) {
@@ -78,8 +78,8 @@ public final class SetChecker implements Checker<SetAction> {
     }
 
     private static String tellDivisive(Element element) {
-        return "in the end " + Tally.at(element.keptBy()) + " read value " + Tally.json(element.value()) + ", and "
-                + Tally.at(element.missedBy()) + " did not";
+        return "the final reads differ: " + Tally.at(element.keptBy()) + " read value " + Tally.json(element.value())
+                + ", but " + Tally.at(element.missedBy()) + " did not";
     }
 
     private static String vacuous(SetAnalysis analysis) {

@@ -103,8 +103,7 @@ final class Anomalies {
     }
 
     private static String tooManyWays(Collection<String> types) {
-        return "there are too many ways through the transactions to tell whether one is a "
-                + String.join(" or a ", types);
+        return "the dependency graph has too many paths to check for " + String.join(" or ", types);
     }
 
     /** The types of all that were noted, forbidden or not. */

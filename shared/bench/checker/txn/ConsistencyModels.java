@@ -223,7 +223,7 @@ public final class ConsistencyModels {
     private static String canonical(String model) {
         if (!NAMES.contains(model))
             throw new IllegalArgumentException(
-                    "no consistency model is called \"" + model + "\"; there are " + String.join(", ", NAMES));
+                    "unknown consistency model \"" + model + "\"; choose from " + String.join(", ", NAMES));
         for (var aliases : ALIASES.entrySet()) if (aliases.getValue().contains(model)) return aliases.getKey();
         return model;
     }

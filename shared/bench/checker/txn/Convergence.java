@@ -45,7 +45,8 @@ final class Convergence {
         anomalies.note(
                 "diverged",
                 txns.evidence(read, one, two),
-                () -> "in the end key " + PlainJson.show(txns.step(read).key()) + " is read as "
+                () -> "the final reads differ: key "
+                        + PlainJson.show(txns.step(read).key()) + " was read as "
                         + PlainJson.show(txns.step(read).value()) + " by " + txns.show(one) + " and as "
                         + PlainJson.show(txns.step(other).value()) + " by " + txns.show(two));
     }

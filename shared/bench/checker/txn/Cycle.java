@@ -84,11 +84,11 @@ record Cycle(int[] transactions, int[] types) {
         int from = transactions[i];
         int to = transactions[next];
         return switch (types[i]) {
-            case PROCESS -> "process " + txns.process(from) + " executed " + name(i) + " before " + name(next);
+            case PROCESS -> txns.get(from).invocation().client() + " executed " + name(i) + " before " + name(next);
             case REALTIME ->
                 String.format(
                         Locale.ROOT,
-                        "%s was complete %.3f s before %s was invoked",
+                        "%s completed %.3f s before %s was invoked",
                         name(i),
                         (txns.get(to).startNanos() - txns.get(from).endNanos()) / 1e9,
                         name(next));

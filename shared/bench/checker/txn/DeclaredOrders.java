@@ -71,8 +71,8 @@ final class DeclaredOrders {
         anomalies.noteBeyond(
                 "dirty-update",
                 txns.evidence(txns.writingStep(failed), txns.writer(failed), txns.writer(kept)),
-                () -> store + " installed " + PlainJson.show(txns.value(kept)) + " by " + txns.show(txns.writer(kept))
-                        + " over " + PlainJson.show(txns.value(failed)) + " by " + txns.show(txns.writer(failed))
+                () -> store + " installed " + PlainJson.show(txns.value(kept)) + " from " + txns.show(txns.writer(kept))
+                        + " over " + PlainJson.show(txns.value(failed)) + " from " + txns.show(txns.writer(failed))
                         + ", which failed");
     }
 

@@ -44,13 +44,13 @@ final class ElementSources {
             anomalies.note(
                     "phantom",
                     evidence(read, element),
-                    () -> reading(read) + ": nobody appended " + PlainJson.show(element));
+                    () -> reading(read) + ", but no transaction appended " + PlainJson.show(element));
         else if (txns.isFailed(txns.writer(version)))
             anomalies.note(
                     "G1a",
                     evidence(read, element, txns.writer(version)),
-                    () -> reading(read) + ", with " + PlainJson.show(element) + " by " + txns.show(txns.writer(version))
-                            + ", which failed");
+                    () -> reading(read) + ", including " + PlainJson.show(element) + " from "
+                            + txns.show(txns.writer(version)) + ", which failed");
     }
 
     /** G1b: another transaction appended the last element, and then more to the same key. */
@@ -61,7 +61,7 @@ final class ElementSources {
         anomalies.note(
                 "G1b",
                 evidence(read, txns.value(version), txns.writer(version)),
-                () -> reading(read) + ": that is from the midst of " + txns.show(txns.writer(version)));
+                () -> reading(read) + ", an intermediate state of " + txns.show(txns.writer(version)));
     }
 
     private Evidence evidence(int read, Object element, int... writer) {

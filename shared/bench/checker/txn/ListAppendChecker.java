@@ -96,7 +96,7 @@ public final class ListAppendChecker extends TxnChecker {
                         txns.evidence(step, writer, reader),
                         () -> txns.show(writer) + " appended "
                                 + PlainJson.show(txns.step(step).value()) + " before "
-                                + PlainJson.show(txns.step(before).value()) + ", and the key was read as "
+                                + PlainJson.show(txns.step(before).value()) + ", but the key was read as "
                                 + lists.showLongest(txns.key(step)));
             }
     }
@@ -123,7 +123,7 @@ public final class ListAppendChecker extends TxnChecker {
                 "dirty-update",
                 txns.evidence(txns.writingStep(failed), txns.writer(failed), txns.writer(kept)),
                 () -> txns.show(txns.writer(kept)) + " appended " + PlainJson.show(txns.value(kept))
-                        + " to key " + txns.keyOf(kept) + " after " + PlainJson.show(txns.value(failed)) + " by "
+                        + " to key " + txns.keyOf(kept) + " after " + PlainJson.show(txns.value(failed)) + " from "
                         + txns.show(txns.writer(failed)) + ", which failed");
     }
 
@@ -135,7 +135,8 @@ public final class ListAppendChecker extends TxnChecker {
         anomalies.note(
                 "duplicate-elements",
                 txns.evidence(read, txns.transaction(read)),
-                () -> txns.show(txns.transaction(read)) + " read " + txns.step(read) + ", which has an element twice");
+                () -> txns.show(txns.transaction(read)) + " read " + txns.step(read)
+                        + ", which contains a duplicate element");
     }
 
     /** A read must see what the earlier steps of its own transaction read of the key and appended to it. */
@@ -164,7 +165,7 @@ public final class ListAppendChecker extends TxnChecker {
                 wasNil ? "internal-nil" : "internal",
                 txns.evidence(read, txns.transaction(read)),
                 () -> txns.show(txns.transaction(read)) + " read " + txns.step(read)
-                        + " where its own earlier steps make it " + expected);
+                        + ", but its own earlier operations imply " + expected);
     }
 
     private static void noteFutureRead(Transactions txns, int append, Anomalies anomalies) {

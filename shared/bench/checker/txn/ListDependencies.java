@@ -72,7 +72,7 @@ final class ListDependencies implements Dependencies {
             int read = type == RW ? readOf(before, txns.key(step), from) : -1;
             if (read >= 0)
                 return fromName + " read key " + op.key() + " = "
-                        + PlainJson.show(txns.step(read).value()) + ", and " + appended + " to that";
+                        + PlainJson.show(txns.step(read).value()) + ", and " + appended + " to that list";
         }
         throw new IllegalArgumentException("no such dependency from " + txns.show(from) + " to " + txns.show(to));
     }

@@ -39,10 +39,10 @@ public record MicroOp(Kind kind, Object key, Object value) {
 
     @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
     static MicroOp of(List<Object> json) {
-        if (json.size() != 3) throw new IllegalArgumentException("not an operation, a key and a value: " + json);
+        if (json.size() != 3) throw new IllegalArgumentException("expected [operation, key, value], got " + json);
         for (var kind : Kind.values())
             if (kind.symbol.equals(json.getFirst())) return new MicroOp(kind, json.get(1), json.get(2));
-        throw new IllegalArgumentException("neither a read nor a write nor an append: " + json);
+        throw new IllegalArgumentException("expected the operation r, w or append, got " + json);
     }
 
     /** An array, because of a generic type Jackson looks for a serializer anew each time. */

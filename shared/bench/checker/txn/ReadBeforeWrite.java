@@ -68,6 +68,6 @@ final class ReadBeforeWrite {
                     .append(PlainJson.show(txns.value(predecessor[version])))
                     .append(" before it wrote ")
                     .append(PlainJson.show(txns.value(version)));
-        return words + ": each came after the other";
+        return words + ", so the version order has a cycle";
     }
 }

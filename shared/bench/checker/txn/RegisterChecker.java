@@ -53,7 +53,7 @@ public final class RegisterChecker extends TxnChecker {
             anomalies.note(
                     "phantom",
                     txns.evidence(read, reader),
-                    () -> txns.show(reader) + " read " + txns.step(read) + ", which nobody wrote");
+                    () -> txns.show(reader) + " read " + txns.step(read) + ", which no transaction wrote");
         if (version < 0) return;
         int writer = txns.writer(version);
         if (txns.isFailed(writer))
@@ -66,8 +66,8 @@ public final class RegisterChecker extends TxnChecker {
             anomalies.note(
                     "G1b",
                     txns.evidence(read, reader, writer),
-                    () -> txns.show(reader) + " read " + txns.step(read) + ", which " + txns.show(writer)
-                            + " overwrote itself");
+                    () -> txns.show(reader) + " read " + txns.step(read) + ", an intermediate write of "
+                            + txns.show(writer));
         if (writer == reader && txns.writingStep(version) > read) noteOwnFuture(txns, read, version, anomalies);
     }
 
@@ -78,7 +78,7 @@ public final class RegisterChecker extends TxnChecker {
     private static void noteOwnFuture(Transactions txns, int read, int version, Anomalies anomalies) {
         int reader = txns.transaction(read);
         var evidence = txns.evidence(read, reader);
-        Supplier<String> text = () -> txns.show(reader) + " read " + txns.step(read) + " before it wrote that";
+        Supplier<String> text = () -> txns.show(reader) + " read " + txns.step(read) + " before it wrote that value";
         boolean isCircular = txns.isExternal(read) && txns.isFinal(version);
         if (isCircular) anomalies.note("G1c", evidence, text);
         if (!isCircular || !anomalies.isForbidden("G1c")) anomalies.noteBeyond("own-future", evidence, text);
@@ -94,7 +94,7 @@ public final class RegisterChecker extends TxnChecker {
         anomalies.note(
                 expected == null ? "internal-nil" : "internal",
                 txns.evidence(read, reader),
-                () -> txns.show(reader) + " read " + txns.step(read) + " where its own last step on that key makes it "
-                        + PlainJson.show(expected));
+                () -> txns.show(reader) + " read " + txns.step(read)
+                        + ", but its own previous operation on that key implies " + PlainJson.show(expected));
     }
 }

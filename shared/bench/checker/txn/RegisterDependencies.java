@@ -149,19 +149,19 @@ final class RegisterDependencies implements Dependencies {
         var before = PlainJson.show(txns.value(order.before()));
         var after = PlainJson.show(txns.value(order.after()));
         return switch (order.basis()) {
-            case WRITE_FOLLOWS_READ -> " having read " + before;
+            case WRITE_FOLLOWS_READ -> " after reading " + before;
             case DECLARED ->
-                " over " + before + " (so says "
+                " over " + before + " (according to the log of "
                         + installations.get(order.witness()).store() + ")";
             case ATOMIC, MONOTONIC ->
-                " after " + before + " (" + txns.show(order.witness()) + " read " + after + ", and saw what came with "
-                        + before + ")";
+                " after " + before + " (" + txns.show(order.witness()) + " read " + after
+                        + " and also observed the transaction that wrote " + before + ")";
             case PROCESS ->
-                " after " + before + " (one process met " + before + " in " + txns.show(order.witness()) + " and later "
-                        + after + " in " + txns.show(order.laterWitness()) + ")";
+                " after " + before + " (the same client saw " + before + " in " + txns.show(order.witness())
+                        + " and later " + after + " in " + txns.show(order.laterWitness()) + ")";
             case REALTIME ->
-                " after " + before + " (which was there when " + txns.show(order.witness()) + " was done, and " + after
-                        + " later, in " + txns.show(order.laterWitness()) + ")";
+                " after " + before + " (the key held " + before + " when " + txns.show(order.witness())
+                        + " completed, and " + after + " later, in " + txns.show(order.laterWitness()) + ")";
         };
     }
 

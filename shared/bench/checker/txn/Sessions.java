@@ -46,8 +46,8 @@ final class Sessions {
         if (isFirst) return;
         if (txns.version(last) != Transactions.NOTHING) replacedIn[txns.version(last)] = step;
         int replacing = version == Transactions.NOTHING ? last : replacedIn[version];
-        if (replacing != NONE && isOfSameProcess(replacing, step)) note(step, " again", replacing, " since");
-        else if (txns.isRead(step) && isOlder(step, txns.version(last))) note(step, "", last, " before");
+        if (replacing != NONE && isOfSameProcess(replacing, step)) note(step, " again", replacing, " in between");
+        else if (txns.isRead(step) && isOlder(step, txns.version(last))) note(step, "", last, " earlier");
     }
 
     private boolean isOlder(int read, int version) {
@@ -67,7 +67,7 @@ final class Sessions {
                 txns.evidence(read, before, reader),
                 () -> txns.show(reader) + " read key "
                         + PlainJson.show(txns.step(read).key()) + " = "
-                        + PlainJson.show(txns.step(read).value()) + again + ", though the same process had "
+                        + PlainJson.show(txns.step(read).value()) + again + ", although the same client had "
                         + verb(txns.step(newer))
                         + PlainJson.show(txns.step(newer).value()) + when + ", in "
                         + txns.show(before));

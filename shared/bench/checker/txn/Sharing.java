@@ -34,7 +34,7 @@ final class Sharing {
             if (isOutwardRead(txns, step) && version >= 0 && txns.writer(version) != txns.transaction(step))
                 return null;
         }
-        return "no transaction read a value that another wrote";
+        return "no transaction read a value that another transaction wrote";
     }
 
     /**
@@ -70,15 +70,15 @@ final class Sharing {
         anomalies.note(
                 "nothing-read",
                 Evidence.NONE,
-                () -> "every read saw nothing, though " + chances
-                        + " began after a write to their key had been acknowledged");
+                () -> "every read returned nil, although " + chances
+                        + " reads began after a write to their key had been acknowledged");
     }
 
     private static void noteNothingShared(int chances, Anomalies anomalies) {
         anomalies.note(
                 "nothing-shared",
                 Evidence.NONE,
-                () -> "no read saw a value written through another node, though " + chances
+                () -> "no read saw a value written through another node, although " + chances
                         + " reads began after another node had acknowledged a write to their key");
     }
 

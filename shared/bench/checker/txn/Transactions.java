@@ -104,7 +104,7 @@ final class Transactions {
             var op = steps.get(step);
             if (versions.get(key[step]).put(op.value(), count) != null)
                 throw new BadHistory(
-                        op + " is done more than once; each value must be written to a key once only",
+                        op + " occurs more than once; each value may be written to a key only once",
                         operations.get(transaction[step]).invocation());
             version[step] = count;
             writes[count++] = step;
@@ -221,8 +221,8 @@ final class Transactions {
         var operation = operations.get(transaction);
         return String.format(
                 Locale.ROOT,
-                "process %d's %s at %.3f s",
-                operation.process(),
+                "%s's %s at %.3f s",
+                operation.invocation().client(),
                 operation.action(),
                 operation.startNanos() / 1e9);
     }

@@ -116,7 +116,7 @@ abstract sealed class TxnChecker implements Checker<Txn> permits RegisterChecker
                     "lost-update",
                     txns.evidence(at, other, updater),
                     () -> txns.show(other) + " and " + txns.show(updater) + " both read key " + key + " = "
-                            + PlainJson.show(value) + " and wrote it: one update is lost");
+                            + PlainJson.show(value) + " and then wrote to that key, so one update is lost");
             updates.put(read, -1);
         }
     }

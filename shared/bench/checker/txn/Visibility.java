@@ -235,6 +235,6 @@ final class Visibility {
         var after = PlainJson.show(txns.value(order.after));
         return toName + " wrote " + after + " to key " + PlainJson.show(txns.keyOf(order.after)) + " after " + before
                 + ", which " + fromName + " wrote (" + txns.show(order.reader) + " read " + after
-                + ", and knew of who wrote " + before + ")";
+                + " and causally depends on the write of " + before + ")";
     }
 }

@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 
 /** What was a node about when it did what none may do? */
 final class Ended {
-    private static final Pattern TO_NOBODY = Pattern.compile("^(\\S+) sent a message to (\\S+), which is nobody$");
+    private static final Pattern TO_NOBODY = Pattern.compile("^(\\S+) sent a message to (\\S+), which does not exist$");
     private static final Pattern PLACE = Pattern.compile(", at (\\S+:\\d+)$");
 
     private Ended() {}

@@ -21,7 +21,7 @@ public final class Facts {
             int position, long nanos, int number, String src, String dest, ObjectNode body, Task task, Place place) {
         /** How an error begins that a handler let through: another did not answer a request of its own, or refused it. */
         private static final Pattern LET_THROUGH =
-                Pattern.compile("^(\\S+) (did not answer|answered error \\d+|gave no answer)\\b");
+                Pattern.compile("^(\\S+) (did not reply|replied with error \\d+|sent a malformed reply)\\b");
 
         /** What its sender calls it. */
         public String type() {

@@ -312,12 +312,12 @@ public final class Words {
         var letter = loss.letter();
         return switch (loss.act().effect()) {
             case Cut cut ->
-                "cut by "
+                "dropped by "
                         + (isInGroups(cut)
                                 ? "the partition " + sides(cut)
-                                : "a partition: " + letter.dest() + " does not hear " + letter.src());
+                                : "a partition: " + letter.src() + " cannot reach " + letter.dest());
             case Effect.Crash(String node) -> node + " is down";
-            default -> "lost on the way";
+            default -> "lost in the network";
         };
     }
 
@@ -338,14 +338,14 @@ public final class Words {
     /** What an act is. */
     public static String act(Act act) {
         return switch (act.effect()) {
-            case Cut cut -> (act.fault() == Fault.PARTITION ? "partition: " : "cut: ") + sides(cut);
+            case Cut cut -> (act.fault() == Fault.PARTITION ? "partition: " : "partial partition: ") + sides(cut);
             case Effect.Fate fate
-            when act.fault().befallsSingleMessages() && fate.delaysNanos().isEmpty() -> "lost on the way";
+            when act.fault().befallsSingleMessages() && fate.delaysNanos().isEmpty() -> "lost in the network";
             case Effect.Fate fate
             when fate.delaysNanos().size() > 1 ->
-                "comes twice, again after " + time(fate.delaysNanos().getLast());
-            case Effect.Fate fate -> "held back for " + time(fate.delaysNanos().getFirst());
-            case Effect.Spike(long delayNanos) -> "everything takes " + time(delayNanos) + " longer";
+                "duplicated, copy delayed by " + time(fate.delaysNanos().getLast());
+            case Effect.Fate fate -> "delayed by " + time(fate.delaysNanos().getFirst());
+            case Effect.Spike(long delayNanos) -> "latency rises by " + time(delayNanos);
             case Effect.Slow(String node, long paceNanos) -> node + " is slow";
             case Effect.Pause(String node) -> node + " is paused";
             case Effect.Crash(String node) -> node + " crashes";
@@ -357,12 +357,12 @@ public final class Words {
     /** What a fault is called where they are counted. */
     public static String kind(Fault fault) {
         return switch (fault) {
-            case PARTITION, ONE_WAY, LINK -> "cut";
-            case DUPLICATION -> "doubled message";
+            case PARTITION, ONE_WAY, LINK -> "partition";
+            case DUPLICATION -> "duplicated message";
             case LOSS -> "lost message";
-            case REORDERING -> "late message";
-            case SERVICE_TIMEOUT -> "lost answer";
-            case SPIKE -> "spike";
+            case REORDERING -> "delayed message";
+            case SERVICE_TIMEOUT -> "lost reply";
+            case SPIKE -> "latency spike";
             case SLOW -> "slow node";
             case PAUSE -> "pause";
             case CRASH -> "crash";
@@ -379,12 +379,12 @@ public final class Words {
     public static String over(Act act) {
         return switch (act.fault()) {
             case PARTITION -> "the partition heals";
-            case ONE_WAY, LINK -> "the cut heals";
-            case CRASH -> node(act) + " starts again";
-            case PAUSE -> node(act) + " goes on";
-            case SLOW -> node(act) + " is as fast as before";
-            case CLOCK -> node(act) + "'s clock is right again";
-            case SPIKE -> "messages are as fast as before";
+            case ONE_WAY, LINK -> "the partial partition heals";
+            case CRASH -> node(act) + " restarts";
+            case PAUSE -> node(act) + " resumes";
+            case SLOW -> node(act) + " is back to normal speed";
+            case CLOCK -> node(act) + "'s clock is correct again";
+            case SPIKE -> "latency is back to normal";
             default -> "the " + kind(act.fault()) + " is over";
         };
     }
@@ -401,7 +401,7 @@ public final class Words {
     public static String sides(Cut cut) {
         var nodes = new TreeSet<>(cut.deafTo().keySet());
         cut.deafTo().values().forEach(nodes::addAll);
-        if (nodes.isEmpty()) return "nobody";
+        if (nodes.isEmpty()) return "none";
         var side = new TreeSet<String>();
         var first = nodes.first();
         for (var node : nodes) if (!cut.separates(first, node) && !cut.separates(node, first)) side.add(node);
@@ -412,7 +412,7 @@ public final class Words {
         if (grouped) return join(side) + " | " + join(other);
         var deaf = new ArrayList<String>();
         cut.deafTo().forEach((node, senders) -> {
-            if (!senders.isEmpty()) deaf.add(node + " does not hear " + join(new TreeSet<>(senders)));
+            if (!senders.isEmpty()) deaf.add(join(new TreeSet<>(senders)) + " cannot reach " + node);
         });
         return String.join(", ", deaf);
     }
