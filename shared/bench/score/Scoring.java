@@ -124,11 +124,10 @@ public record Scoring(int seeds, int faultSeeds, boolean isQuick, Runnable whenO
         };
     }
 
-    /** Tries a fault as a full score would. A quick run can be too small to show a failure that the header expects. */
+    /** Tries a fault at the full rate. A quick run can be too small to show a failure that the header expects. */
     private Verdict fullVerdict(Stage stage, Nodes nodes, Fault fault) {
-        var full = new Scoring(seeds, faultSeeds, () -> {});
-        Trial trial = full.faultTrial(stage.runs().getLast(), fault);
-        return new Sampling(full.whenOneIsDone).verdict(nodes, trial, full.faultSeeds(trial.options()));
+        Trial trial = stage.runs().getLast().with(List.of("--faults", fault.word()));
+        return new Sampling(() -> {}).verdict(nodes, trial, faultSeeds);
     }
 
     /** A quick run lowers the rate and keeps the duration, so that faults last as long as in a full run. */
