@@ -5,7 +5,7 @@
 //SOURCES 6c-hardened.java
 //MAIN FirstHandNode
 
-// idea: each node tells the others what its own clients wrote, until they acknowledge it, and passes nothing on
+// idea: Direct replication without forwarding
 // source: a sketch of 6c.java, with the mistake that is near
 // passes: 6c
 // survives: partition, one-way, link, loss, duplication, reordering, spike, slow, pause, clock
