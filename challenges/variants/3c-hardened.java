@@ -1,137 +1,141 @@
-///usr/bin/env jbang "$0" "$@" ; exit $?
+///usr/bin/env true; exec "$(dirname "$0")/../../jbang" run "$0" "$@"
 //JAVA 25+
 //DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../shared/node/*.java
-//MAIN BroadcastNode
+//SOURCES parts/AntiEntropyNode.java
+//SOURCES parts/ReplicatedLog.java
+//SOURCES parts/VersionVector.java
+//SOURCES parts/IncarnationIds.java
+//MAIN MeshNode
 
-// idea: anti-entropy with version vectors
+// idea: Anti-entropy with version vectors
 // source: anti-entropy: Demers et al., 1987
 // passes: 3c
 // survives: partition, one-way, link, loss, duplication, reordering, spike, slow, pause, clock
 
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Predicate;
-import node.Node;
 import node.Request;
 import tools.jackson.databind.JsonNode;
 
 /**
- * 3c: Broadcast through partitions. Each node logs what its clients tell it, and tells every other node. Each message and each
- * answer says how long the sender's logs are, so a node knows what the others lack, and tells them until they have it: no
- * deadline, since a fault may last longer than any (anti-entropy: Demers et al., 1987).
+ * Stage 3c, hardened: broadcast by anti-entropy between all pairs of nodes.
  *
- * <p>So a link that works costs a message and an answer a value at most, and as much when all has come to rest; a link that is
- * cut costs one message every few seconds however many values wait, and one message when it is back.
+ * <p>The plain solution retries each value until it is acknowledged. This one compares version vectors instead (see
+ * {@link AntiEntropyNode} and {@link ReplicatedLog}), which adds three things:
  *
- * <p>A log belongs to one life of a node. The next life asks the others for what there is, and cares for the logs of all its
- * lives: they may have ended before all were told.
+ * <ul>
+ *   <li><b>Cheap partitions.</b> Only one request per peer is in flight, and each attempt carries everything that the
+ *       peer lacks. A broken link costs one message every few seconds, however many values are waiting.
+ *   <li><b>Restarts.</b> A restarted node gets all values back, and finishes sending those of its earlier incarnations.
+ *   <li><b>Permanent crashes.</b> If the origin of a value crashes after reaching only some peers, they pass it on.
+ * </ul>
+ *
+ * <p>A node starts an exchange only for its own clients' values, or to give a restarted peer its logs back. If every
+ * node pushed every value, each value would travel twenty times between five nodes. Other values go along for free
+ * whenever two nodes exchange anyway, so they often find a way around a broken link.
+ *
+ * <p>Limits:
+ *
+ * <ul>
+ *   <li>A value is acknowledged while only one node has it, so a crash can lose it: {@code --faults crash} fails.
+ *   <li>A value waits for the reply to the previous request, or for a timeout and a backoff if that request was lost.
+ *   <li>Logs are never truncated, and every restart adds an entry to the version vector.
+ *   <li>A node that never comes back is retried for ever, because it looks the same as a long partition.
+ * </ul>
  */
-final class BroadcastNode extends Node {
-    record Topology() implements Request<TopologyOk> {}
+final class MeshNode extends AntiEntropyNode {
+    /** What the receiver lacks. The reply has what the sender lacks, and its version vector is the acknowledgement. */
+    record Gossip(ReplicatedLog.Delta delta) implements Request<Gossip> {}
 
-    record TopologyOk() {}
+    /** The version vector in the last message from each peer. A peer that is not listed may lack anything. */
+    private final Map<String, VersionVector> acknowledged = new HashMap<>();
 
-    record Broadcast(JsonNode message) implements Request<BroadcastOk> {}
+    private final Set<String> peersBeingSynced = new HashSet<>();
 
-    record BroadcastOk() {}
-
-    record Read() implements Request<ReadOk> {}
-
-    record ReadOk(Set<JsonNode> messages) {}
-
-    /** How long the sender's logs are, and the ends that the other lacks. The answer is the same in return. */
-    record News(Map<String, Integer> lengths, Map<String, List<JsonNode>> ends) implements Request<News> {}
-
-    private final Set<JsonNode> seen = new LinkedHashSet<>();
-    private final Map<String, List<JsonNode>> logs = new HashMap<>(); // by node and life
-    private final List<JsonNode> own = new ArrayList<>(); // this node's log in this life
-    private final Map<String, Map<String, Integer>> known = new HashMap<>(); // the lengths that each peer last told
-    private final Set<String> beingTold = new HashSet<>();
-
-    BroadcastNode() {
-        whenInitialised(() -> {
-            logs.put(id() + "-" + Integer.toHexString(random().nextInt()), own);
-            peers().forEach(this::tell); // and hear what an earlier life had
+    MeshNode() {
+        // This may be a restart, so ask every peer for what it has.
+        whenInitialised(() -> peers().forEach(this::startSync));
+        on(Gossip.class, (gossip, sender) -> {
+            receiveGossip(gossip, sender);
+            return gossipFor(sender);
         });
-        on(Topology.class, m -> new TopologyOk());
-        on(Read.class, m -> new ReadOk(seen));
-        on(Broadcast.class, m -> {
-            seen.add(m.message());
-            own.add(m.message()); // also what another node has told: that one may be gone
-            peers().forEach(this::tell);
-            return new BroadcastOk();
-        });
-        on(News.class, (news, from) -> {
-            learn(from, news);
-            return newsFor(from);
-        });
-        every(Duration.ZERO, this::doubtSilence);
+        every(Duration.ZERO, this::syncAllLogsWhenIdle);
     }
 
-    /** One message at a time is under way to a peer, and the next takes along what has come since. */
-    private void tell(String peer) {
-        if (!beingTold.add(peer)) return;
+    @Override
+    void broadcast(JsonNode value) {
+        // Append even a known value: the node that sent it here may have crashed before reaching the others.
+        replica.append(value);
+        peers().forEach(this::startSync);
+    }
+
+    /** Exchanges with {@code peer} until it is owed nothing. Does nothing if such a task is already running. */
+    private void startSync(String peer) {
+        if (peersBeingSynced.contains(peer)) {
+            return;
+        }
+        peersBeingSynced.add(peer);
         go(() -> {
-            do learn(peer, retry(() -> rpc(peer, newsFor(peer))));
-            while (isBehind(peer));
-            beingTold.remove(peer);
+            do {
+                var reply = retry(() -> rpc(peer, gossipFor(peer)));
+                receiveGossip(reply, peer);
+            } while (isOwedEntries(peer));
+            peersBeingSynced.remove(peer);
         });
     }
 
-    /** Whether {@code peer} lacks something of this node's logs, or of its own earlier lives'; or may lack anything. */
-    private boolean isBehind(String peer) {
-        return lacks(peer, log -> isOf(id(), log) || isOf(peer, log));
+    private Gossip gossipFor(String peer) {
+        return new Gossip(replica.deltaSince(acknowledged.getOrDefault(peer, VersionVector.EMPTY)));
     }
 
-    private boolean lacks(String peer, Predicate<String> ofLogs) {
-        var has = known.get(peer);
-        return has == null
-                || logs.keySet().stream()
-                        .filter(ofLogs)
-                        .anyMatch(name ->
-                                has.getOrDefault(name, 0) < logs.get(name).size());
+    private void receiveGossip(Gossip gossip, String sender) {
+        replica.merge(gossip.delta());
+        var senderVersion = gossip.delta().version();
+        if (senderVersion.knowsAllLogsOf(replica.version().writtenBy(sender))) {
+            acknowledged.put(sender, senderVersion);
+        } else {
+            // The sender does not know one of its own node's incarnations. Either it has just restarted, or this is a
+            // delayed message from before a restart. In both cases its vector cannot be trusted, so ask again.
+            acknowledged.remove(sender);
+        }
+        for (var peer : peers()) {
+            if (isOwedEntries(peer)) {
+                startSync(peer);
+            }
+        }
     }
 
-    private static boolean isOf(String node, String log) {
-        return log.startsWith(node + "-");
+    /** Returns whether {@code peer} may lack entries that an incarnation of this node, or of the peer itself, wrote. */
+    private boolean isOwedEntries(String peer) {
+        var version = replica.version();
+        return mayLack(peer, version.writtenBy(id())) || mayLack(peer, version.writtenBy(peer));
     }
 
-    /** Who has told some and not all may never come back. So when nothing new has come for a while, all answer for all logs. */
-    private void doubtSilence() {
-        int had = seen.size();
-        sleep(Duration.ofSeconds(10));
-        if (seen.size() == had) for (var peer : peers()) if (lacks(peer, log -> true)) tell(peer);
+    private boolean mayLack(String peer, VersionVector version) {
+        var peerVersion = acknowledged.get(peer);
+        return peerVersion == null || peerVersion.lacksEntriesOf(version);
     }
 
-    private News newsFor(String peer) {
-        var has = known.getOrDefault(peer, Map.of());
-        var lengths = new HashMap<String, Integer>();
-        logs.forEach((name, log) -> lengths.put(name, log.size()));
-        var ends = new HashMap<>(logs);
-        ends.replaceAll((name, log) -> log.subList(Math.min(has.getOrDefault(name, 0), log.size()), log.size()));
-        return new News(lengths, ends);
-    }
-
-    private void learn(String from, News news) {
-        news.ends().forEach((name, end) -> {
-            var log = logs.computeIfAbsent(name, n -> new ArrayList<>());
-            int had = news.lengths().get(name) - end.size(); // as the teller thinks; it may have been an earlier life
-            if (had > log.size()) return;
-            end.stream().skip(log.size() - had).forEach(log::add);
-            seen.addAll(end);
-        });
-        boolean isLatestLife =
-                logs.keySet().stream().filter(name -> isOf(from, name)).allMatch(news.lengths()::containsKey);
-        if (isLatestLife) known.put(from, news.lengths());
-        else known.remove(from); // it has ended, or has yet to hear of those before it
-        peers().stream().filter(this::isBehind).forEach(this::tell);
+    /**
+     * Covers an origin that crashed for good after reaching only some peers. In a busy cluster its values go along with
+     * other exchanges, but an idle cluster has none. This costs at most two messages per ordered pair of nodes each
+     * time the cluster becomes idle.
+     */
+    private void syncAllLogsWhenIdle() {
+        int valuesBefore = replica.values().size();
+        sleep(IDLE_PERIOD);
+        if (replica.values().size() > valuesBefore) {
+            return;
+        }
+        for (var peer : peers()) {
+            if (mayLack(peer, replica.version())) {
+                startSync(peer);
+            }
+        }
     }
 
     void main() {

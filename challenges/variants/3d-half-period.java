@@ -3,22 +3,28 @@
 //DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../shared/node/*.java
 //SOURCES 3d-hardened.java
+//SOURCES parts/StarNode.java
+//SOURCES parts/HubElection.java
+//SOURCES parts/AntiEntropyNode.java
+//SOURCES parts/ReplicatedLog.java
+//SOURCES parts/VersionVector.java
+//SOURCES parts/IncarnationIds.java
 //MAIN QuickNode
 
-// idea: the answer with less than half of its period
-// source: a sketch of 3d.java, for half of the latency that 3d allows
+// idea: Hardened star, 150 ms batch interval
+// source: 3d-hardened.java, for half of the latency that 3d allows
 // passes: 3d
 // survives: partition, one-way, link, loss, duplication, reordering, spike, slow, pause, clock
 
 import java.time.Duration;
 
 /**
- * 3d.java with one number changed. A value waits for the hub half as long, and everybody is told more than twice as often: that
- * is the whole trade, and the reason for a hub that has a period at all.
+ * 3d-hardened.java with a shorter batch interval. A value waits at the hub less than half as long, and the hub sends
+ * more than twice as many batches. The interval trades messages for latency.
  */
-final class QuickNode extends BroadcastNode {
+final class QuickNode extends EagerLeavesNode {
     QuickNode() {
-        period = Duration.ofMillis(150);
+        super(Duration.ofMillis(150));
     }
 
     @Override

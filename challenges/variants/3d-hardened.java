@@ -1,146 +1,101 @@
-///usr/bin/env jbang "$0" "$@" ; exit $?
+///usr/bin/env true; exec "$(dirname "$0")/../../jbang" run "$0" "$@"
 //JAVA 25+
 //DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../shared/node/*.java
-//MAIN BroadcastNode
+//SOURCES parts/StarNode.java
+//SOURCES parts/HubElection.java
+//SOURCES parts/AntiEntropyNode.java
+//SOURCES parts/ReplicatedLog.java
+//SOURCES parts/VersionVector.java
+//SOURCES parts/IncarnationIds.java
+//MAIN EagerLeavesNode
 
-// idea: star with hub failover and anti-entropy
+// idea: Star with hub failover and anti-entropy
 // source: anti-entropy: Demers et al., 1987
 // passes: 3d
 // survives: partition, one-way, link, loss, duplication, reordering, spike, slow, pause, clock
 
 import java.time.Duration;
-import java.util.*;
-import node.*;
-import tools.jackson.databind.JsonNode;
 
 /**
- * 3d: Broadcast with few messages. Each node tells a hub at once what its clients tell it, and the hub tells everybody, at most
- * once a period. Where the hub does not answer two nodes in time, the second takes its place, and all follow who hear of it.
+ * Stage 3d, hardened: a star that needs no acknowledgement messages and survives the loss of its hub.
  *
- * <p>Each node logs what its clients tell it, so the lengths of all logs say what a node has (a version vector). Every message
- * carries them, and is an acknowledgement too. A node cares that its hub has all it has, and a hub that everybody has: who does
- * not show it in time is asked, and both give what the other lacks (anti-entropy: Demers et al., 1987).
+ * <p>As in the plain solution, a leaf forwards each value to the hub at once, and the hub sends each leaf at most one
+ * batch per interval. This file contains only that schedule. {@link StarNode} adds the rest:
+ *
+ * <ul>
+ *   <li><b>Half the messages.</b> The version vector in each message acknowledges the earlier ones, so nodes do not
+ *       reply.
+ *   <li><b>Failover.</b> The plain solution delivers nothing while its hub is unreachable. Here another node takes
+ *       over.
+ *   <li><b>Restarts.</b> A restarted node gets all values back.
+ * </ul>
+ *
+ * <p>Every value is on its way to a second node before its client gets the reply, so a single crash loses nothing.
+ *
+ * <p>Limits, in addition to those of {@link StarNode}:
+ *
+ * <ul>
+ *   <li>Two crashes can lose a value. A value that was sent to a dead hub exists only on its leaf until the leaf
+ *       notices.
+ *   <li>A partitioned node still acknowledges values, and loses them if it crashes before the partition heals. No
+ *       solution that replies at once can avoid this.
+ * </ul>
  */
-class BroadcastNode extends Node {
-    record Topology() implements Request<TopologyOk> {}
+class EagerLeavesNode extends StarNode {
+    /** A value waits half of this on average. It leaves a margin to the 600 ms limit for hops that take longer. */
+    private static final Duration BATCH_INTERVAL = Duration.ofMillis(350);
 
-    record TopologyOk() {}
+    private static final Duration CHECK_INTERVAL = Duration.ofSeconds(2);
 
-    record Broadcast(JsonNode message) implements Request<BroadcastOk> {}
+    private final Duration batchInterval;
 
-    record BroadcastOk() {}
+    /** Whether this node sent a batch as the hub less than one interval ago. */
+    private boolean isWaitingForNextBatch;
 
-    record Read() implements Request<ReadOk> {}
-
-    record ReadOk(Set<JsonNode> messages) {}
-
-    /** How long the teller's logs are, and the ends that its hearer lacks. Told, or asked for: then the hearer answers alike. */
-    record News(Map<String, Integer> lengths, Map<String, List<JsonNode>> ends) implements Notice, Request<News> {}
-
-    record AskFor(String peer) implements Notice {} // whom one cannot reach, another may
-
-    private final Set<JsonNode> seen = new LinkedHashSet<>();
-    private final Map<String, List<JsonNode>> logs = new HashMap<>(); // by node and life
-    private final Map<String, Map<String, Integer>> known = new HashMap<>(); // the lengths that each peer last told
-    private final List<JsonNode> own = new ArrayList<>(); // this node's log in this life
-    private int view; // says who the hub is; the greatest wins
-    private boolean telling; // as the hub it has told all, and its next turn is to come
-
-    BroadcastNode() {
-        whenInitialised(() -> logs.put(id() + "-" + Integer.toHexString(random().nextInt()), own));
-        on(Topology.class, m -> new TopologyOk());
-        on(Read.class, m -> new ReadOk(seen));
-        on(Broadcast.class, m -> {
-            if (seen.add(m.message()) && own.add(m.message())) spread(); // then answer
-            return new BroadcastOk();
-        });
-        on(News.class, (news, from) -> {
-            learn(from, news);
-            return newsFor(from);
-        });
-        on(AskFor.class, (m, from) -> {
-            boolean isSilent = ask(from, true) & !ask(m.peer(), true); // both are asked; two silent: a slow network?
-            if (isSilent && hub(view).equals(m.peer())) while (!hub(view).equals(id())) view++; // two asked in vain
-        });
-        atMostEvery(Duration.ofSeconds(2), () -> go(() -> check(lengths()))); // on a slow network they overlap
-        every(Duration.ZERO, () -> doubtSilence(lengths()));
+    EagerLeavesNode() {
+        this(BATCH_INTERVAL);
     }
 
-    private String hub(int view) {
-        return nodes().get(Math.floorMod(view, nodes().size()));
+    EagerLeavesNode(Duration batchInterval) {
+        this.batchInterval = batchInterval;
+        atMostEvery(CHECK_INTERVAL, () -> startCheck(Duration.ZERO));
     }
 
-    private Map<String, Integer> lengths() {
-        var lengths = new HashMap<>(Map.of("view", view)); // it grows, and is compared, like a log
-        logs.forEach((name, log) -> lengths.put(name, log.size()));
-        return lengths;
+    @Override
+    void onClientValue() {
+        forward();
     }
 
-    private News newsFor(String peer) {
-        var has = known.getOrDefault(peer, known.getOrDefault(hub(view), Map.of())); // or what the hub has, we guess
-        var ends = new HashMap<>(logs);
-        ends.keySet().removeIf(n -> has.getOrDefault(n, -1) >= logs.get(n).size());
-        ends.replaceAll((name, log) -> log.subList(has.getOrDefault(name, 0), log.size()));
-        return new News(lengths(), ends);
-    }
-
-    private void learn(String from, News news) {
-        known.put(from, news.lengths());
-        view = Math.max(view, news.lengths().get("view"));
-        int before = seen.size();
-        news.ends().forEach((name, end) -> {
-            var log = logs.computeIfAbsent(name, n -> new ArrayList<>());
-            int had = news.lengths().get(name) - end.size(); // as the teller thinks; it may have been an earlier life
-            if (had > log.size()) return;
-            end.stream().skip(log.size() - had).forEach(log::add);
-            seen.addAll(end);
-        });
-        if (seen.size() > before && !from.equals(hub(view)) && !telling) go(this::spread);
-        if (isBehind(lengths(), news.lengths())) go(() -> ask(from, false)); // for what an earlier life had
-    }
-
-    Duration period = Duration.ofMillis(350); // a value waits half of it in the mean; a variant has another one
-
-    private void spread() {
-        boolean isHub = hub(view).equals(id());
-        var next = hub(isHub ? view + 1 : view); // who hears at once: the hub, and from the hub the next node
-        for (var peer : peers()) if (peer.equals(next) || isHub && !telling) send(peer, newsFor(peer));
-        if (!isHub || telling) return;
-        var told = lengths();
-        telling = true;
-        after(period, () -> {
-            telling = false;
-            if (!told.equals(lengths())) spread();
-        });
-    }
-
-    private void check(Map<String, Integer> had) { // who has not shown after a while that it has this is asked
-        var timeout = hub(view).equals(id()) ? medianTimeout(News.class) : timeout(hub(view), News.class);
-        sleep(Duration.ofMillis(Math.min(timeout.toMillis(), 5_000))); // better to ask in vain than to repair late
-        for (var peer : hub(view).equals(id()) ? peers() : List.of(hub(view)))
-            if (isBehind(known.getOrDefault(peer, Map.of()), had)) go(() -> ask(peer, false));
-    }
-
-    private static boolean isBehind(Map<String, Integer> one, Map<String, Integer> other) {
-        return other.keySet().stream().anyMatch(log -> one.getOrDefault(log, -1) < other.get(log));
-    }
-
-    private void doubtSilence(Map<String, Integer> had) { // a hub that has died while telling all is silent too
-        sleep(Duration.ofSeconds(10));
-        var next = hub(nodes().indexOf(id()) + (hub(view - 1).equals(id()) ? 2 : 1)); // in the ring of the leaves
-        if (had.equals(lengths()) && !next.equals(id()) && !had.equals(known.get(next))) ask(next, false);
-        else if (!had.equals(lengths()) && !hub(view).equals(id())) known.remove(next); // it has heard the hub since
-    }
-
-    private boolean ask(String peer, boolean isForAnother) { // whether it answers
-        try { // measured by its own answers, a hub could get ever slower
-            learn(peer, rpc(peer, newsFor(peer), timeoutOfOthers(hub(view), News.class)));
-            return true;
-        } catch (RpcError e) {
-            if (!isForAnother) send(peers().get(random().nextInt(peers().size())), new AskFor(peer));
-            return false;
+    @Override
+    void onValuesToForward(Timing unused) {
+        if (!isWaitingForNextBatch) {
+            go(this::forward);
         }
+    }
+
+    private void forward() {
+        if (!election.isHub()) {
+            sendGossip(election.hub());
+        } else if (!isWaitingForNextBatch) {
+            sendBatch();
+        } else if (!peers().isEmpty()) {
+            // Until the next batch, only the hub would have its own client's value. Give one leaf a backup copy.
+            sendGossip(election.nextLeaf());
+        }
+    }
+
+    /** Sends a batch now, and another after the interval if anything has changed by then. An idle hub sends nothing. */
+    private void sendBatch() {
+        peers().forEach(this::sendGossip);
+        var sent = digest();
+        isWaitingForNextBatch = true;
+        after(batchInterval, () -> {
+            isWaitingForNextBatch = false;
+            if (!digest().equals(sent)) {
+                forward();
+            }
+        });
     }
 
     void main() {

@@ -3,24 +3,36 @@
 //DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../shared/node/*.java
 //SOURCES 3e-hardened.java
+//SOURCES parts/StarNode.java
+//SOURCES parts/HubElection.java
+//SOURCES parts/AntiEntropyNode.java
+//SOURCES parts/ReplicatedLog.java
+//SOURCES parts/VersionVector.java
+//SOURCES parts/IncarnationIds.java
 //MAIN TurnsNode
 
-// idea: the answer, with leaves that wait as well, each until shortly before the hub's turn
-// source: 3e.java, with a shorter period
+// idea: Hardened star with synchronised leaf batches
+// source: 3e-hardened.java, with a shorter interval
 // passes: 3d
 // survives: partition, one-way, link, loss, duplication, reordering, spike, slow, pause, clock
 
+import java.time.Duration;
+
 /**
- * 3e.java in the time that 3d allows. What a leaf tells reaches the hub just before this one speaks, so a value waits a period in
- * all and not one at either end. It saves the messages of those leaves that were told nothing in a period; at two values a
- * second these are some in each. The price is 3e's: a leaf that misses its turn keeps values waiting, or makes the hub speak
- * before time.
+ * 3e-hardened.java within the latency that 3d allows. A leaf's batch reaches the hub just before the hub sends its own,
+ * so a value waits one interval in total. A leaf saves a message whenever two of its values fall into the same
+ * interval. The price is a small margin: a leaf that misses a round delays its values or makes the hub send an extra
+ * batch.
  */
-final class TurnsNode extends BroadcastNode {
+final class TurnsNode extends BatchingLeavesNode {
+    /** The limit of 600 ms, less one hop and a margin. */
+    private static final Duration BATCH_INTERVAL = Duration.ofMillis(450);
+
+    private static final Duration LEAD_TIME = Duration.ofMillis(15);
+    private static final Duration MAX_EXTRA_WAIT = Duration.ofMillis(30);
+
     TurnsNode() {
-        periodMillis = 450; // 600 less a hop, and a margin
-        leadMillis = 15; // hardly any delay
-        delayMillis = 30;
+        super(BATCH_INTERVAL, LEAD_TIME, MAX_EXTRA_WAIT);
     }
 
     @Override

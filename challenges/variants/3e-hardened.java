@@ -1,150 +1,164 @@
-///usr/bin/env jbang "$0" "$@" ; exit $?
+///usr/bin/env true; exec "$(dirname "$0")/../../jbang" run "$0" "$@"
 //JAVA 25+
 //DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../shared/node/*.java
-//MAIN BroadcastNode
+//SOURCES parts/StarNode.java
+//SOURCES parts/HubElection.java
+//SOURCES parts/AntiEntropyNode.java
+//SOURCES parts/ReplicatedLog.java
+//SOURCES parts/VersionVector.java
+//SOURCES parts/IncarnationIds.java
+//MAIN BatchingLeavesNode
 
-// idea: star with failover and synchronised leaf batches
+// idea: Star with failover and synchronised leaf batches
 // source: 3d-hardened.java, with batching at the leaves
 // passes: 3e
 // survives: partition, one-way, link, loss, duplication, reordering, spike, slow, pause, clock
 
 import java.time.Duration;
-import java.util.*;
-import node.*;
-import tools.jackson.databind.JsonNode;
+import java.util.HashMap;
+import java.util.Map;
 
 /**
- * 3e: Broadcast with fewer messages still: 3d with a longer period, which the leaves keep too. Each speaks shortly before
- * the hub's turn. Until then a value is in one memory, and a crash loses it though it was acknowledged.
+ * Stage 3e, hardened: the star of 3d-hardened.java, with leaves that batch in step with the hub.
+ *
+ * <p>{@link StarNode} provides acknowledgement by version vector, repair, failover and recovery after a restart. This
+ * file contains only the schedule.
+ *
+ * <p>In the plain solution a value waits twice, first for its leaf's batch and then for the hub's, so both intervals
+ * must be short. Here the hub works in <i>rounds</i>, with one batch at the start of each, and every leaf sends its
+ * batch so that it arrives just before a round starts. A value then waits about one interval in total, so the interval
+ * can be much longer.
+ *
+ * <p>This needs neither synchronised clocks nor a known latency. Suppose that a leaf sends a message when its clock
+ * shows 5000, and the hub receives it when the hub's clock shows 800. The offset of 4200 includes both the clock
+ * difference and the travel time. If the hub's round starts at 1000, the hub tells the leaf 5200: a message sent at
+ * that time on the leaf's clock arrives exactly as the round starts. The leaf counts whole intervals from there.
+ *
+ * <p>Limits, in addition to those of {@link StarNode}: an acknowledged value exists only on its leaf for up to one
+ * interval, so a single crash can lose it. 3e-told-at-once.java avoids that at the price of one message per value.
  */
-class BroadcastNode extends Node {
-    record Topology() implements Request<TopologyOk> {}
+class BatchingLeavesNode extends StarNode {
+    /**
+     * A value waits half of this on average and then travels two hops. The median latency must stay below one second.
+     */
+    private static final Duration BATCH_INTERVAL = Duration.ofMillis(1200);
 
-    record TopologyOk() {}
+    /** How long before a round a leaf's batch should arrive, in case the network is slower than last time. */
+    private static final Duration LEAD_TIME = Duration.ofMillis(200);
 
-    record Broadcast(JsonNode message) implements Request<BroadcastOk> {}
+    /** How much longer than one interval a value may wait before the hub sends an extra batch for it. */
+    private static final Duration MAX_EXTRA_WAIT = Duration.ofMillis(400);
 
-    record BroadcastOk() {}
+    private static final Duration CHECK_INTERVAL = Duration.ofMillis(1200);
 
-    record Read() implements Request<ReadOk> {}
+    /** If the last known round is this many intervals ago, the hub is idle and a leaf has no round to wait for. */
+    private static final int ROUNDS_UNTIL_IDLE = 4;
 
-    record ReadOk(Set<JsonNode> messages) {}
+    /** A round start so long ago that a node with this value sends at once. */
+    private static final long NO_ROUND = 0;
 
-    /** As in 3d; how long the oldest has waited; and a leaf's clock, or by it when to set out for the hub's turn (0: now). */
-    record News(Map<String, Integer> lengths, Map<String, List<JsonNode>> ends, long waitedMillis, long clockMillis)
-            implements Notice, Request<News> {}
+    private static final long NEVER = Long.MAX_VALUE;
 
-    record AskFor(String peer) implements Notice {} // whom one cannot reach, another may
+    private final long intervalMillis;
+    private final long leadMillis;
+    private final long maxExtraWaitMillis;
 
-    private final Set<JsonNode> seen = new LinkedHashSet<>();
-    private final Map<String, List<JsonNode>> logs = new HashMap<>(); // by node and life
-    private final Map<String, Map<String, Integer>> known = new HashMap<>(); // the lengths that each peer last told
-    private final Map<String, Long> aheadMillis = new HashMap<>(); // each peer's clock at its last word, less ours then
-    private final List<JsonNode> own = new ArrayList<>(); // this node's log in this life
-    private int view; // says who the hub is; the greatest wins
+    /** For each peer, the clock in its last message minus this node's clock when that message arrived. */
+    private final Map<String, Long> clockOffsets = new HashMap<>();
 
-    BroadcastNode() {
-        whenInitialised(() -> logs.put(id() + "-" + Integer.toHexString(random().nextInt()), own));
-        on(Topology.class, m -> new TopologyOk());
-        on(Read.class, m -> new ReadOk(seen));
-        on(Broadcast.class, m -> {
-            if (seen.add(m.message()) && own.add(m.message())) go(() -> spread(0));
-            return new BroadcastOk();
-        });
-        on(News.class, (news, from) -> {
-            learn(from, news);
-            return newsFor(from);
-        });
-        on(AskFor.class, (m, from) -> {
-            boolean isSilent = ask(from, true) & !ask(m.peer(), true); // both are asked; two silent: a slow network?
-            if (isSilent && hub(view).equals(m.peer())) while (!hub(view).equals(id())) view++; // two asked in vain
-        });
-        every(Duration.ofMillis(periodMillis), () -> go(() -> check(lengths()))); // they overlap
-        every(Duration.ZERO, () -> doubtSilence(lengths()));
+    /** On the hub, when its latest round started. On a leaf, when a message had to leave to arrive at that moment. */
+    private long roundStartMillis = NO_ROUND;
+
+    /** When the oldest unsent value started to wait, here or on the node that it came from. */
+    private long waitingSinceMillis = NEVER;
+
+    private long nextBatchMillis = NEVER;
+
+    BatchingLeavesNode() {
+        this(BATCH_INTERVAL, LEAD_TIME, MAX_EXTRA_WAIT);
     }
 
-    private String hub(int view) {
-        return nodes().get(Math.floorMod(view, nodes().size()));
+    BatchingLeavesNode(Duration batchInterval, Duration leadTime, Duration maxExtraWait) {
+        intervalMillis = batchInterval.toMillis();
+        leadMillis = leadTime.toMillis();
+        maxExtraWaitMillis = maxExtraWait.toMillis();
+        // A value can wait for one batch on the way out, and its acknowledgement for another on the way back.
+        every(CHECK_INTERVAL, () -> startCheck(batchInterval.multipliedBy(2)));
     }
 
-    private Map<String, Integer> lengths() {
-        var lengths = new HashMap<>(Map.of("view", view)); // it grows, and is compared, like a log
-        logs.forEach((name, log) -> lengths.put(name, log.size()));
-        return lengths;
+    @Override
+    void onClientValue() {
+        scheduleBatch(0);
     }
 
-    private News newsFor(String peer) {
-        var has = known.getOrDefault(peer, known.getOrDefault(hub(view), Map.of())); // or what the hub has, we guess
-        var ends = new HashMap<>(logs);
-        ends.replaceAll((name, log) -> log.subList(Math.min(has.getOrDefault(name, 0), log.size()), log.size()));
-        long now = now().toEpochMilli();
-        long clock = hub(view).equals(id()) ? turnMillis + aheadMillis.getOrDefault(peer, -turnMillis) : now;
-        return new News(lengths(), ends, Math.max(0, now - oldestMillis), clock);
+    @Override
+    void onValuesToForward(Timing timing) {
+        scheduleBatch(timing.waitedMillis());
     }
 
-    private void learn(String from, News news) {
-        known.put(from, news.lengths());
-        view = Math.max(view, news.lengths().get("view"));
-        int before = seen.size();
-        news.ends().forEach((name, end) -> {
-            var log = logs.computeIfAbsent(name, n -> new ArrayList<>());
-            int had = news.lengths().get(name) - end.size(); // as the teller thinks; it may have been an earlier life
-            if (had > log.size()) return;
-            end.stream().skip(log.size() - had).forEach(log::add);
-            seen.addAll(end);
-        });
-        if (from.equals(hub(view))) turnMillis = news.clockMillis();
-        else aheadMillis.put(from, news.clockMillis() - now().toEpochMilli());
-        if (seen.size() > before && !from.equals(hub(view))) go(() -> spread(news.waitedMillis()));
+    @Override
+    Timing timingFor(String peer) {
+        long nowMillis = now().toEpochMilli();
+        long waitedMillis = waitingSinceMillis == NEVER ? 0 : Math.max(0, nowMillis - waitingSinceMillis);
+        return new Timing(waitedMillis, election.isHub() ? roundStartOnClockOf(peer) : nowMillis);
     }
 
-    long periodMillis = 1200; // a value waits half of it in the mean, then travels two hops; a variant has another one
-    long leadMillis = 200; // by which a leaf's word is there before the hub's turn, if it is not late
-    long delayMillis = 400; // by which a value may miss its turn; then the hub tells it before time
-    private long turnMillis; // the hub's last one, or when to set out for it; what it tells before time is none
-    private long oldestMillis = Long.MAX_VALUE, dueMillis = Long.MAX_VALUE; // when the oldest here came, and is told
-
-    private void spread(long waitedMillis) {
-        long now = now().toEpochMilli(), passedMillis = now - turnMillis;
-        long waitMillis = hub(view).equals(id())
-                ? Math.min(periodMillis - passedMillis, periodMillis + delayMillis - waitedMillis)
-                : passedMillis < 4 * periodMillis ? Math.floorMod(-leadMillis - passedMillis, periodMillis) : 0;
-        oldestMillis = Math.min(oldestMillis, now - waitedMillis);
-        long due = now + Math.max(0, waitMillis);
-        if (due >= dueMillis) return;
-        dueMillis = due;
-        sleep(Duration.ofMillis(due - now));
-        if (due != dueMillis) return; // it has been told
-        if (hub(view).equals(id()) && Math.abs(due - turnMillis) >= periodMillis) turnMillis = due;
-        for (var peer : peers()) if (peer.equals(hub(view)) || hub(view).equals(id())) send(peer, newsFor(peer));
-        oldestMillis = dueMillis = Long.MAX_VALUE;
+    private long roundStartOnClockOf(String leaf) {
+        return clockOffsets.containsKey(leaf) ? roundStartMillis + clockOffsets.get(leaf) : NO_ROUND;
     }
 
-    private void check(Map<String, Integer> had) {
-        var timeout = hub(view).equals(id()) ? medianTimeout(News.class) : timeout(hub(view), News.class);
-        sleep(Duration.ofMillis(Math.min(timeout.toMillis(), 5_000) + 2 * periodMillis));
-        for (var peer : hub(view).equals(id()) ? peers() : List.of(hub(view))) {
-            var has = known.getOrDefault(peer, Map.of());
-            if (had.keySet().stream().anyMatch(l -> has.getOrDefault(l, -1) < had.get(l))) go(() -> ask(peer, false));
+    @Override
+    void onTiming(Timing timing, String sender) {
+        if (sender.equals(election.hub())) {
+            roundStartMillis = timing.clockMillis();
+        } else {
+            clockOffsets.put(sender, timing.clockMillis() - now().toEpochMilli());
         }
     }
 
-    private void doubtSilence(Map<String, Integer> had) { // a hub that has died while telling all is silent too
-        sleep(Duration.ofSeconds(10));
-        var next = hub(nodes().indexOf(id()) + (hub(view - 1).equals(id()) ? 2 : 1)); // in the ring of the leaves
-        if (had.equals(lengths()) && !next.equals(id()) && !had.equals(known.get(next))) ask(next, false);
-        else if (!had.equals(lengths()) && !hub(view).equals(id())) known.remove(next); // it has heard the hub since
+    /** Makes sure that a batch leaves in time for a value that has already waited {@code waitedMillis} elsewhere. */
+    private void scheduleBatch(long waitedMillis) {
+        long nowMillis = now().toEpochMilli();
+        waitingSinceMillis = Math.min(waitingSinceMillis, nowMillis - waitedMillis);
+        long sinceRoundMillis = nowMillis - roundStartMillis;
+        long delayMillis = election.isHub() ? hubDelay(sinceRoundMillis, waitedMillis) : leafDelay(sinceRoundMillis);
+        long dueMillis = nowMillis + delayMillis;
+        if (dueMillis < nextBatchMillis) {
+            nextBatchMillis = dueMillis;
+            after(Duration.ofMillis(delayMillis), () -> sendBatch(dueMillis));
+        }
     }
 
-    private boolean ask(String peer, boolean isForAnother) { // whether it answers
-        try { // measured by its own answers, a hub could get ever slower
-            learn(peer, rpc(peer, newsFor(peer), timeoutOfOthers(hub(view), News.class)));
-            return true;
-        } catch (RpcError e) {
-            if (!isForAnother) send(peers().get(random().nextInt(peers().size())), new AskFor(peer));
-            return false;
+    /** The hub waits for the next round, unless the value has just missed a round and would wait too long. */
+    private long hubDelay(long sinceRoundMillis, long waitedMillis) {
+        long untilNextRound = intervalMillis - sinceRoundMillis;
+        long untilOverdue = intervalMillis + maxExtraWaitMillis - waitedMillis;
+        return Math.max(0, Math.min(untilNextRound, untilOverdue));
+    }
+
+    /** A leaf waits until the lead time before the next round that it can still reach. */
+    private long leafDelay(long sinceRoundMillis) {
+        if (sinceRoundMillis >= ROUNDS_UNTIL_IDLE * intervalMillis) {
+            return 0;
         }
+        return Math.floorMod(intervalMillis - leadMillis - sinceRoundMillis, intervalMillis);
+    }
+
+    private void sendBatch(long dueMillis) {
+        if (dueMillis != nextBatchMillis) {
+            return; // An earlier batch has replaced this one.
+        }
+        // An extra batch must not start a round. If it did, the leaves would miss the shifted round and cause another
+        // extra batch, and one slow second could break the rhythm for good: a metastable failure. The difference is
+        // absolute because the wall clock can jump backwards.
+        boolean startsRound = election.isHub() && Math.abs(dueMillis - roundStartMillis) >= intervalMillis;
+        if (startsRound) {
+            roundStartMillis = dueMillis;
+        }
+        neighbours().forEach(this::sendGossip);
+        waitingSinceMillis = NEVER;
+        nextBatchMillis = NEVER;
     }
 
     void main() {

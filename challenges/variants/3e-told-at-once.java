@@ -3,23 +3,30 @@
 //DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../shared/node/*.java
 //SOURCES 3d-hardened.java
+//SOURCES parts/StarNode.java
+//SOURCES parts/HubElection.java
+//SOURCES parts/AntiEntropyNode.java
+//SOURCES parts/ReplicatedLog.java
+//SOURCES parts/VersionVector.java
+//SOURCES parts/IncarnationIds.java
 //MAIN ToldAtOnceNode
 
-// idea: leaves tell a hub at once, and only the hub waits
-// source: 3d.java, with a longer period
+// idea: Hardened star, batching only at the hub
+// source: 3d-hardened.java, with a longer interval
 // passes: 3e
 // survives: partition, one-way, link, loss, duplication, reordering, spike, slow, pause, clock
 
 import java.time.Duration;
 
 /**
- * 3d.java in the time that 3e allows. 3e.java lets a value wait where it was told, for others to go with; a crash in that time
- * loses it. Here it goes to a second node at once, as in 3d, so one crash loses none. That is a message a value, or half a
- * message an operation, before anybody else has heard of it: who answers at once and is to survive a crash pays no less.
+ * 3d-hardened.java with the batch interval that 3e allows. In 3e-hardened.java a value waits on its leaf for a batch,
+ * and a crash during that time loses it. Here it goes to a second node at once, so a single crash loses nothing. That
+ * costs one message per value, or half a message per operation, before any other leaf has it. No solution that replies
+ * at once and survives a crash can pay less.
  */
-final class ToldAtOnceNode extends BroadcastNode {
+final class ToldAtOnceNode extends EagerLeavesNode {
     ToldAtOnceNode() {
-        period = Duration.ofMillis(1600);
+        super(Duration.ofMillis(1600));
     }
 
     @Override

@@ -1,141 +1,115 @@
-///usr/bin/env jbang "$0" "$@" ; exit $?
+///usr/bin/env true; exec "$(dirname "$0")/../../jbang" run "$0" "$@"
 //JAVA 25+
 //DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../shared/node/*.java
 //SOURCES ../../shared/kv/*.java
-//MAIN CounterNode
+//SOURCES parts/DurableCount.java
+//SOURCES parts/GroupCommit.java
+//SOURCES parts/GCounter.java
+//SOURCES parts/CounterNode.java
+//MAIN GossipCounterNode
 
 // idea: G-counter with group commit and gossip
-// source: 4.java, with fewer messages and reads that never wait
+// source: the G-counter of Shapiro et al., 2011; group commit: DeWitt et al., 1984
 // passes: 4
 // survives: partition, one-way, link, loss, duplication, reordering, service-timeout, spike, slow, pause, crash, clock
 
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
-import kv.Kv;
-import node.Loop;
-import node.Node;
 import node.Request;
 import node.RpcError;
 
 /**
- * 4: A counter on seq-kv. Each node keeps the sum of its own adds there, under its own name. Nobody else writes it, so no add is
- * lost to another. An add is acknowledged when seq-kv has it; those that come meanwhile go together in the next write.
+ * Stage 4, hardened: a G-counter that is stored in seq-kv and spread by gossip.
  *
- * <p>Nobody reads another's sum there, since seq-kv may show an old one for ever. Nodes tell each other. Of two sums of a node
- * the greater one counts, so a message may come late or twice. A read is answered at once from what the node knows, whoever is
- * cut off, and a node that starts anew finds its own sum under its name. That is why this is the answer, and not the cheaper
- * variants/4-in-memory.java, which forgets what it has acknowledged when it crashes.
+ * <p>As in the plain solution, each node keeps the sum of its own adds under its own key, acknowledges an add once
+ * seq-kv has it, and answers reads from a local copy of all counts. This solution adds:
+ *
+ * <ul>
+ *   <li><b>Group commit.</b> Adds that arrive during a write share the next one, so a node's throughput is not limited
+ *       to one add per round trip (see {@link GroupCommit} and {@link DurableCount}).
+ *   <li><b>Gossip.</b> A node never reads another node's key, which seq-kv may show stale for ever. Instead it
+ *       exchanges counts with one peer per interval, in rotation, and passes on what it has learned. The cost per node
+ *       does not grow with the cluster, and an idle cluster sends nothing.
+ * </ul>
+ *
+ * <p>Limits:
+ *
+ * <ul>
+ *   <li>A read can miss other nodes' adds from the last few intervals, and from the other side of a partition.
+ *   <li>A restarted node serves reads at once. They are too low, even 0, until it has read its key and heard from a
+ *       peer.
+ *   <li>Adds that a crashed node had not yet gossiped are safe in seq-kv, but no read shows them until that node
+ *       restarts.
+ *   <li>Deltas must not be negative, because counts merge by maximum. 4-pn-counter.java can subtract.
+ * </ul>
  */
-class CounterNode extends Node {
-    /** A node tells one other in that time: the longer, the fewer messages, and the older the sums that a client reads. */
-    private static final Duration PERIOD = Duration.ofSeconds(1);
+final class GossipCounterNode extends CounterNode {
+    /** A longer interval means fewer messages and staler reads. */
+    private static final Duration GOSSIP_INTERVAL = Duration.ofSeconds(1);
 
-    record Add(long delta) implements Request<AddOk> {}
+    /** All counts that the sender knows, by node id. The reply has all that the receiver knows. */
+    record Gossip(Map<String, Long> counts) implements Request<Gossip> {}
 
-    record AddOk() {}
+    private final DurableCount ownCount = new DurableCount(this);
+    private final GCounter counter = new GCounter();
 
-    record Read() implements Request<ReadOk> {}
+    /** The counts in the last message from each peer. */
+    private final Map<String, Map<String, Long>> peerCounts = new HashMap<>();
 
-    record ReadOk(long value) {}
+    /** How far ahead in the ring of all nodes the next gossip partner is. */
+    private int partnerDistance = 1;
 
-    /** What a node knows. The answer is the same of the other one. */
-    record Sums(Map<String, Long> byNode) implements Request<Sums> {}
-
-    /**
-     * One node's sum in seq-kv.
-     *
-     * @param write the name of the write that left it. No two are equal, so a compare-and-set that comes late or twice finds
-     *     another value than it expects, and does nothing
-     */
-    record Share(long sum, String write) {}
-
-    final Kv<Share> kv = new Kv<>(this, Kv.SEQ, Share.class);
-    final Map<String, Long> sums = new TreeMap<>(); // by node, as far as seq-kv has them
-    private final Map<String, Map<String, Long>> known = new HashMap<>(); // the sums that each peer last told
-    private Share own = new Share(0, "none");
-    private long notStored; // the sum of the adds that wait
-    private List<Loop.Await<Void>> waiting = new ArrayList<>();
-    private boolean storing;
-    private int distance = 1; // in the ring of all nodes, to the one that is told next
-
-    CounterNode() {
-        on(Add.class, m -> {
-            notStored += m.delta();
-            if (m.delta() != 0) store();
-            return new AddOk();
-        });
-        on(Read.class, m -> new ReadOk(value()));
-        on(Sums.class, (m, from) -> {
-            learn(from, m);
-            return new Sums(sums);
+    GossipCounterNode() {
+        on(Gossip.class, (gossip, sender) -> {
+            receiveGossip(gossip, sender);
+            return new Gossip(counter.counts());
         });
         whenInitialised(() -> {
-            known.put(id(), sums); // a node alone is its own next
-            go(this::store); // of nothing: it finds what an earlier life has stored
-            every(PERIOD, () -> go(() -> tell(next())));
+            go(() -> store(0)); // This finds the count that an earlier incarnation has left.
+            if (!peers().isEmpty()) {
+                // Each exchange is a task of its own, so that an unreachable peer does not delay the next one.
+                every(GOSSIP_INTERVAL, () -> go(this::gossipWithNextPeer));
+            }
         });
     }
 
-    /** What a client reads; a variant asks the store first. */
+    @Override
+    void add(long delta) {
+        if (delta != 0) {
+            store(delta);
+        }
+    }
+
+    @Override
     long value() {
-        return sums.values().stream().mapToLong(Long::longValue).sum();
+        return counter.value();
     }
 
-    /** Returns when all adds so far are in seq-kv. */
-    void store() {
-        Loop.Await<Void> stored = promise();
-        waiting.add(stored);
-        if (!storing) go(this::storeAll);
-        storing = true;
-        stored.get();
+    private void store(long delta) {
+        ownCount.add(delta);
+        counter.merge(id(), ownCount.count());
     }
 
-    private void storeAll() {
-        while (!waiting.isEmpty()) {
-            var group = waiting;
-            waiting = new ArrayList<>();
-            long delta = notStored;
-            var write = Long.toHexString(random().nextLong()) + Long.toHexString(random().nextLong());
-            own = retry(() -> tryToStore(delta, write));
-            notStored -= delta;
-            sums.put(id(), own.sum());
-            group.forEach(stored -> stored.complete(null));
+    private void gossipWithNextPeer() {
+        var peer = nodes().get((nodes().indexOf(id()) + partnerDistance) % nodes().size());
+        partnerDistance = partnerDistance < peers().size() ? partnerDistance + 1 : 1;
+        var counts = counter.counts();
+        if (counts.equals(peerCounts.get(peer))) {
+            return;
         }
-        storing = false;
-    }
-
-    private Share tryToStore(long delta, String write) {
-        var next = new Share(own.sum() + delta, write);
-        if (kv.casOrCreate(id(), own, next)) return next;
-        own = kv.read(id()).orElseThrow(); // up to date: the last one to write this key was this node
-        if (own.write().equals(write)) return own; // by an attempt whose answer did not come
-        throw new RpcError(RpcError.TEMPORARILY_UNAVAILABLE, "an earlier life of this node has written " + own);
-    }
-
-    /** The next node in the ring, in the next turn the one after it, and so on. What one hears it passes on. */
-    private String next() {
-        var next = nodes().get((nodes().indexOf(id()) + distance) % nodes().size());
-        distance = distance < peers().size() ? distance + 1 : 1;
-        return next;
-    }
-
-    void tell(String peer) {
-        if (sums.equals(known.get(peer))) return;
         try {
-            learn(peer, rpc(peer, new Sums(sums)));
+            var reply = rpc(peer, new Gossip(counts));
+            receiveGossip(reply, peer);
         } catch (RpcError e) {
-            // A later turn is the next try.
+            // There is no need to retry: this peer's next turn carries the same counts or newer ones.
         }
     }
 
-    private void learn(String peer, Sums told) {
-        known.put(peer, told.byNode());
-        told.byNode().forEach((node, sum) -> sums.merge(node, sum, Math::max));
+    private void receiveGossip(Gossip gossip, String sender) {
+        peerCounts.put(sender, gossip.counts());
+        gossip.counts().forEach(counter::merge);
     }
 
     void main() {

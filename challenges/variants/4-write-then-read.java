@@ -3,75 +3,79 @@
 //DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../shared/node/*.java
 //SOURCES ../../shared/kv/*.java
-//SOURCES 4-hardened.java
+//SOURCES parts/DurableCount.java
+//SOURCES parts/GroupCommit.java
+//SOURCES parts/GCounter.java
+//SOURCES parts/CounterNode.java
 //MAIN WriteThenReadNode
 
-// idea: a sum a node in seq-kv; who wants to read the others' writes first
+// idea: Key per node; write before each refresh
 // source: sync in ZooKeeper, which its clients call before they read
 // passes: 4
 // survives: partition, one-way, link, loss, duplication, reordering, service-timeout, spike, slow, pause, crash, clock
 
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.TreeMap;
-import node.Loop;
+import kv.Kv;
+import node.Parallel;
 
 /**
- * 4.java's adds, and reads that go to the store. What a client of seq-kv reads may be old, for ever, unless it writes: a write is
- * made to the newest state, and its writer sees no older one afterwards. (Maelstrom's seq-kv does so; to be sequentially
- * consistent a store need not.) So a node writes its own sum and then reads the others' when a client asks and what it knows is
- * no longer FRESH.
+ * The adds of 4-hardened.java, with reads that go to seq-kv.
  *
- * <p>Nodes never talk to each other, so a partition between them changes nothing. But reads wait for the store: four messages in
- * a row, for ever where it cannot be reached. With a store that is far away clients begin to give up.
+ * <p>A client of seq-kv that only reads may see an old state for ever. But a write is applied to the newest state, and
+ * its writer never sees an older one afterwards. (Maelstrom's seq-kv works this way; sequential consistency does not
+ * require it.) So when a client reads and the local counts are too old, the node rewrites its own key and then reads
+ * the others.
+ *
+ * <p>Nodes never talk to each other, so a partition between them changes nothing. But such a read waits for two round
+ * trips to the store, or for ever if the store is unreachable. With a distant store, clients start to time out.
  */
 final class WriteThenReadNode extends CounterNode {
-    /** How old a sum may be that a client reads, for the sake of few messages. */
-    private static final Duration FRESH = Duration.ofSeconds(1);
+    /** How old the counts in a read may be. Refreshing for every read would cost many more messages. */
+    private static final Duration MAX_STALENESS = Duration.ofSeconds(1);
 
-    private List<Loop.Await<Void>> waiting = new ArrayList<>();
-    private boolean reading;
-    private int begun; // rounds of reading the sums
-    private int done;
-    private int old; // up to this one they began longer than FRESH ago
+    private final Kv<DurableCount.Stored> kv = new Kv<>(this, Kv.SEQ, DurableCount.Stored.class);
+    private final DurableCount ownCount = new DurableCount(this);
+    private final GCounter counter = new GCounter();
+    private final GroupCommit refreshes = new GroupCommit(this, this::refresh);
+
+    /** The number of refreshes that have finished. */
+    private int finishedRefreshes;
+
+    /** The number of refreshes that started more than {@link #MAX_STALENESS} ago. */
+    private int expiredRefreshes;
+
+    WriteThenReadNode() {
+        whenInitialised(() -> go(() -> store(0))); // This finds the count that an earlier incarnation has left.
+    }
 
     @Override
-    void tell(String peer) {} // the store does
+    void add(long delta) {
+        if (delta != 0) {
+            store(delta);
+        }
+    }
 
     @Override
     long value() {
-        if (done <= old) readSums();
-        return super.value();
-    }
-
-    /** Returns when the sums that are known are those of this moment or newer. */
-    private void readSums() {
-        Loop.Await<Void> read = promise();
-        waiting.add(read);
-        if (!reading) go(this::readAll);
-        reading = true;
-        read.get();
-    }
-
-    private void readAll() {
-        while (!waiting.isEmpty()) {
-            var group = waiting;
-            waiting = new ArrayList<>();
-            int round = ++begun;
-            after(FRESH, () -> old = round);
-            store(); // nothing, perhaps; but whoever has written reads what is new
-            var read = new TreeMap<String, Loop.Await<Long>>();
-            for (var peer : peers()) {
-                Loop.Await<Long> sum = promise();
-                read.put(peer, sum);
-                go(() -> sum.complete(retry(() -> kv.read(peer)).map(Share::sum).orElse(0L)));
-            }
-            read.forEach((peer, sum) -> sums.put(peer, sum.get()));
-            done = round;
-            group.forEach(asked -> asked.complete(null));
+        if (finishedRefreshes <= expiredRefreshes) {
+            refreshes.awaitNextRun();
         }
-        reading = false;
+        return counter.value();
+    }
+
+    private void store(long delta) {
+        ownCount.add(delta);
+        counter.merge(id(), ownCount.count());
+    }
+
+    private void refresh() {
+        after(MAX_STALENESS, () -> expiredRefreshes++);
+        store(0); // This writes a new write id, so the reads below see the newest state.
+        Parallel.forEach(this, peers(), peer -> {
+            var stored = retry(() -> kv.read(peer));
+            stored.ifPresent(value -> counter.merge(peer, value.count()));
+        });
+        finishedRefreshes++;
     }
 
     void main() {

@@ -3,30 +3,33 @@
 //DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../shared/node/*.java
 //SOURCES 6c-hardened.java
+//SOURCES parts/ReplicatedStoreNode.java
+//SOURCES parts/LastWriterWinsStore.java
+//SOURCES parts/AdaptiveBatching.java
+//SOURCES parts/LamportClock.java
+//SOURCES parts/IncarnationIds.java
 //MAIN FirstHandNode
 
 // idea: Direct replication without forwarding
-// source: a sketch of 6c.java, with the mistake that is near
+// source: 6c-hardened.java, with a tempting mistake
 // passes: 6c
 // survives: partition, one-way, link, loss, duplication, reordering, spike, slow, pause, clock
 // run: 6c --node-count 3 --consistency-models strong-session-causal --rate 50 --time-limit 8 --nemesis-interval 2
 // caught for: causality-violation-process
 // seeds: 12
 
-import java.util.List;
-
 /**
- * 6c.java, but what a node hears it keeps to itself, since everybody hears it at first hand. So an answer may arrive before its
- * question: A writes that, B reads it and writes the answer, and C hears from B before it hears from A.
+ * 6c-hardened.java, except that a node sends only its own clients' writes. Every peer gets the other writes from their
+ * origin anyway, but an effect can now arrive before its cause: n0 writes a question, n1 reads it and writes the
+ * answer, and n2 receives n1's update before n0's.
  *
- * <p>With two nodes there is no C, and this is causal too.
+ * <p>With two nodes there is no n2, so this solution is causally consistent too.
  */
-final class FirstHandNode extends TransactionNode {
+final class FirstHandNode extends DeltaNode {
     @Override
-    void merge(List<Write> writes) {
-        for (var write : writes) {
-            clock = Math.max(clock, write.time());
-            if (write.isLaterThan(store.get(write.k()))) store.put(write.k(), write);
+    void onInstalled(LastWriterWinsStore.Write write) {
+        if (IncarnationIds.belongsTo(write.writer(), id())) {
+            super.onInstalled(write);
         }
     }
 

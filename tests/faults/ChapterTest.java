@@ -87,7 +87,7 @@ class ChapterTest {
         Simulation.run(nodes, Workloads.named("broadcast"), official, 1, trace);
         var news = trace.events().stream()
                 .flatMap(event -> event instanceof Event.Sent sent ? Stream.of(sent.content()) : Stream.of())
-                .filter(message -> message.type().equals("news"))
+                .filter(message -> message.type().equals("gossip"))
                 .toList();
         long repairs = news.stream()
                 .filter(message -> message.msgId() != null || message.inReplyTo() != null)
@@ -95,13 +95,13 @@ class ChapterTest {
         assertTrue(repairs > 0 && repairs * 10 <= news.size(), repairs + " of " + news.size());
     }
 
-    /** 3c tells and repairs by the same messages. So it is held against 3b, which acknowledges each value, in a sound network. */
+    /** Compares 3c-hardened with the plain 3c, which acknowledges each value, on a network without faults. */
     @ParameterizedTest
     @ValueSource(strings = {"", "partition"})
     void antiEntropyIsATenthDearerThanAcknowledgementsAtMost(String nemesis) throws SourceProblem {
         long sound = 0, repairing = 0;
         for (long seed = 1; seed <= 10; seed++) {
-            sound += serverMessages("3b", "", seed);
+            sound += serverMessages("3c", "", seed);
             repairing += serverMessages("3c-hardened", nemesis, seed);
         }
         assertTrue(repairing * 10 <= sound * 11, repairing + " against " + sound);

@@ -8,7 +8,7 @@ import java.time.Duration;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Nodes that have nothing to tell each other are silent. (Those of 3c to 3e: {@link RecoveryTest}.) */
+/** Nodes that have nothing to tell each other are silent. (The hardened ones of 3c to 3e: {@link RecoveryTest}.) */
 final class IdleTest {
     private static final String OPTIONS = "--node-count 5 --latency 100";
 

@@ -1,9 +1,9 @@
 package hostile;
 
-import bench.run.Stage;
 import java.io.ByteArrayOutputStream;
 import java.lang.reflect.Field;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -104,8 +104,8 @@ final class HostileLines {
     }
 
     /** @param messages what nodes of the stage really get */
-    static HostileLines of(Stage stage, List<Message> messages) {
-        return new HostileLines(samples(messages), handled(Siege.nodes(stage).get()));
+    static HostileLines of(Path file, List<Message> messages) {
+        return new HostileLines(samples(messages), handled(Siege.nodes(file).get()));
     }
 
     /** A few messages of each type. */

@@ -26,6 +26,7 @@ import node.Node;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.core.json.JsonFactory;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -66,8 +67,19 @@ class HostileTest {
     @MethodSource("stagesInSimulation")
     void inSimulation(String id) {
         var stage = Stage.find(id).orElseThrow();
-        var quiet = Siege.none(stage);
-        var siege = Siege.of(stage, HostileLines.of(stage, quiet.messages()), LINES);
+        assertWithstandsInSimulation(stage, Siege.file(stage));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"3e", "4", "5c", "6c"})
+    void hardenedInSimulation(String id) {
+        var stage = Stage.find(id).orElseThrow();
+        assertWithstandsInSimulation(stage, Path.of("challenges", "variants", id + "-hardened.java"));
+    }
+
+    private static void assertWithstandsInSimulation(Stage stage, Path file) {
+        var quiet = Siege.none(stage, file);
+        var siege = Siege.of(stage, file, HostileLines.of(file, quiet.messages()), LINES);
         assertEquals(List.of(), siege.escaped());
         assertPasses(siege.outcome());
         assertTrue(siege.delivered() > LINES / 3, "most lines are no messages at all");
@@ -92,7 +104,8 @@ class HostileTest {
     void asProcesses(String id) throws IOException, SourceProblem {
         var stage = Stage.find(id).orElseThrow();
         var lines = folder.resolve(id + ".lines");
-        write(HostileLines.of(stage, Siege.none(stage).messages()), lines);
+        var file = Siege.file(stage);
+        write(HostileLines.of(file, Siege.none(stage, file).messages()), lines);
         var reports = Files.createDirectories(folder.resolve(id + ".reports"));
         var command = new ArrayList<>(java(CLASS_PATH, Interposer.class.getName()));
         command.addAll(List.of(lines.toString(), reports.toString()));

@@ -52,18 +52,18 @@ record Siege(Outcome outcome, List<Node> nodes, List<Message> messages, int deli
         return new Trial(Arguments.parse(official, words), Limits.NONE);
     }
 
-    static Supplier<Node> nodes(Stage stage) {
+    static Supplier<Node> nodes(Path file) {
         try {
-            return NodeSource.read(file(stage)).load();
+            return NodeSource.read(file).load();
         } catch (SourceProblem e) {
             throw new AssertionError(e);
         }
     }
 
     /** A run without hostile lines, of which the messages are known. */
-    static Siege none(Stage stage) {
+    static Siege none(Stage stage, Path file) {
         var trace = new Trace();
-        var run = new Run(stage, null, 0);
+        var run = new Run(stage, file, null, 0);
         var siege = run.run(Workloads.named(run.trial.options().workload()), trace);
         var messages = trace.events().stream()
                 .filter(Event.Sent.class::isInstance)
@@ -74,8 +74,8 @@ record Siege(Outcome outcome, List<Node> nodes, List<Message> messages, int deli
     }
 
     /** @param lines how many hostile ones each node gets */
-    static Siege of(Stage stage, HostileLines hostile, int lines) {
-        var run = new Run(stage, hostile, lines);
+    static Siege of(Stage stage, Path file, HostileLines hostile, int lines) {
+        var run = new Run(stage, file, hostile, lines);
         return run.run(Workloads.named(run.trial.options().workload()), null);
     }
 
@@ -89,8 +89,8 @@ record Siege(Outcome outcome, List<Node> nodes, List<Message> messages, int deli
         private int delivered;
         private int left; // hostile lines of a node
 
-        Run(Stage stage, HostileLines hostile, int lines) {
-            this.source = Siege.nodes(stage);
+        Run(Stage stage, Path file, HostileLines hostile, int lines) {
+            this.source = Siege.nodes(file);
             this.hostile = hostile;
             this.trial = trial(stage);
             this.left = lines;
