@@ -23,7 +23,7 @@ final class IdleTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "3b",
+                "3c",
                 "4-hardened",
                 "4-in-memory",
                 "5b",
