@@ -31,7 +31,7 @@ final class InterruptionTest {
             return new EchoOk("wrong");
             """.formatted(begun()));
         var told = endCheck(node.toString(), MANY_SEEDS);
-        assertTrue(told.matches("(?s).*1-test\\.java +fail +[1-9].* replay: .*Interrupted: .*"), told);
+        assertTrue(told.matches("(?s).*1-test\\.java +fail +[1-9].* replay: .*Interrupted\\. .*"), told);
     }
 
     /** What the nodes were about when they were killed is left out. */
@@ -53,7 +53,7 @@ final class InterruptionTest {
                 "1",
                 "--time-limit",
                 "0.1");
-        assertTrue(told.matches("(?s).*1 +fail +1 .* replay: .*Interrupted: .*"), told);
+        assertTrue(told.matches("(?s).*1 +fail +1 .* replay: .*Interrupted\\. .*"), told);
     }
 
     /** Once the verdict is printed, a run of this node takes minutes. */

@@ -110,7 +110,7 @@ final class OtherMachineTest {
         var small = List.of("-Xmx90m", "-XX:+UseSerialGC");
         assertEquals(Bench.FAIL, exitOf(start(small, node.toString(), "1", "--seeds", "1", "--time-limit", "0.1")));
         var out = Files.readString(folder.resolve("stdout"));
-        assertTrue(out.matches("(?s).*1-test\\.java +fail .*: the memory is full, .*\\n1 +pass .*"), out);
+        assertTrue(out.matches("(?s).*1-test\\.java +fail .*: the memory is full .*\\n1 +pass .*"), out);
     }
 
     /**
@@ -125,7 +125,7 @@ final class OtherMachineTest {
         var run = start(small, node, "3b", "-w", "broadcast", "--rate", rate, "--latency", latency, "--seed", "1");
         assertEquals(Bench.FAIL, exitOf(run));
         var out = Files.readString(folder.resolve("stdout"));
-        assertTrue(out.matches("(?s).* fail .*: the memory is full, .*\\n3b +pass .*"), out);
+        assertTrue(out.matches("(?s).* fail .*: the memory is full .*\\n3b +pass .*"), out);
     }
 
     /** And no node is to blame. */

@@ -189,7 +189,7 @@ class ExecutableTest {
         var ran = run(changed("homeless", java, "/gone/bin/java"));
         assertEquals(1, ran.code());
         assertEquals("", ran.out());
-        assertTrue(ran.err().contains("/gone/bin/java is gone"), ran.err());
+        assertTrue(ran.err().contains("/gone/bin/java is missing"), ran.err());
         assertEquals(1, ran.err().lines().count(), ran.err());
     }
 

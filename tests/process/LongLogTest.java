@@ -70,6 +70,6 @@ class LongLogTest {
     void aLogInAnotherOrderIsNotMeasured() throws IOException, SourceProblem {
         var newestFirst = command(Path.of("tests", "gallery", "nodes", "5a-newest-first.java"));
         var told = assertThrows(IOException.class, () -> LongLog.measure(newestFirst, 1, List.of(200)));
-        assertEquals("n0 shows [199,199] where 0=0 was sent", told.getMessage());
+        assertEquals("n0 returned [199,199] where 0=0 was sent", told.getMessage());
     }
 }

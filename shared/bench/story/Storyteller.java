@@ -69,7 +69,7 @@ public final class Storyteller {
         var gravest = outcome.gravest();
         if (gravest.type().equals(Outcome.NODE_FAILURE)) {
             if (outcome.stats().invocations() == 0)
-                return Optional.of("the node failed before the first client request; see the line above");
+                return Optional.of("no client operation was recorded; see the line above");
             if (ENDLESS.matcher(gravest.text()).find())
                 return Optional.of("shrinking would repeat this slow failure many times; see the line above");
         }
