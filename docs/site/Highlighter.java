@@ -29,7 +29,7 @@ final class Highlighter {
     /** A story on the terminal: what failed, when, where, and what led there. */
     private static final Pattern CONSOLE = Pattern.compile(
             "(?<prompt>^\\$ [^\\n]*)"
-                    + "|(?<fault>^[^\\n]*✗[^\\n]*|\\b(?:cut by|lost on the way|crashes)[^\\n]*)"
+                    + "|(?<fault>^[^\\n]*✗[^\\n]*|\\b(?:dropped by|lost in the network|crashes)[^\\n]*)"
                     + "|(?<number>^ *[\\d.]+ (?:ms|s)\\b)"
                     + "|(?<keyword>^  (?:Why|Replay):)"
                     + "|(?<type>\\b[ncs][0-9]+ -> [\\w-]+)"

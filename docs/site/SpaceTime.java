@@ -77,7 +77,7 @@ public final class SpaceTime {
                 if (!message.from().equals(who[0]) || !message.to().equals(who[1])) continue;
                 if (!isSame(message.departure(), time)) continue;
                 numbers.add(message.number());
-                boolean isAnswered = event.get("note").stringValue().contains(" answers ")
+                boolean isAnswered = event.get("note").stringValue().contains(" replies ")
                         || event.get("what").stringValue().startsWith("txn "); // the story has its results in it
                 if (isAnswered && message.arrival() != null)
                     answer(message, transcript).ifPresent(numbers::add);
