@@ -91,7 +91,7 @@ final class MajorityNode extends LamportNode {
         if (!event.isCommit() || known.isEmpty()) apply(event); // polls stop before it
         known.values().forEach(peer -> peer.lacks.add(event));
         if (known.isEmpty()) return;
-        after(Duration.ofMillis(event.isCommit() ? 10 : 1), this::tellAll); // for company; a commit waits for a send
+        after(Duration.ofMillis(event.isCommit() ? 10 : 2), this::tellAll); // for company; a commit waits for a send
         waiting.computeIfAbsent(event, e -> promise()).get();
         apply(event); // a commit is shown only now
     }
