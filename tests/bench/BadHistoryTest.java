@@ -68,7 +68,7 @@ final class BadHistoryTest {
         var whole = history("invoke 0 read nil", "ok 0 read [1 2]");
         for (int length = whole.length() - 3; length > whole.indexOf('\n') + 1; length--)
             judge("broadcast", whole.substring(0, length))
-                    .isRefusedForItsInputWith("history.edn: line 2, column ", " is not valid EDN: the file ends ");
+                    .isRefusedForItsInputWith("history.edn: line 2, column ", " is not valid EDN: ", "the file ends");
     }
 
     @Test
@@ -76,7 +76,7 @@ final class BadHistoryTest {
         var lines = new String[2000];
         for (int i = 0; i < lines.length; i++) lines[i] = (i % 2 == 0 ? "invoke" : "ok") + " 0 generate " + i * 7919L;
         var whole = compressed(history(lines));
-        judge("unique-ids", Arrays.copyOf(whole, whole.length / 2)).isRefusedForItsInputWith("cut off after line ");
+        judge("unique-ids", Arrays.copyOf(whole, whole.length / 2)).isRefusedForItsInputWith("truncated after line ");
         judge("unique-ids", Arrays.copyOf(whole, 50)).isRefusedForItsInputWith("file is truncated; copy it again");
         for (int i = 100; i < 200; i++) whole[i] = 0x55;
         judge("unique-ids", whole).isRefusedForItsInputWith("file is damaged: ");

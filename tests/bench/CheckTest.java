@@ -90,7 +90,7 @@ final class CheckTest {
     void aFailureIsToldWithItsReplay() {
         var check = Check.shortly(WRONG_ECHO);
         check.failsWith(
-                "1-short-buffer.java  fail", "mismatch (", "process 0 at ", "replay: ./jbang check " + WRONG_ECHO);
+                "1-short-buffer.java  fail", "mismatch (", "client c1 at ", "replay: ./jbang check " + WRONG_ECHO);
     }
 
     /** With this seed 6b's run under partitions meets none. Its other run does not make up for that. */
@@ -155,7 +155,7 @@ final class CheckTest {
     void whatShowsNothingIsNoPass() {
         var check = Check.shortly("1", "--rate", "0");
         assertEquals(Bench.VACUOUS, check.exit());
-        assertTrue(check.out().contains("seed 1 was inconclusive: nothing was sent"), check.out());
+        assertTrue(check.out().contains("seed 1 was inconclusive: no echo request was sent"), check.out());
         var line = check.out().lines().toList().get(1);
         assertTrue(line.matches("1 +vacuous +1 +0 +\\d+\\.\\d"), line); // seeds, operations, seconds
     }

@@ -213,6 +213,7 @@ final class JudgeTest {
         return check.out()
                 .lines()
                 .filter(line -> line.matches(" +(warning: )?[\\w-]+ \\(\\d+\\): .*"))
+                .map(line -> line.replaceAll("client c\\d+|process \\d+", "CLIENT")) // a file has no client ids
                 .toList();
     }
 

@@ -136,7 +136,7 @@ class ProcessRunTest {
     void jsonThatIsNoMessageIsShown() throws IOException {
         assertTells(
                 runOne(Script.onEcho(folder, "echo '{\"type\":\"echo_ok\"}'")),
-                "no \"body\"",
+                "\"body\" must be an object",
                 "{\"type\":\"echo_ok\"}");
     }
 
