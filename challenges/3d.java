@@ -19,8 +19,8 @@ import tools.jackson.databind.JsonNode;
  * Stage 3d: efficient broadcast with a star topology and batching.
  *
  * <p>The first node is the hub, and the others are leaves. A leaf forwards each new value to the hub at once. The hub
- * collects values and sends each leaf one batch per interval, so its cost depends on time and not on the number of
- * broadcasts.
+ * collects values and sends each leaf one batch per interval, so the number of batches depends on time and not on the
+ * number of broadcasts.
  *
  * <p>Each batch is retried until it is acknowledged, so a partition delays values but loses none. While the hub is
  * unreachable, no value spreads.
@@ -91,7 +91,10 @@ final class BroadcastNode extends Node {
         }
     }
 
-    /** Sends each outbox as one batch. Duplicates are harmless because {@code seen} is a set. */
+    /**
+     * Sends each outbox as one batch, in a background task that retries until the neighbour acknowledges it. Duplicates
+     * are harmless because {@code seen} is a set.
+     */
     private void flush() {
         outboxes.forEach((neighbour, batch) -> {
             var gossip = new Gossip(batch);

@@ -90,7 +90,10 @@ final class BroadcastNode extends Node {
         }
     }
 
-    /** Sends each outbox as one batch. Duplicates are harmless because {@code seen} is a set. */
+    /**
+     * Sends each outbox as one batch, in a background task that retries until the neighbour acknowledges it. Duplicates
+     * are harmless because {@code seen} is a set.
+     */
     private void flush() {
         outboxes.forEach((neighbour, batch) -> {
             var gossip = new Gossip(batch);

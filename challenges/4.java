@@ -51,6 +51,7 @@ final class CounterNode extends Node {
     /** The last known value of this node's key. Only the holder of {@code ownSlotLock} uses it. */
     private Slot ownSlot = new Slot(0, "none");
 
+    /** Other handlers run while an add waits for seq-kv. The lock keeps two adds from starting from the same sum. */
     private final Mutex ownSlotLock = new Mutex(this);
     // end::state[]
 
@@ -75,9 +76,9 @@ final class CounterNode extends Node {
 
     // tag::add[]
     /**
-     * Adds {@code delta} exactly once. The compare-and-set can fail for two reasons: an earlier copy of the same
-     * request has already succeeded, or this node has restarted and {@code ownSlot} is out of date. The stored write ID
-     * tells which.
+     * Adds {@code delta} exactly once. The compare-and-set can fail for two reasons: an earlier attempt succeeded but
+     * its reply was lost, or this node has restarted and {@code ownSlot} is out of date. The stored write ID tells
+     * which.
      */
     private void addToOwnSlot(long delta) {
         String writeId = uniqueId();
@@ -96,8 +97,8 @@ final class CounterNode extends Node {
 
     // tag::refresh[]
     /**
-     * Reads every node's key. seq-kv may keep serving old values to a node that only reads, but never a state from
-     * before that node's own last write. So the node first writes a value that nobody needs.
+     * Reads every node's key. seq-kv may keep serving old values to a node that only reads. But it applies each write
+     * to its newest state, and never shows the writer an older one. So the node first writes a throwaway value.
      */
     private void refresh() {
         retry(() -> {
@@ -105,7 +106,7 @@ final class CounterNode extends Node {
             for (var node : nodes()) {
                 slots.read(node).ifPresent(slot -> merge(node, slot));
             }
-            return null;
+            return null; // retry expects a result
         });
     }
     // end::refresh[]

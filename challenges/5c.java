@@ -32,7 +32,7 @@ import tools.jackson.databind.JsonNode;
  * memory: this solution does not survive a crash.
  */
 final class LogNode extends Node {
-    /** A message is visible everywhere after two intervals at most: one to reach the peers, one for their promises. */
+    /** A message is visible everywhere after about two intervals: one to reach the peers, one for their promises. */
     private static final Duration SYNC_INTERVAL = Duration.ofMillis(100);
 
     /** The maximum number of messages per key in the reply to a poll. A client polls again for the rest. */
@@ -149,7 +149,10 @@ final class LogNode extends Node {
     // end::sync[]
 
     // tag::watermark[]
-    /** Returns the lowest offset at which a message may still appear. */
+    /**
+     * Returns the lowest offset at which a message may still appear. With two nodes and all clocks at time 4 or later,
+     * offsets up to 9 are final, so the watermark is 10.
+     */
     private long watermark() {
         long stableTime = clock;
         for (var peer : peersByName.values()) {

@@ -80,7 +80,7 @@ final class TransactionNode extends Node {
     // end::handlers[]
 
     // tag::execute[]
-    /** Runs a transaction. Its writes stay in a private buffer until the end, so a malformed one changes nothing. */
+    /** Buffers a transaction's writes until the end, so a transaction that is rejected halfway changes nothing. */
     private TxnOk execute(Txn request) {
         var buffer = new LinkedHashMap<JsonNode, JsonNode>();
         var results = new ArrayList<Op>();

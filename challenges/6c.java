@@ -21,7 +21,8 @@ import tools.jackson.databind.node.NullNode;
  * Stage 6c: totally available transactions that become visible atomically, and never before their causes.
  *
  * <p>As in stage 6b, a node runs each transaction on its own copy of the store and replies at once. Each transaction
- * gets a Lamport timestamp, and for each key the write with the highest timestamp wins.
+ * gets a timestamp from a Lamport clock (a counter that ticks for each transaction and catches up with every timestamp
+ * it receives), and for each key the write with the highest timestamp wins.
  *
  * <p>What changes is how writes travel. A node queues every write that it installs, whether it came from a client or
  * from another node, in an outbox for each peer. Once per interval it sends the whole outbox as one batch, and the peer
@@ -71,7 +72,7 @@ final class TransactionNode extends Node {
     TransactionNode() {
         on(Txn.class, this::execute);
         on(Replicate.class, (request, sender) -> {
-            // No await here, so no transaction can run between two writes of the batch.
+            // A node runs one handler at a time, and this one never waits, so no transaction sees half of the batch.
             request.writes().forEach(write -> install(write, sender));
             return new ReplicateOk();
         });
@@ -85,7 +86,7 @@ final class TransactionNode extends Node {
     // end::handlers[]
 
     // tag::execute[]
-    /** Runs a transaction. Its writes stay in a private buffer until the end, so a malformed one changes nothing. */
+    /** Buffers a transaction's writes until the end, so a transaction that is rejected halfway changes nothing. */
     private TxnOk execute(Txn request) {
         var buffer = new LinkedHashMap<JsonNode, JsonNode>();
         var results = new ArrayList<Op>();
