@@ -10,9 +10,9 @@ import java.util.regex.Pattern;
 public record Transcript(List<Message> messages, List<Change> changes, List<Spell> spells) {
     private static final Pattern LINE = Pattern.compile("^ *(-?\\d+\\.\\d{6}) ms  (.*)$");
     private static final Pattern MESSAGE = Pattern.compile(
-            "#(\\d+) (\\S+) -> (\\S+) (.*?)(?: sets out(?: \\((\\S+)\\))?| arrives: task \\d+| is lost: (.*))");
+            "#(\\d+) (\\S+) -> (\\S+) (.*?)(?: is sent(?: \\((\\S+)\\))?| arrives: task \\d+| is lost: (.*))");
     private static final Pattern CHANGE = Pattern.compile("(\\S+) task \\d+: (.*) \\((\\S+:\\d+)\\)");
-    private static final Pattern SPELL = Pattern.compile("(begins|is over): (.*)");
+    private static final Pattern SPELL = Pattern.compile("(begins|ends): (.*)");
 
     /**
      * @param arrival null where it did not arrive

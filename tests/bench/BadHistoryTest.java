@@ -221,7 +221,7 @@ final class BadHistoryTest {
                 "invoke 1 write [0 1]",
                 "info 1 write [0 1], :error [:crash \"it threw\"]");
         var told = judge("lin-kv", history);
-        told.failsWith("never ok (1): not one write succeeded");
+        told.failsWith("never ok (1): no write succeeded");
         assertTrue(told.out().indexOf("one write") < told.out().indexOf("one cas"), told::toString);
     }
 

@@ -208,11 +208,11 @@ class PlotTest {
     @Test
     void aMessageBetweenNodesIsAsLongAsItIsWritten() {
         var run = Transcript.of(List.of(
-                "  900.000000 ms  #1 n0 -> n1 merge 7 sets out",
-                " 1100.000000 ms  #2 n1 -> n0 merge 7 8 sets out",
-                " 1200.000000 ms  #3 n0 -> n1 merge_ok sets out",
-                " 1300.000000 ms  #4 c1 -> n1 txn 1 2 3 4 5 sets out",
-                "10000.000000 ms  #5 n0 -> n1 merge 7 8 9 sets out"));
+                "  900.000000 ms  #1 n0 -> n1 merge 7 is sent",
+                " 1100.000000 ms  #2 n1 -> n0 merge 7 8 is sent",
+                " 1200.000000 ms  #3 n0 -> n1 merge_ok is sent",
+                " 1300.000000 ms  #4 c1 -> n1 txn 1 2 3 4 5 is sent",
+                "10000.000000 ms  #5 n0 -> n1 merge 7 8 9 is sent"));
         var sizes = new Sizes(Map.of("6b", run), 10);
         assertTrue(sizes.table().contains("\n|1 |7\n|2 |9\n|3 |0\n"), sizes.table());
         assertEquals(

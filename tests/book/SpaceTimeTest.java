@@ -14,18 +14,18 @@ import site.Transcript;
 class SpaceTimeTest {
     private static final List<String> RUN = """
         a headline
-           -0.500000 ms  #0 c0 -> n0 init sets out
+           -0.500000 ms  #0 c0 -> n0 init is sent
             0.000000 ms  c2 begins an operation at n0: Add[delta=3]
-            0.000000 ms  #1 c2 -> n0 add 3 sets out
+            0.000000 ms  #1 c2 -> n0 add 3 is sent
             0.500000 ms  #1 c2 -> n0 add 3 arrives: task 1
-            0.500000 ms  #2 n0 -> n1 apply 3 sets out (x.java:7)
+            0.500000 ms  #2 n0 -> n1 apply 3 is sent (x.java:7)
             1.000000 ms  #2 n0 -> n1 apply 3 arrives: task 2
             1.000000 ms  n1 task 2: value: 0 → 3 (x.java:9)
-            1.000000 ms  #3 n1 -> n0 apply_ok sets out
+            1.000000 ms  #3 n1 -> n0 apply_ok is sent
             1.200000 ms  begins: cut: n0 does not hear n1
             1.500000 ms  #3 n1 -> n0 apply_ok is lost: cut: n0 does not hear n1
-            9.000000 ms  is over: cut: n0 does not hear n1
-         1000.000000 ms  #4 n0 -> n1 unrelated sets out (x.java:8)
+            9.000000 ms  ends: cut: n0 does not hear n1
+         1000.000000 ms  #4 n0 -> n1 unrelated is sent (x.java:8)
          1001.000000 ms  #4 n0 -> n1 unrelated arrives: task 5
         """.lines().toList();
 
@@ -70,10 +70,10 @@ class SpaceTimeTest {
     @Test
     void onlyCulpritsAreHighlighted() {
         var run = """
-               0.000000 ms  #1 n0 -> n1 apply 3 sets out (x.java:7)
+               0.000000 ms  #1 n0 -> n1 apply 3 is sent (x.java:7)
                1.000000 ms  #1 n0 -> n1 apply 3 arrives: task 1
                1.000000 ms  n1 task 1: value: 0 → 3 (x.java:9)
-              20.000000 ms  #2 n0 -> n1 apply 3 sets out (x.java:7)
+              20.000000 ms  #2 n0 -> n1 apply 3 is sent (x.java:7)
               21.000000 ms  #2 n0 -> n1 apply 3 arrives: task 2
               21.000000 ms  n1 task 2: value: 3 → 6 (x.java:9)
             """.lines().toList();
@@ -96,17 +96,17 @@ class SpaceTimeTest {
     @Test
     void aTransactionIsDrawnWithItsAnswer() {
         var run = """
-               0.000000 ms  #1 c2 -> n0 txn [w 8 2] [w 8 3] sets out
+               0.000000 ms  #1 c2 -> n0 txn [w 8 2] [w 8 3] is sent
                0.400000 ms  #1 c2 -> n0 txn [w 8 2] [w 8 3] arrives: task 1
-               0.400000 ms  #2 n0 -> n1 write k 8, v 2 sets out (x.java:7)
-               0.400000 ms  #3 n0 -> n1 write k 8, v 3 sets out (x.java:7)
+               0.400000 ms  #2 n0 -> n1 write k 8, v 2 is sent (x.java:7)
+               0.400000 ms  #3 n0 -> n1 write k 8, v 3 is sent (x.java:7)
                0.900000 ms  #3 n0 -> n1 write k 8, v 3 arrives: task 2
                0.900000 ms  n1 task 2: store[8] becomes 3 (x.java:9)
                1.600000 ms  #2 n0 -> n1 write k 8, v 2 arrives: task 3
                1.600000 ms  n1 task 3: store[8]: 3 → 2 (x.java:9)
-            9000.000000 ms  #4 c3 -> n1 txn [r 8 nil] sets out
+            9000.000000 ms  #4 c3 -> n1 txn [r 8 nil] is sent
             9000.500000 ms  #4 c3 -> n1 txn [r 8 nil] arrives: task 4
-            9000.500000 ms  #5 n1 -> c3 txn_ok 174122814047104704 sets out
+            9000.500000 ms  #5 n1 -> c3 txn_ok 174122814047104704 is sent
             9001.000000 ms  #5 n1 -> c3 txn_ok 174122814047104704 arrives: task 5
             """.lines().toList();
         var story = """

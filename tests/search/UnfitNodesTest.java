@@ -93,7 +93,7 @@ final class UnfitNodesTest {
     @Test
     void aKindOfOperationThatNeverSucceedsIsNoPass() throws IOException {
         var check = check("broadcast", "if (true) throw new RpcError(11, id());", "--search --time 4 --rate 0");
-        assertVacuous(check, "never ok: not one broadcast succeeded; the first error: error 11");
+        assertVacuous(check, "never ok: no broadcast succeeded; the first error: error 11");
         assertVacuous(check, "of the runs were inconclusive");
     }
 

@@ -203,7 +203,7 @@ public final class Judge {
         return missing.keySet().stream()
                 .map(f -> firstError(history, f).orElse(new NeverOk(f, "", 0)))
                 .sorted(Comparator.comparing(NeverOk::tellsLittle))
-                .map(kind -> Anomaly.fails("never ok", 1, "not one " + kind.f + " succeeded" + kind.error))
+                .map(kind -> Anomaly.fails("never ok", 1, "no " + kind.f + " succeeded" + kind.error))
                 .toList();
     }
 

@@ -57,8 +57,8 @@ final class Yield {
         for (var kind : firstErrors.keySet())
             if (!succeeded.contains(kind))
                 return Optional.of(
-                        "never ok: not one " + kind + " succeeded; the first error: " + firstErrors.get(kind));
-        if (oks == 0) return Optional.of("not one operation succeeded");
+                        "never ok: no " + kind + " succeeded; the first error: " + firstErrors.get(kind));
+        if (oks == 0) return Optional.of("no operation succeeded");
         return vacuous == judged ? Optional.of(firstReason) : Optional.empty();
     }
 }

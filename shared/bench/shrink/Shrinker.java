@@ -63,7 +63,7 @@ public final class Shrinker {
     private static final Duration APART = Duration.ofMillis(1070);
 
     /** Which operations never succeed, and with which error: what says the same of others is another failure. */
-    private static final Pattern NEVER_OK = Pattern.compile("^not one \\w+ succeeded(; the first error: error \\d+)?");
+    private static final Pattern NEVER_OK = Pattern.compile("^no \\w+ succeeded(; the first error: error \\d+)?");
 
     private record Run(Trial trial, long seed) {}
 

@@ -60,13 +60,13 @@ public final class Transcript {
                         client + " completes its operation, "
                                 + op(op).type().name().toLowerCase(Locale.ROOT) + ": " + result(op(op));
                     case Event.Sent message ->
-                        message(message.message()) + " sets out"
+                        message(message.message()) + " is sent"
                                 + at(message.place().map(Object::toString));
                     case Event.Lost(long time, int message, var act) ->
                         message(message) + " is lost: " + Words.act(act);
                     case Event.Befell(long time, int message, var act) -> message(message) + ": " + Words.act(act);
                     case Event.Began(long time, var act) -> "begins: " + Words.act(act);
-                    case Event.Over(long time, var act) -> "is over: " + Words.act(act);
+                    case Event.Over(long time, var act) -> "ends: " + Words.act(act);
                     case Event.Received(long time, int message, int task, String node) ->
                         message(message) + " arrives: task " + task;
                     case Event.Woke(long time, int task, String node, Optional<Integer> setBy) ->

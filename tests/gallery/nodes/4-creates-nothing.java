@@ -8,7 +8,7 @@
 
 // run: 4 --time-limit 3
 // caught for: never ok
-// told: not one add succeeded
+// told: no add succeeded
 // seeds: 1
 // look-alike: challenges/4.java
 

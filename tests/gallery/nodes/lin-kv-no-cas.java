@@ -8,7 +8,7 @@
 
 // run: -w lin-kv --node-count 3 --concurrency 2n --rate 30 --time-limit 5
 // caught for: never ok
-// told: not one cas succeeded
+// told: no cas succeeded
 // seeds: 1
 // look-alike: tests/gallery/nodes/lin-kv-proxy.java
 
