@@ -19,12 +19,13 @@ import node.RpcError;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Each node tells a hub at once what its clients tell it, and asks it for the rest when a client reads, unless it has asked just
- * before. A value is there for all as soon as the hub has it, one hop after its broadcast, and who is not read gets no messages.
+ * Each node tells a hub at once what its clients tell it, and asks it for the rest when a client reads, unless it has
+ * asked just before. A value is there for all as soon as the hub has it, one hop after its broadcast, and who is not
+ * read gets no messages.
  *
- * <p>It costs what 3d-hardened.java costs, and is faster by the official measure, which counts from the broadcast to the last read that
- * misses the value. The price is in no limit: a read waits for the way to the hub and back. Where the hub is cut off it waits for
- * PATIENCE in vain and shows what is here, and no other node takes the hub's place.
+ * <p>It costs what 3d-hardened.java costs, and is faster by the official measure, which counts from the broadcast to
+ * the last read that misses the value. The price is in no limit: a read waits for the way to the hub and back. Where
+ * the hub is cut off it waits for PATIENCE in vain and shows what is here, and no other node takes the hub's place.
  */
 final class AskHubNode extends BroadcastNode {
     /** How old the hub's news may be that a client reads, for the sake of few messages. */

@@ -27,7 +27,8 @@ final class Template {
         <header>
         <a class="home">Gossip Glomers<span> in Java</span></a>
         <div role="search" hidden>
-        <input type="search" aria-label="Search the course" aria-keyshortcuts="/" placeholder="Search (press /)" autocomplete="off">
+        <input type="search" aria-label="Search the course" aria-keyshortcuts="/"
+           placeholder="Search (press /)" autocomplete="off">
         <div class="found" hidden><p role="status"></p><ol></ol></div>
         </div>
         <a class="to-map" href="#map">Contents</a>

@@ -37,7 +37,7 @@ final class AnswersTest {
         passes("check", stage, "--strict", "--seeds", "2", "--time-limit", "6", "--nemesis-interval", "1");
     }
 
-    /** 4-hardened's gossip interval: what was acknowledged a second and a moment before a client asked, it reads, unless messages are lost. */
+    /** Unless messages are lost, a read of 4-hardened includes every add from more than one gossip interval ago. */
     @Test
     void readsOfTheCounterLackASecondAtMost() throws SourceProblem {
         var official = Stage.find("4").orElseThrow().runs().getFirst();

@@ -222,7 +222,7 @@ final class BadHistoryTest {
                 "info 1 write [0 1], :error [:crash \"it threw\"]");
         var told = judge("lin-kv", history);
         told.failsWith("never ok (1): no write succeeded");
-        assertTrue(told.out().indexOf("one write") < told.out().indexOf("one cas"), told::toString);
+        assertTrue(told.out().indexOf("no write") < told.out().indexOf("no cas"), told::toString);
     }
 
     /** As a run ends that is stopped: nobody knows what became of them. */

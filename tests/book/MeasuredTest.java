@@ -104,6 +104,21 @@ class MeasuredTest {
         assertEquals(Files.readString(recipe.file(".txt")), Files.readString(again), refresh(recipe));
     }
 
+    static Stream<Recipe> realRuns() throws IOException {
+        return recipes(Recipe.Kind.REAL);
+    }
+
+    /** Real runs cannot be repeated exactly, but their tables must at least come from the page's current command. */
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("realRuns")
+    void aRealRunWasMadeWithTheCommandInThePage(Recipe recipe) throws IOException {
+        Path table = Path.of(recipe.words().getLast());
+        assertEquals(
+                "// " + recipe.command(),
+                Files.readAllLines(table).getFirst(),
+                "run ./jbang book --real " + recipe.page());
+    }
+
     static Stream<Recipe> plots() throws IOException {
         return recipes(Recipe.Kind.PLOT);
     }

@@ -86,7 +86,7 @@ class VerbsTest {
         assumeTrue(Files.exists(full), "no device that is always full");
         var list = book(Path.of(""), "list").redirectOutput(full.toFile()).start();
         assertEquals(
-                "cannot write to stdout: No space left on device\n",
+                "stdout cannot be written: No space left on device\n",
                 new String(list.getErrorStream().readAllBytes()));
         assertEquals(74, list.waitFor());
     }

@@ -132,7 +132,7 @@ class LockTest {
         for (var launcher : launchers) {
             var result = launcher.finish("");
             assertEquals("5c.java:7: error: missing semicolon", result.complaint());
-            assertEquals(69, result.code());
+            assertEquals(launcher == holder ? 69 : 1, result.code(), "a stage exits with 69, and run with 1");
         }
         assertEquals(1, clone.builds());
         assertEquals(STAGE_OUTPUT, clone.set("DURING_BUILD", null).jbang("5c").out());
