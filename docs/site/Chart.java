@@ -30,6 +30,7 @@ final class Chart {
     private static final int RIGHT = 100; // for names of points at the edge
     private static final double LETTER = 7;
     private static final double GAP = 9; // between a point and its name
+    private static final double LEADING = 4; // between two names, one above the other
     private static final double ROOM = 1.25;
 
     /** Those of the theme that plots have. The library wants numbers, so each goes through it as that of its place. */
@@ -158,7 +159,7 @@ final class Chart {
                     .filter(place -> taken.stream().noneMatch(place::intersects))
                     .findFirst()
                     .orElse(box(point, GAP, 0, width)); // there is no room, so it covers something
-            taken.add(box);
+            taken.add(new Rectangle2D.Double(box.x, box.y - LEADING, box.width, box.height + 2 * LEADING));
             write(names.get(i), point, box);
         }
     }

@@ -12,9 +12,13 @@ final class Label {
         return cut(plain.length() <= widest ? plain : plain.replaceFirst(": .+ → ", " becomes "), widest);
     }
 
-    /** A long last word keeps its end, in which ids differ. */
+    /** Drops whole fields from the end where it can. A long last word keeps its end, in which ids differ. */
     static String cut(String words, int widest) {
         if (words.length() <= widest) return words;
+        int comma = words.lastIndexOf(',', widest - 2);
+        if (comma >= widest / 2) {
+            return words.substring(0, comma + 1) + "…";
+        }
         int last = words.lastIndexOf(' ') + 1;
         int room = widest - 1 - last;
         int end = room < SHORTEST_PIECE || words.startsWith("{", last) ? 0 : room / 2;

@@ -26,8 +26,12 @@ public final class Plot {
         }
     }
 
-    /** @param millis NaN where it is not known how long it takes */
-    private record Answer(String name, Kind kind, double millis, double most95, double slowest, double messages) {
+    /**
+     * @param millis NaN where it is not known how long it takes
+     * @param offScale a remark for the name if the solution sends fewer messages than the axis can show; else empty
+     */
+    private record Answer(
+            String name, Kind kind, double millis, double most95, double slowest, double messages, String offScale) {
         boolean isTimed() {
             return millis > 0;
         }
@@ -68,11 +72,24 @@ public final class Plot {
                 Math.max(LEAST_MILLIS, figures.getOrDefault(time, Double.NaN)),
                 Math.max(LEAST_MILLIS, figures.getOrDefault(Figure.P95, 0d)),
                 Math.max(LEAST_MILLIS, figures.getOrDefault(Figure.MAX, 0d)),
-                Math.max(LEAST_MESSAGES, figures.get(Figure.SERVERS)));
+                Math.max(LEAST_MESSAGES, figures.get(Figure.SERVERS)),
+                offScale(figures.get(Figure.SERVERS)));
+    }
+
+    private static String offScale(double messages) {
+        if (messages == 0) {
+            return " (0 messages, off the scale)";
+        }
+        return messages < LEAST_MESSAGES ? " (off the scale)" : "";
     }
 
     private static List<String> names(List<Answer> answers) {
         return answers.stream().map(Answer::name).toList();
+    }
+
+    /** A logarithmic axis has no zero, so the name of a point that was moved onto the axis says so. */
+    private static List<String> namesOnMessageAxis(List<Answer> answers) {
+        return answers.stream().map(answer -> answer.name() + answer.offScale()).toList();
     }
 
     /** Messages against time. The line is the Pareto front: right answers beat whatever is above it. */
@@ -92,7 +109,7 @@ public final class Plot {
                 .toList();
         chart.add("geom: 'step', mapping: {x: 'millis', y: 'messages'}, color: '--link', linetype: 'dashed'", front);
         chart.add("geom: 'point', mapping: {x: 'millis', y: 'messages', color: 'kind'}, size: 3.5", timed);
-        return chart.svg(names(timed));
+        return chart.svg(namesOnMessageAxis(timed));
     }
 
     /** The median as a dot, a thick line to the 95th percentile and a thin one to the slowest. */
@@ -126,6 +143,6 @@ public final class Plot {
                 Chart.Axis.logarithmic(MESSAGES, dearestFirst.stream().mapToDouble(Answer::messages)),
                 new Chart.Axis("", "breaks: []"));
         chart.add("geom: 'point', mapping: {x: 'messages', y: 'name', color: 'kind'}, size: 3.5", dearestFirst);
-        return chart.svg(names(dearestFirst));
+        return chart.svg(namesOnMessageAxis(dearestFirst));
     }
 }

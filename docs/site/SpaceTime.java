@@ -1,5 +1,6 @@
 package site;
 
+import java.awt.geom.Rectangle2D;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -11,7 +12,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jsoup.nodes.Entities;
+import site.TextLayout.Place;
 import site.Transcript.Change;
 import site.Transcript.Message;
 import tools.jackson.databind.JsonNode;
@@ -24,12 +28,15 @@ import tools.jackson.databind.JsonNode;
 public final class SpaceTime {
     private static final int LEFT = 78;
     private static final int TOP = 46;
-    private static final int COLUMN = 168;
-    private static final int RIGHT = 230;
+    private static final int FIRST_PROCESS = LEFT + 30;
+    private static final int PAGE_WIDTH = 960; // the book's column; a wider diagram would be scaled down
+    private static final int MIN_LANE = 168;
+    private static final int MAX_LANE = 320;
+    private static final int MIN_MARGIN = 40;
+    private static final int PADDING = 9; // between a text and the line of a process
+    private static final int BASELINE = 11; // below the top of a line of text
     private static final double ROW = 27;
     private static final int WIDEST = 30;
-    private static final int WIDEST_LABEL = 24; // fits between two processes
-    private static final double BELOW_ARROW = 18;
     private static final Pattern REPLACEMENT = Pattern.compile("(?<name>.+): (?<old>.+) → .+");
     private static final double LATEST_UNTOLD_MILLIS = 9_000; // then come the final reads, of all that there is
 
@@ -38,6 +45,7 @@ public final class SpaceTime {
     private final List<Change> changes;
     private final List<Transcript.Spell> spells;
     private final List<String> processes;
+    private final double lane; // the distance between two neighboring processes
     private final Map<Double, Double> ys = new TreeMap<>();
     private final StringBuilder svg = new StringBuilder();
 
@@ -52,6 +60,7 @@ public final class SpaceTime {
                 .toList();
         this.spells = transcript.spells();
         this.processes = processes();
+        this.lane = laneWidth();
         place();
     }
 
@@ -161,6 +170,42 @@ public final class SpaceTime {
         return name.matches("c\\d+");
     }
 
+    /** Returns the width that the longest text needs, as far as the page allows. */
+    private double laneWidth() {
+        Stream<Double> labels = messages.stream().map(message -> roomFor(content(message)) / lanesCrossed(message));
+        Stream<Double> notes = changes.stream().map(change -> roomFor(Label.change(change.what(), Integer.MAX_VALUE)));
+        double needed = Stream.concat(labels, notes).reduce(0d, Math::max);
+        double available = (double) (PAGE_WIDTH - FIRST_PROCESS - MIN_MARGIN) / Math.max(1, processes.size() - 1);
+        return Math.max(MIN_LANE, Math.min(Math.ceil(needed), Math.min(MAX_LANE, available)));
+    }
+
+    private int lanesCrossed(Message message) {
+        return Math.max(1, Math.abs(processes.indexOf(message.to()) - processes.indexOf(message.from())));
+    }
+
+    private static double roomFor(String text) {
+        return TextLayout.width(text) + 2 * PADDING;
+    }
+
+    private int charactersIn(int lanes) {
+        return (int) ((lanes * lane - 2 * PADDING) / TextLayout.CHARACTER_WIDTH);
+    }
+
+    /** Returns the message's content without the logs that have no new entries. */
+    private static String content(Message message) {
+        return message.content().replaceAll("\\w+: \\[\\](, )?", "");
+    }
+
+    private String note(Change change) {
+        return Label.change(change.what(), charactersIn(1));
+    }
+
+    /** Returns the extra height needed above and below a moment that has several notes. */
+    private double roomForNotes(double moment) {
+        long notes = changes.stream().filter(change -> change.time() == moment).count();
+        return TextLayout.LINE_HEIGHT * Math.max(0, notes - 1);
+    }
+
     /** Gives every moment its place on the page. */
     private void place() {
         var moments = new TreeSet<Double>();
@@ -180,13 +225,15 @@ public final class SpaceTime {
         for (double moment : moments) {
             double passed = moment - before;
             if (moment > first) y += passed == 0 ? 0 : ROW + Math.min(40, 9 * Math.log10(1 + passed));
+            y += roomForNotes(moment);
             ys.put(moment, y);
+            y += roomForNotes(moment);
             before = moment;
         }
     }
 
     private double x(String process) {
-        return LEFT + 50 + (double) COLUMN * processes.indexOf(process);
+        return FIRST_PROCESS + lane * processes.indexOf(process);
     }
 
     private double y(double moment) {
@@ -197,14 +244,24 @@ public final class SpaceTime {
         return below;
     }
 
+    /** The right margin takes the last process's notes and the names of faults, as far as the page allows. */
     private double width() {
-        boolean isNoted =
-                changes.stream().anyMatch(change -> change.node().equals(processes.getLast()) && leavesRoom(change, 1));
-        return x(processes.getLast()) + (isNoted || !spells.isEmpty() ? RIGHT : LEFT);
+        Stream<String> notes = changes.stream()
+                .filter(change -> change.node().equals(processes.getLast()))
+                .map(this::note);
+        double needed = Stream.concat(notes, spells.stream().map(SpaceTime::name))
+                .map(SpaceTime::roomFor)
+                .reduce(0d, Math::max);
+        double last = x(processes.getLast());
+        return last + Math.max(MIN_MARGIN, Math.min(Math.ceil(needed), PAGE_WIDTH - last));
     }
 
     private double height() {
-        return ys.values().stream().mapToDouble(y -> y).max().orElse(TOP) + 34;
+        return ys.keySet().stream()
+                        .mapToDouble(moment -> y(moment) + roomForNotes(moment))
+                        .max()
+                        .orElse(TOP)
+                + 34;
     }
 
     public String svg() {
@@ -223,9 +280,11 @@ public final class SpaceTime {
         spells.forEach(this::spell);
         for (var process : processes) life(process);
         times();
-        messages.forEach(this::arrow);
-        messages.forEach(this::label);
-        notes();
+        var layout = new TextLayout(new Rectangle2D.Double(LEFT, TOP - 8, width() - LEFT, height() - TOP + 8));
+        messages.forEach(message -> arrow(message, layout));
+        messages.forEach(message -> label(message, layout));
+        spells.forEach(spell -> label(spell, layout));
+        notes(layout);
         add("</svg>\n");
         return svg.toString();
     }
@@ -243,14 +302,27 @@ public final class SpaceTime {
         add(
                 "<rect class=\"cut\" x=\"%d\" y=\"%.1f\" width=\"%.1f\" height=\"%.1f\"/>\n",
                 LEFT, begin, width() - LEFT, Math.max(6, y(spell.end()) - begin));
+    }
+
+    private static String name(Transcript.Spell spell) {
+        return spell.what().length() <= WIDEST ? spell.what() : spell.what().replaceFirst("[:,].*", "");
+    }
+
+    /** Writes the fault's name in a corner of its band. */
+    private void label(Transcript.Spell spell, TextLayout layout) {
+        double width = TextLayout.width(name(spell));
+        double begin = Math.max(TOP, y(spell.begin()));
+        double lastLine = Math.max(begin + 6, y(spell.end())) - TextLayout.LINE_HEIGHT - 4;
+        var corners = new ArrayList<Place>();
+        for (double top : List.of(lastLine, begin + 4)) {
+            for (double left : List.of(width() - PADDING - width, (double) FIRST_PROCESS + PADDING)) {
+                corners.add(Place.upright(left, top, width, TextLayout.LINE_HEIGHT));
+            }
+        }
+        Rectangle2D box = layout.choose(corners).box();
         add(
                 "<text class=\"label fault\" x=\"%.1f\" y=\"%.1f\" text-anchor=\"end\">%s</text>\n",
-                width() - 8,
-                Math.max(begin + 6, y(spell.end())) - 7,
-                text(
-                        spell.what().length() <= WIDEST
-                                ? spell.what()
-                                : spell.what().replaceFirst("[:,].*", "")));
+                box.getMaxX(), box.getMinY() + BASELINE, text(name(spell)));
     }
 
     private void life(String process) {
@@ -305,11 +377,12 @@ public final class SpaceTime {
         return (message.lost() == null ? 1 : 0.78) * (x(message.to()) - x(message.from()));
     }
 
-    private void arrow(Message message) {
+    private void arrow(Message message, TextLayout layout) {
         double x1 = x(message.from());
         double y1 = y(message.departure());
         double x2 = x1 + reach(message);
         double y2 = y(message.end());
+        layout.avoidArrow(x1, y1, x2, y2);
         var kind = message.lost() != null ? "lost" : isCulprit(message) ? "cause" : "";
         add("<line class=\"arrow %s\" x1=\"%.1f\" y1=\"%.1f\" x2=\"%.1f\" y2=\"%.1f\"/>\n", kind, x1, y1, x2, y2);
         if (message.lost() != null) cross(x2, y2);
@@ -335,22 +408,35 @@ public final class SpaceTime {
         add("<path class=\"arrow cause\" d=\"M%.1f %.1f l10 10 m0 -10 l-10 10\"/>\n", x - 5, y - 5);
     }
 
-    /** Along its arrow, and away from the arrow above that it meets. */
-    private void label(Message message) {
-        double dx = reach(message);
-        double dy = y(message.end()) - y(message.departure());
-        double x = x(message.from()) + dx / 2;
-        double y = y(message.departure()) + dy / 2;
-        double degrees = Math.toDegrees(Math.atan(dy / dx));
+    /** Writes the content along its arrow: in the middle if there is room, or else nearer to one end. */
+    private void label(Message message, TextLayout layout) {
+        String label = Label.cut(content(message), charactersIn(lanesCrossed(message)));
+        double width = TextLayout.width(label);
+        double from = x(message.from());
+        double to = x(message.to());
+        double slope = (y(message.end()) - y(message.departure())) / reach(message);
+        double radians = Math.atan(slope);
+        double slack = Math.max(0, (Math.abs(to - from) - width * Math.cos(radians)) / 2 - PADDING);
+        double above = -TextLayout.LINE_HEIGHT - 2;
+        double below = 3;
+        var places = new ArrayList<Place>();
+        for (double shift : List.of(0d, -0.5, 0.5, -1d, 1d)) {
+            double x = (from + to) / 2 + shift * slack;
+            double y = y(message.departure()) + slope * (x - from);
+            for (double top : isBelowAnother(message) ? List.of(below, above) : List.of(above, below)) {
+                var box = new Rectangle2D.Double(-width / 2, top, width, TextLayout.LINE_HEIGHT);
+                places.add(new Place(x, y, radians, box));
+            }
+        }
+        Place place = layout.choose(places);
         add(
-                "<text class=\"label middle%s\" transform=\"translate(%.1f %.1f) rotate(%.1f)\" y=\"%d\">%s</text>\n",
+                "<text class=\"label middle%s\" transform=\"translate(%.1f %.1f) rotate(%.1f)\" y=\"%.0f\">%s</text>\n",
                 isCulprit(message) || message.lost() != null ? " fault" : "",
-                x,
-                y,
-                degrees,
-                isBelowAnother(message) ? 14 : -6,
-                text(Label.cut(
-                        message.content().replaceAll("\\w+: \\[\\](, )?", ""), WIDEST_LABEL))); // logs without news
+                place.x(),
+                place.y(),
+                Math.toDegrees(radians),
+                place.box().getMinY() + BASELINE,
+                text(label));
     }
 
     /** Whether it meets another one between the same two processes, and is the lower one halfway. */
@@ -363,34 +449,37 @@ public final class SpaceTime {
     }
 
     /** What changes where a message arrives, or a node acts by itself. */
-    private void notes() {
-        var used = new LinkedHashMap<String, Double>();
-        for (var change : changes) {
-            double x = x(change.node());
-            double y = y(change.time());
-            int side = leavesRoom(change, 1) ? 1 : -1;
-            double below = Math.max(
-                    y + (leavesRoom(change, side) ? 4 : BELOW_ARROW), used.getOrDefault(change.node(), 0d) + 14);
-            used.put(change.node(), below);
-            add(
-                    "<circle class=\"dot%s\" cx=\"%.1f\" cy=\"%.1f\" r=\"3.5\"/>\n",
-                    isCulprit(change, story) ? " fault" : "", x, y);
+    private void notes(TextLayout layout) {
+        record Event(String node, double time) {}
+        Map<Event, List<Change>> byEvent = changes.stream()
+                .collect(Collectors.groupingBy(
+                        change -> new Event(change.node(), change.time()), LinkedHashMap::new, Collectors.toList()));
+        byEvent.forEach((event, together) -> notes(together, x(event.node()), y(event.time()), layout));
+    }
+
+    /** Writes the changes of one event as a block beside its dot, on whichever side has room. */
+    private void notes(List<Change> together, double x, double y, TextLayout layout) {
+        double width = together.stream().map(this::note).map(TextLayout::width).reduce(0d, Math::max);
+        double height = TextLayout.LINE_HEIGHT * together.size();
+        var places = new ArrayList<Place>();
+        for (double top : List.of(y - height / 2, y + 3, y - height - 3, y + 17, y - height - 17)) {
+            places.add(Place.upright(x + PADDING, top, width, height));
+            places.add(Place.upright(x - PADDING - width, top, width, height));
+        }
+        Rectangle2D box = layout.choose(places).box();
+        boolean isRight = box.getMinX() > x;
+        boolean hasCulprit = together.stream().anyMatch(change -> isCulprit(change, story));
+        add("<circle class=\"dot%s\" cx=\"%.1f\" cy=\"%.1f\" r=\"3.5\"/>\n", hasCulprit ? " fault" : "", x, y);
+        double baseline = box.getMinY() + BASELINE;
+        for (Change change : together) {
             add(
                     "<text class=\"label %s\" x=\"%.1f\" y=\"%.1f\" text-anchor=\"%s\">%s</text>\n",
                     isCulprit(change, story) ? "fault" : "note",
-                    x + 8 * side,
-                    below + 8,
-                    side > 0 ? "start" : "end",
-                    text(Label.change(change.what(), WIDEST)));
+                    isRight ? box.getMinX() : box.getMaxX(),
+                    baseline,
+                    isRight ? "start" : "end",
+                    text(note(change)));
+            baseline += TextLayout.LINE_HEIGHT;
         }
-    }
-
-    /** Whether no message from here is on its way to the right, or with -1 to the left, at this moment. */
-    private boolean leavesRoom(Change change, int side) {
-        return messages.stream()
-                .filter(message -> message.from().equals(change.node())
-                        && (isSame(message.departure(), change.time())
-                                || message.departure() < change.time() && change.time() < message.end()))
-                .noneMatch(message -> side * (x(message.to()) - x(change.node())) > 0);
     }
 }

@@ -65,6 +65,13 @@ class PlotTest {
         assertEquals(List.of("mesh", "slow", "solution"), onFront);
     }
 
+    @Test
+    void zeroOnALogarithmicAxisIsMarked() {
+        var rows = List.of(timed("answer", "pass", 150, 0.03), timed("silent", "fail", 100, 0));
+        var names = Jsoup.parse(new Plot("6c", rows).front()).select("circle + text");
+        assertEquals(List.of("silent (0 messages, off the scale)", "solution"), names.eachText());
+    }
+
     /** "hidden" lies where the answer does. */
     @Test
     void nothingCoversTheAnswer() {

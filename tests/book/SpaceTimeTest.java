@@ -117,8 +117,34 @@ class SpaceTimeTest {
             """;
         var picture = Jsoup.parse(new SpaceTime(Json.MAPPER.readTree(story), Transcript.of(run)).svg());
         assertEquals(
-                List.of("write k 8, v 2", "write k 8, v 3", "txn [r 8 nil]", "txn_ok 17412281…47104704"),
+                List.of("write k 8, v 2", "write k 8, v 3", "txn [r 8 nil]", "txn_ok 174122814047104704"),
                 picture.select(".label.middle").eachText());
+    }
+
+    /** Arrows leave n1 downwards on both sides, so the only free room for its notes is above them. */
+    @Test
+    void notesAvoidArrowsAndLongTextsKeepTheirValues() {
+        var run = """
+               0.000000 ms  #1 c3 -> n1 txn [w 336 8] [w 334 11] is sent
+               0.400000 ms  #1 c3 -> n1 txn [w 336 8] [w 334 11] arrives: task 1
+               0.400000 ms  n1 task 1: newest[336] becomes {"k":336,"v":8,"time":1,"node":"n1","seen":[]} (x.java:9)
+               0.400000 ms  #2 n1 -> c3 txn_ok [w 336 8] [w 334 11] is sent
+               0.400000 ms  #3 n1 -> n0 write k 336, v 8, time 1, node n1 is sent (x.java:7)
+               0.800000 ms  #2 n1 -> c3 txn_ok [w 336 8] [w 334 11] arrives: task 2
+               1.400000 ms  #3 n1 -> n0 write k 336, v 8, time 1, node n1 arrives: task 3
+            """.lines().toList();
+        var story = """
+            {"subject": "x.java", "anomaly": "G1b", "why": "n1 stored it (x.java:9)",
+             "cause": null, "culprits": [], "events": []}
+            """;
+        var picture = Jsoup.parse(new SpaceTime(Json.MAPPER.readTree(story), Transcript.of(run)).svg());
+        assertEquals(
+                List.of("txn [w 336 8] [w 334 11]", "txn_ok [w 336 8] [w 334 11]", "write k 336, v 8, time 1, node n1"),
+                picture.select(".label.middle").eachText());
+        var note = picture.selectFirst(".note");
+        assertEquals("newest[336] becomes {k:336,v:8,time:1,…", note.text());
+        double event = Double.parseDouble(picture.selectFirst(".dot").attr("cy"));
+        assertTrue(Double.parseDouble(note.attr("y")) < event, note::toString);
     }
 
     /** Time runs down: whatever was sent at a moment is drawn at one height, and arrivals below departures. */

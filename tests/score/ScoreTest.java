@@ -176,6 +176,11 @@ final class ScoreTest {
         assertEquals("", knownProblem("4", "4-late-flush"), "only under other faults than the official run's");
     }
 
+    @Test
+    void aProblemThatNeedsOtherOptionsIsNotAttributedToTheOfficialRun() throws SourceProblem {
+        assertEquals("causality-violation-process in another run", knownProblem("6c", "6c-first-hand"));
+    }
+
     private static String knownProblem(String stage, String name) throws SourceProblem {
         return Entrant.of(Stage.find(stage).orElseThrow(), Path.of("")).stream()
                 .filter(entrant -> entrant.name().equals(name))

@@ -73,7 +73,7 @@ public record Report(List<Caught> caught, List<Cleared> cleared) {
         var text = new StringBuilder("""
             [cols="2,2,3,1,6",options="header"]
             |===
-            |Checker |Anomaly |Caught |Seed |What is wrong with it
+            |Checker |Anomaly |Node |Seed |What the judge reported
             """);
         caught.stream()
                 .filter(each -> each.seed != null)
@@ -90,9 +90,15 @@ public record Report(List<Caught> caught, List<Cleared> cleared) {
                         .append("\n|")
                         .append(each.seed)
                         .append("\n|")
-                        .append(each.mistake.replace("|", "\\|"))
+                        .append(literal(each.text))
                         .append('\n'));
         return text.append("|===\n").toString();
+    }
+
+    /** Returns a table cell that shows the sentence as it is, even if it contains AsciiDoc markup. */
+    private static String literal(String sentence) {
+        String oneLine = sentence.strip().replaceAll("\\s+", " ");
+        return "pass:c[" + oneLine.replace("]", "\\]").replace("|", "\\|") + "]";
     }
 
     /** All in one line. */

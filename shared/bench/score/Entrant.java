@@ -1,5 +1,6 @@
 package bench.score;
 
+import bench.gallery.Exhibit;
 import bench.gallery.Variant;
 import bench.run.Stage;
 import bench.source.SourceProblem;
@@ -43,8 +44,15 @@ public record Entrant(String name, Path file, String idea, String source, String
         return variant.exhibits().stream()
                 .filter(exhibit -> exhibit.run().startsWith(variant.stage().id())
                         && !exhibit.run().contains("--faults"))
-                .map(exhibit -> exhibit.claims().getFirst().anomaly() + " within " + exhibit.mostSeeds() + " seeds")
+                .map(exhibit -> describe(exhibit, variant.stage()))
                 .findFirst()
                 .orElse("");
+    }
+
+    /** Tables report on the official run, so a number of seeds is given only for an anomaly that this run shows. */
+    private static String describe(Exhibit exhibit, Stage stage) {
+        String anomaly = exhibit.claims().getFirst().anomaly();
+        boolean isOfficialRun = exhibit.run().equals(stage.id());
+        return isOfficialRun ? anomaly + " within " + exhibit.mostSeeds() + " seeds" : anomaly + " in another run";
     }
 }
