@@ -86,13 +86,18 @@ public record Report(List<Caught> caught, List<Cleared> cleared) {
                         .append(each.anomaly)
                         .append(each.severity.equals("warns") ? " (warning)" : "")
                         .append("\n|")
-                        .append(each.file)
+                        .append(link(each.file))
                         .append("\n|")
                         .append(each.seed)
                         .append("\n|")
                         .append(literal(each.text))
                         .append('\n'));
         return text.append("|===\n").toString();
+    }
+
+    /** The link names the folder because some variants have the same file name as a gallery node. */
+    private static String link(String file) {
+        return "link:/tests/gallery/nodes/" + file + "[" + file + "]";
     }
 
     /** Returns a table cell that shows the sentence as it is, even if it contains AsciiDoc markup. */
