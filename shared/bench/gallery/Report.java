@@ -73,7 +73,7 @@ public record Report(List<Caught> caught, List<Cleared> cleared) {
         var text = new StringBuilder("""
             [cols="2,2,3,1,6",options="header"]
             |===
-            |Checker |Anomaly |Caught |Seed |What is wrong with it
+            |Checker |Anomaly |Node |Seed |What the judge reported
             """);
         caught.stream()
                 .filter(each -> each.seed != null)
@@ -86,13 +86,24 @@ public record Report(List<Caught> caught, List<Cleared> cleared) {
                         .append(each.anomaly)
                         .append(each.severity.equals("warns") ? " (warning)" : "")
                         .append("\n|")
-                        .append(each.file)
+                        .append(link(each.file))
                         .append("\n|")
                         .append(each.seed)
                         .append("\n|")
-                        .append(each.mistake.replace("|", "\\|"))
+                        .append(literal(each.text))
                         .append('\n'));
         return text.append("|===\n").toString();
+    }
+
+    /** The link names the folder because some variants have the same file name as a gallery node. */
+    private static String link(String file) {
+        return "link:/tests/gallery/nodes/" + file + "[" + file + "]";
+    }
+
+    /** Returns a table cell that shows the sentence as it is, even if it contains AsciiDoc markup. */
+    private static String literal(String sentence) {
+        String oneLine = sentence.strip().replaceAll("\\s+", " ");
+        return "pass:c[" + oneLine.replace("]", "\\]").replace("|", "\\|") + "]";
     }
 
     /** All in one line. */
