@@ -9,7 +9,7 @@
 // idea: Full mesh without acknowledgements, repair by digest
 // source: rumours and anti-entropy: Demers et al., 1987
 // passes: 3d --node-count 3
-// run: 3d
+// run: 3d --latency 1500 --time-limit 5 --rate 20 --nemesis-interval 2
 // warned of: diverged
 // seeds: 5
 // survives: partition, one-way, link, loss, duplication, reordering, spike, slow, pause, clock

@@ -106,7 +106,10 @@ final class SweepTest {
     @CsvSource({"latency=700", "rate=100000"})
     void theBoundIsForTheRunThatTookPlace(String range) throws SourceProblem {
         var stage = stage("5c");
-        var answer = Entrant.of(stage, Path.of("")).getFirst();
+        var answer = Entrant.of(stage, Path.of("")).stream()
+                .filter(entrant -> entrant.name().equals("5c-hardened"))
+                .findFirst()
+                .orElseThrow();
         var row = new Sweeping(1, () -> {})
                 .measure(stage, answer, sweep(range))
                 .rows()

@@ -24,7 +24,8 @@ class ClientNamesTest {
     @CsvSource({"3b-one-hop, 3b", "6b-in-place, 6b"})
     void namesAgreeAfterAProcessIsRetired(String node, String stage) throws SourceProblem {
         NodeSource source = NodeSource.read(Path.of("tests", "gallery", "nodes", node + ".java"));
-        Trial trial = Exhibit.trials(stage + " --faults crash --rate 50 --node-count 2 --concurrency 8").getFirst();
+        Trial trial = Exhibit.trials(stage + " --faults crash --rate 50 --node-count 2 --concurrency 8")
+                .getFirst();
         Trace trace = Trace.withoutStates();
         List<? extends Op<?>> ops = Simulation.run(
                         source.load(), Workloads.named(trial.options().workload()), trial, 1, trace)

@@ -56,8 +56,7 @@ final class Yield {
     Optional<String> whyVacuous() {
         for (var kind : firstErrors.keySet())
             if (!succeeded.contains(kind))
-                return Optional.of(
-                        "never ok: no " + kind + " succeeded; the first error: " + firstErrors.get(kind));
+                return Optional.of("never ok: no " + kind + " succeeded; the first error: " + firstErrors.get(kind));
         if (oks == 0) return Optional.of("no operation succeeded");
         return vacuous == judged ? Optional.of(firstReason) : Optional.empty();
     }
