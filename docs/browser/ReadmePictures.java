@@ -47,7 +47,7 @@ final class ReadmePictures {
             save(chapter, "readme-chapter.png", false);
 
             var failure = page(exhibition, ColorScheme.DARK);
-            failure.navigate(exhibition.address("3c.html") + "#a-first-attempt");
+            failure.navigate(exhibition.address("3c.html") + "#send-along-every-path");
             save(failure, "readme-failure.png", false);
 
             var terminal = page(exhibition, ColorScheme.DARK);
