@@ -171,6 +171,7 @@ class TraceTest {
                     .skip(change.place().line() - 1)
                     .findFirst()
                     .orElseThrow()
+                    .replace("// blamed", "")
                     .strip());
         }
         assertEquals(Set.of("value += m.delta();"), places);
