@@ -12,12 +12,12 @@
 //RUNTIME_OPTIONS --enable-native-access=ALL-UNNAMED
 //RUNTIME_OPTIONS --sun-misc-unsafe-memory-access=allow
 //SOURCES *.java
-//SOURCES ../../shared/bench/Stdout.java
+//SOURCES ../../shared/bench/support/Stdout.java
 //MAIN site.Book
 
 package site;
 
-import bench.Stdout;
+import bench.support.Stdout;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;

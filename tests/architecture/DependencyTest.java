@@ -141,7 +141,20 @@ class DependencyTest {
                 "bench.checker.txn",
                 "bench.history",
                 "node"),
-        VERBS("bench", "bench..", "node"),
+        SUPPORT("bench.support", "node"),
+        CHECK(
+                "bench.check",
+                "bench.support",
+                "bench.report",
+                "bench.story",
+                "bench.run",
+                "bench.source",
+                "bench.workload",
+                "bench.world.faults",
+                "bench.checker",
+                "bench.history",
+                "node"),
+        VERBS("bench.cli", "bench..", "node"),
         FORMAT("format");
 
         private final String folder;
@@ -210,7 +223,8 @@ class DependencyTest {
     void onlyWhatAPersonSeesUsesOtherLibraries() {
         var others = new TreeMap<String, List<String>>();
         for (var type : OURS) {
-            if (List.of("bench", "bench.report", "bench.launch", "format").contains(type.getPackageName())) continue;
+            if (List.of("bench.cli", "bench.report", "bench.launch", "format").contains(type.getPackageName()))
+                continue;
             for (var dependency : type.getDirectDependenciesFromSelf()) {
                 var target = dependency.getTargetClass().getBaseComponentType();
                 if (target.isPrimitive() || !NOT_OURS.test(target)) continue;

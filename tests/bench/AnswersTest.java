@@ -1,4 +1,4 @@
-package bench;
+package bench.cli;
 
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;

@@ -1,4 +1,4 @@
-package bench;
+package bench.cli;
 
 import bench.source.NodeSource;
 import bench.source.SourceProblem;

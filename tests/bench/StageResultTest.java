@@ -1,4 +1,4 @@
-package bench;
+package bench.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 

@@ -1,7 +1,8 @@
-package bench;
+package bench.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import bench.support.Stdout;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintWriter;

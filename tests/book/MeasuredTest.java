@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import bench.Check;
+import bench.cli.Check;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Writer;

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
-import bench.Check;
+import bench.cli.Check;
 import bench.source.NodeSource;
 import bench.source.SourceProblem;
 import java.io.IOException;

@@ -2,7 +2,7 @@ package story;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import bench.Check;
+import bench.cli.Check;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,7 +2,7 @@ package story;
 
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import bench.Check;
+import bench.cli.Check;
 import java.util.List;
 
 /** Finds the explanation in the output of {@code check}. */

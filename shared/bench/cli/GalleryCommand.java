@@ -1,4 +1,4 @@
-package bench;
+package bench.cli;
 
 import bench.checker.Anomaly.Severity;
 import bench.gallery.Exhibit;
@@ -9,6 +9,8 @@ import bench.gallery.Gallery.LookAlike;
 import bench.gallery.Report;
 import bench.report.Table;
 import bench.source.SourceProblem;
+import bench.support.Repository;
+import bench.support.UserError;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

@@ -1,4 +1,4 @@
-package bench;
+package bench.cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -15,6 +15,9 @@ import bench.score.Sweep;
 import bench.score.Sweeping;
 import bench.score.Sweeps;
 import bench.source.SourceProblem;
+import bench.support.Repository;
+import bench.support.Spelling;
+import bench.support.UserError;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,9 +1,12 @@
-package bench;
+package bench.check;
 
 import bench.run.Arguments;
 import bench.run.Limits;
 import bench.run.Stage;
 import bench.run.Trial;
+import bench.support.Repository;
+import bench.support.Spelling;
+import bench.support.UserError;
 import bench.workload.Workloads;
 import bench.world.faults.Fault;
 import java.nio.file.Files;
@@ -22,11 +25,11 @@ import java.util.stream.Collectors;
  * @param name the stage's id, or the file's name
  * @param stage the stage whose runs are made; empty where the command line says all there is to say
  */
-record Target(String name, Path file, Optional<Stage> stage) {
+public record Target(String name, Path file, Optional<Stage> stage) {
     private static final Pattern STAGE_IN_NAME = Pattern.compile("([1-6][a-e]?)(-.*)?\\.java");
 
     /** @throws UserError where {@code word} is neither a stage nor a file */
-    static Target named(String word) {
+    public static Target named(String word) {
         var stage = Stage.find(word);
         if (stage.isPresent())
             return new Target(word, Repository.root().resolve("challenges").resolve(word + ".java"), stage);
@@ -42,17 +45,17 @@ record Target(String name, Path file, Optional<Stage> stage) {
     }
 
     /** A program, judged as the command line says. */
-    static Target of(Path program) {
+    public static Target of(Path program) {
         return new Target(String.valueOf(program.getFileName()), program, Optional.empty());
     }
 
     /** Whether it was named as a stage: then it is our answer, and no learner's. */
-    boolean isAnswer() {
+    public boolean isAnswer() {
         return stage.isPresent() && !name.endsWith(".java");
     }
 
     /** What is judged: {@code program}, or this file where that is null. */
-    Path nodeOr(Path program) {
+    public Path nodeOr(Path program) {
         return program != null ? program : file;
     }
 
@@ -78,7 +81,7 @@ record Target(String name, Path file, Optional<Stage> stage) {
      *
      * @param given Maelstrom's options from the command line, which win over the stage's
      */
-    List<Trial> trials(List<String> given) {
+    public List<Trial> trials(List<String> given) {
         try {
             if (stage.isEmpty())
                 return List.of(judgeable(new Trial(Arguments.parse("", requireWorkload(given)), Limits.NONE)));
@@ -93,7 +96,7 @@ record Target(String name, Path file, Optional<Stage> stage) {
     }
 
     /** @throws UserError where one of the options given says nothing to any of the trials */
-    static void requireMeaning(List<String> given, List<Trial> trials) {
+    public static void requireMeaning(List<String> given, List<Trial> trials) {
         var workloads =
                 trials.stream().map(trial -> trial.options().workload()).collect(Collectors.toCollection(TreeSet::new));
         Arguments.misplaced(given, workloads).ifPresent(problem -> {

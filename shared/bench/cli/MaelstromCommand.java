@@ -1,7 +1,8 @@
-package bench;
+package bench.cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import bench.check.Target;
 import bench.checker.Anomaly;
 import bench.maelstrom.Maelstrom;
 import bench.maelstrom.Results;
@@ -20,6 +21,8 @@ import bench.run.Trial;
 import bench.score.Grid;
 import bench.source.NodeSource;
 import bench.source.SourceProblem;
+import bench.support.Repository;
+import bench.support.UserError;
 import bench.workload.Workloads;
 import java.io.FileNotFoundException;
 import java.io.IOException;

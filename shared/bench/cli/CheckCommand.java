@@ -1,7 +1,9 @@
-package bench;
+package bench.cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import bench.check.Explainer;
+import bench.check.Target;
 import bench.checker.Anomaly;
 import bench.edn.EdnHistory;
 import bench.edn.Notation;
@@ -25,6 +27,10 @@ import bench.run.Verdict;
 import bench.source.NodeSource;
 import bench.source.Nodes;
 import bench.source.SourceProblem;
+import bench.support.LastWords;
+import bench.support.Repository;
+import bench.support.Shell;
+import bench.support.UserError;
 import bench.workload.Workload;
 import bench.workload.Workloads;
 import java.io.IOException;

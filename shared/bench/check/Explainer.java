@@ -1,4 +1,4 @@
-package bench;
+package bench.check;
 
 import bench.checker.Anomaly;
 import bench.report.SearchResult;
@@ -17,6 +17,7 @@ import bench.story.Investigation.Found;
 import bench.story.Investigation.Unrepeatable;
 import bench.story.Story;
 import bench.story.Storyteller;
+import bench.support.LastWords;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -27,9 +28,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
 /** Tells the stories of failures, and shows on a terminal that it is at work. */
-final class Explainer {
+public final class Explainer {
     /** Before the reason why there is none. */
-    static final String NO_STORY = "    no explanation: ";
+    public static final String NO_STORY = "    no explanation: ";
 
     private static final String INTERRUPTED =
             "Interrupted before the failing run was shrunk enough to explain it. To try again: ";
@@ -47,7 +48,7 @@ final class Explainer {
      * @param nodes what it makes
      * @param all whether all that happened is told too
      */
-    Explainer(Table table, NodeSource source, Nodes nodes, boolean all) {
+    public Explainer(Table table, NodeSource source, Nodes nodes, boolean all) {
         this.table = table;
         this.source = source;
         this.nodes = nodes;
@@ -61,7 +62,7 @@ final class Explainer {
      * @param replay the command that tells this again, but for the seed
      * @return the result with its story, if there is one
      */
-    StageResult explain(StageResult failed, List<Trial> trials, String replay) throws SourceProblem {
+    public StageResult explain(StageResult failed, List<Trial> trials, String replay) throws SourceProblem {
         long seed = failed.firstFailingSeed();
         var failures = IntStream.range(0, failed.runs().size())
                 .boxed()
@@ -84,7 +85,7 @@ final class Explainer {
      *
      * @param replay the command that tells this again
      */
-    SearchResult explain(SearchResult failed, Failure failure, String replay) throws SourceProblem {
+    public SearchResult explain(SearchResult failed, Failure failure, String replay) throws SourceProblem {
         try {
             return explain(failed.stage(), List.of(failure), replay)
                     .map(failed::with)
@@ -170,7 +171,7 @@ final class Explainer {
     }
 
     /** Shows all that happens in the first seed of each of these runs, which did not fail. */
-    void show(StageResult passed, List<Trial> trials) throws SourceProblem {
+    public void show(StageResult passed, List<Trial> trials) throws SourceProblem {
         for (int i = 0; i < passed.runs().size(); i++)
             show(trials.get(i), passed.runs().get(i).getFirst());
     }

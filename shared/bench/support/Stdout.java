@@ -1,4 +1,4 @@
-package bench;
+package bench.support;
 
 import java.io.FilterOutputStream;
 import java.io.IOException;

@@ -1,9 +1,12 @@
-package bench;
+package bench.cli;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import bench.check.Target;
 import bench.launch.Executable;
 import bench.source.SourceProblem;
+import bench.support.Repository;
+import bench.support.UserError;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,5 +1,7 @@
-package bench;
+package bench.cli;
 
+import bench.support.Repository;
+import bench.support.UserError;
 import java.io.BufferedOutputStream;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;

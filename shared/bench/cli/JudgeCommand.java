@@ -1,5 +1,6 @@
-package bench;
+package bench.cli;
 
+import bench.check.Target;
 import bench.edn.EdnHistory;
 import bench.history.BadHistory;
 import bench.report.Details;
@@ -8,6 +9,8 @@ import bench.run.Arguments;
 import bench.run.Judge;
 import bench.run.Limits;
 import bench.run.Trial;
+import bench.support.Spelling;
+import bench.support.UserError;
 import bench.workload.Workload;
 import bench.workload.Workloads;
 import java.io.IOException;

@@ -1,4 +1,4 @@
-package bench;
+package bench.cli;
 
 import bench.process.Children;
 import java.io.PrintWriter;

@@ -1,10 +1,12 @@
-package bench;
+package bench.cli;
 
 import bench.measure.judge.Checkers;
 import bench.measure.judge.Runs;
 import bench.measure.judge.Sheet;
 import bench.process.Children;
 import bench.source.SourceProblem;
+import bench.support.Repository;
+import bench.support.UserError;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.ArrayList;

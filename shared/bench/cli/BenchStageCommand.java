@@ -1,7 +1,8 @@
-package bench;
+package bench.cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import bench.check.Target;
 import bench.measure.LongLog;
 import bench.report.Excerpt;
 import bench.run.Stage;
@@ -9,6 +10,8 @@ import bench.score.Capacity;
 import bench.score.Entrant;
 import bench.score.Grid;
 import bench.source.SourceProblem;
+import bench.support.Repository;
+import bench.support.UserError;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,4 +1,4 @@
-package bench;
+package bench.support;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 import node.Json;
 
 /** Where this clone is. */
-final class Repository {
+public final class Repository {
     private static final String CATALOG = "jbang-catalog.json";
 
     private Repository() {}
@@ -17,7 +17,7 @@ final class Repository {
      *
      * @throws UserError where there is none
      */
-    static Path root() {
+    public static Path root() {
         var told = System.getProperty("bench.root");
         if (told != null) return shortened(Path.of(told));
         var here = Path.of("").toAbsolutePath();
@@ -31,13 +31,13 @@ final class Repository {
     }
 
     /** The launcher, as a shell in the working directory has to be given it. */
-    static String launcher() {
+    public static String launcher() {
         var launcher = root().resolve("jbang").toString();
         return launcher.equals("jbang") ? "./jbang" : Shell.quoted(launcher);
     }
 
     /** The verbs and stages that can be run here, by their names. */
-    static Collection<String> verbsAndStages() {
+    public static Collection<String> verbsAndStages() {
         var catalog = Json.MAPPER.readTree(root().resolve(CATALOG).toFile());
         return catalog.get("aliases").propertyNames();
     }

@@ -1,11 +1,11 @@
-package bench;
+package bench.support;
 
 /** How a command is written that somebody is to type again. */
-final class Shell {
+public final class Shell {
     private Shell() {}
 
     /** {@code word} as a shell has to be given it. */
-    static String quoted(String word) {
+    public static String quoted(String word) {
         return word.matches("[\\w./:=,+-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
     }
 }

@@ -1,12 +1,12 @@
-package bench;
+package bench.support;
 
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /** Lets work that is interrupted, by Ctrl-C for example, end soon and tell what it has: until then the JVM does not end. */
-final class LastWords implements AutoCloseable {
-    static final long LONGEST_SECONDS = 10;
+public final class LastWords implements AutoCloseable {
+    public static final long LONGEST_SECONDS = 10;
 
     /** One says it for all: work that is under way may be part of other work. */
     private static final AtomicBoolean HAS_GIVEN_UP = new AtomicBoolean();
@@ -15,7 +15,7 @@ final class LastWords implements AutoCloseable {
     private final Thread hook;
 
     /** @param stop makes the work end soon; called from another thread */
-    LastWords(Runnable stop) {
+    public LastWords(Runnable stop) {
         hook = Thread.ofPlatform().unstarted(() -> {
             stop.run();
             await();

@@ -1,4 +1,4 @@
-package bench;
+package bench.support;
 
 import java.util.Collection;
 import java.util.Comparator;
@@ -6,11 +6,11 @@ import java.util.Locale;
 import java.util.stream.IntStream;
 
 /** What a mistyped word may have been meant to be. */
-final class Spelling {
+public final class Spelling {
     private Spelling() {}
 
     /** A question whether the one of {@code known} was meant that is the most like {@code word}; empty where none is. */
-    static String hint(String word, Collection<String> known) {
+    public static String hint(String word, Collection<String> known) {
         var lower = word.toLowerCase(Locale.ROOT);
         return known.stream()
                 .filter(other -> distance(other, lower) < Math.min(other.length(), other.length() / 2 + 2))

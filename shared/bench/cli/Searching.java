@@ -1,11 +1,13 @@
-package bench;
+package bench.cli;
 
+import bench.check.Target;
 import bench.report.Table;
 import bench.run.Schedule;
 import bench.run.Stage;
 import bench.run.Trial;
 import bench.search.Limit;
 import bench.search.Search;
+import bench.support.UserError;
 import bench.world.faults.Fault;
 import java.time.Duration;
 import java.util.Collection;

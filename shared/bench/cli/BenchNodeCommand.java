@@ -1,4 +1,4 @@
-package bench;
+package bench.cli;
 
 import bench.launch.Executable;
 import bench.measure.Contender;
@@ -6,6 +6,8 @@ import bench.measure.Contender.Round;
 import bench.measure.OtherLanguages;
 import bench.process.Children;
 import bench.source.SourceProblem;
+import bench.support.Repository;
+import bench.support.UserError;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,5 +1,6 @@
-package bench;
+package bench.cli;
 
+import bench.support.Shell;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import java.nio.file.Path;
 import java.util.List;
