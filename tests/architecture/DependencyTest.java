@@ -154,6 +154,7 @@ class DependencyTest {
                 "bench.checker",
                 "bench.history",
                 "node"),
+        EXERCISE("bench.workshop.exercise", "bench.run"),
         VERBS("bench.cli", "bench..", "node"),
         FORMAT("format");
 

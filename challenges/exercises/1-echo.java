@@ -1,0 +1,34 @@
+///usr/bin/env true; exec "$(dirname "$0")/../../jbang" run "$0" "$@"
+//JAVA 25+
+//DEPS tools.jackson.core:jackson-databind:3.3.0
+//SOURCES ../../shared/node/*.java
+//MAIN EchoExercise
+
+import node.Node;
+import node.Request;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.StringNode;
+
+/**
+ * Stage 1: echo. Reply to each request with the payload that it carried.
+ *
+ * <p>Each message type is a record: {@code Echo} is {@code "type": "echo"} on the wire, and {@code EchoOk} is
+ * {@code "echo_ok"}. A {@code JsonNode} holds any JSON value. {@code on} registers a handler, which turns a request
+ * into its reply.
+ */
+final class EchoExercise extends Node {
+    record Echo(JsonNode echo) implements Request<EchoOk> {}
+
+    record EchoOk(JsonNode echo) {}
+
+    EchoExercise() {
+        on(Echo.class, request -> {
+            // TODO: Reply with the request's payload.
+            return new EchoOk(StringNode.valueOf("hello"));
+        });
+    }
+
+    void main() {
+        serve();
+    }
+}

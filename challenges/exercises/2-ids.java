@@ -1,0 +1,34 @@
+///usr/bin/env true; exec "$(dirname "$0")/../../jbang" run "$0" "$@"
+//JAVA 25+
+//DEPS tools.jackson.core:jackson-databind:3.3.0
+//SOURCES ../../shared/node/*.java
+//MAIN UniqueIdsExercise
+
+import node.Node;
+import node.Request;
+
+/**
+ * Stage 2: unique IDs. Reply to each request with an ID that no node has returned before.
+ *
+ * <p>Three nodes run this code, each with its own fields. They must keep replying while the network between them is
+ * partitioned.
+ */
+final class UniqueIdsExercise extends Node {
+    record Generate() implements Request<GenerateOk> {}
+
+    record GenerateOk(String id) {}
+
+    private long counter;
+
+    UniqueIdsExercise() {
+        on(Generate.class, request -> {
+            // TODO: These IDs are unique on one node. Make them unique in the whole cluster.
+            counter++;
+            return new GenerateOk(Long.toString(counter));
+        });
+    }
+
+    void main() {
+        serve();
+    }
+}
