@@ -3,6 +3,9 @@ package bench.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import bench.check.Explainer;
+import bench.check.NodeCheck;
+import bench.check.SeedPlan;
+import bench.check.SeedPlan.Histories;
 import bench.check.Target;
 import bench.checker.Anomaly;
 import bench.edn.EdnHistory;
@@ -16,22 +19,17 @@ import bench.report.StageResult;
 import bench.report.Table;
 import bench.run.Arguments;
 import bench.run.DefaultSeeds;
-import bench.run.Judge;
 import bench.run.Outcome;
-import bench.run.ProcessRun;
-import bench.run.Seeds;
 import bench.run.Simulation;
 import bench.run.Stage;
 import bench.run.Trial;
 import bench.run.Verdict;
 import bench.source.NodeSource;
-import bench.source.Nodes;
 import bench.source.SourceProblem;
 import bench.support.LastWords;
 import bench.support.Repository;
 import bench.support.Shell;
 import bench.support.UserError;
-import bench.workload.Workload;
 import bench.workload.Workloads;
 import java.io.IOException;
 import java.io.OutputStreamWriter;
@@ -43,7 +41,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -85,7 +82,7 @@ final class CheckCommand implements Callable<Integer> {
             paramLabel = "N",
             description =
                     "Number of seeds to run, from 1 up. Skips seeds in which --nemesis partition would separate no"
-                            + " nodes. Default: 20, or 1 with --processes.")
+                            + " nodes. Default: up to 20, stopping at the first that fails; 1 with --processes.")
     private Integer seedCount;
 
     @Option(
@@ -147,30 +144,18 @@ final class CheckCommand implements Callable<Integer> {
     private Arguments arguments;
 
     private List<String> given;
+    private final List<NodeCheck> jobs = new ArrayList<>();
     private volatile boolean interrupted;
-
-    /** A way to run a seed of a trial. It gives nothing where it was interrupted. */
-    @FunctionalInterface
-    private interface Runner {
-        Optional<Outcome> run(Workload<?> workload, Trial trial, long seed);
-    }
-
-    /** A target that is ready to run: all that can be wrong with it has been looked for. */
-    private record Job(Target target, List<Trial> trials, Runner runner, Optional<Simulated> simulated) {}
-
-    /** What makes the nodes of a simulation. */
-    private record Simulated(NodeSource source, Nodes nodes) {}
 
     @Override
     public Integer call() throws SourceProblem {
         given = Arguments.givenIn(spec.commandLine().getParseResult());
         searching.require(processes, seedCount != null, seed != null, history != null);
         requireValidSeeds();
-        var jobs = new ArrayList<Job>();
         for (var target : targets()) jobs.add(warned(prepare(target)));
         Target.requireMeaning(
-                given, jobs.stream().flatMap(job -> job.trials.stream()).toList());
-        var nodes = jobs.stream().map(job -> job.target.nodeOr(program)).toList();
+                given, jobs.stream().flatMap(job -> job.trials().stream()).toList());
+        var nodes = jobs.stream().map(job -> job.target().nodeOr(program)).toList();
         var results = new Output("--json", json, nodes);
         var operations = new Output("--history", history, nodes);
         var lines = new Output("--text", text, nodes);
@@ -193,23 +178,24 @@ final class CheckCommand implements Callable<Integer> {
         return runs.stream().anyMatch(Result::showsNothing) ? Bench.VACUOUS : Bench.PASS;
     }
 
-    private static List<String> names(List<Job> jobs) {
-        return jobs.stream().map(job -> job.target.name()).toList();
+    private static List<String> names(List<NodeCheck> jobs) {
+        return jobs.stream().map(job -> job.target().name()).toList();
     }
 
     /** As a page shows it. */
-    private String text(Stamp stamp, List<Job> jobs, List<Result> runs) {
+    private String text(Stamp stamp, List<NodeCheck> jobs, List<Result> runs) {
         var lines = new StringWriter();
         lines.append(stamp.prompt(text));
         var table = new Table(new PrintWriter(lines), names(jobs), false);
         for (int i = 0; i < runs.size(); i++)
             if (runs.get(i) instanceof StageResult result)
-                table.print(result, details(jobs.get(i)), replay(jobs.get(i).target, searching.schedule()));
+                table.print(result, details(jobs.get(i)), replay(jobs.get(i).target(), searching.schedule()));
         return lines.toString();
     }
 
     private void interrupt() {
         interrupted = true;
+        jobs.forEach(NodeCheck::stop);
         searching.stop();
     }
 
@@ -234,8 +220,8 @@ final class CheckCommand implements Callable<Integer> {
         return seed != null ? seed : DefaultSeeds.first(1, trials).getFirst();
     }
 
-    private Details details(Job job) {
-        return new Details(job.trials.getFirst().options().consistencyModels(), verbose);
+    private Details details(NodeCheck job) {
+        return new Details(job.trials().getFirst().options().consistencyModels(), verbose);
     }
 
     private List<Target> targets() {
@@ -261,119 +247,82 @@ final class CheckCommand implements Callable<Integer> {
         return program != null && words.isEmpty() && given.contains("--workload");
     }
 
-    private Job prepare(Target target) throws SourceProblem {
+    private NodeCheck prepare(Target target) throws SourceProblem {
         var trials = searching.runs(target, target.trials(given)).stream()
                 .map(trial -> strict ? trial.strict() : trial)
                 .toList();
-        long first = firstSeed(trials);
-        if (processes) {
-            if (!trials.getFirst().options().faults().isEmpty())
-                throw new UserError("--faults works only in the simulator. With --processes, use --nemesis partition.");
-            if (program == null && target.isAnswer())
-                requireNoHazard(NodeSource.read(target.file()).load());
-            var command = BinCommand.command(target.nodeOr(program));
-            var hazards = program != null
-                    ? List.<String>of()
-                    : NodeSource.read(target.file()).hazardsAsProcess();
-            return new Job(
-                    target,
-                    trials,
-                    (workload, trial, seed) -> Judge.withinMemory(
-                                    seed,
-                                    workload,
-                                    trial,
-                                    () -> ProcessRun.unlessInterrupted(command, workload, trial, seed))
-                            .map(outcome -> seed == first ? Simulation.withHazards(outcome, hazards, trial) : outcome),
-                    Optional.empty());
+        if (!processes) {
+            return NodeCheck.simulated(target, NodeSource.read(target.file()), trials);
         }
-        var source = NodeSource.read(target.file());
-        var nodes = source.load();
-        if (target.isAnswer()) requireNoHazard(nodes);
-        return new Job(
-                target,
-                trials,
-                (workload, trial, seed) -> Optional.of(
-                        seed == first
-                                ? Simulation.runTwice(nodes, workload, trial, seed)
-                                : Simulation.run(nodes, workload, trial, seed)),
-                Optional.of(new Simulated(source, nodes)));
-    }
-
-    private static void requireNoHazard(Nodes ofAnswer) throws SourceProblem {
-        if (!ofAnswer.hazards().isEmpty())
-            throw new SourceProblem("a stage's solution must be deterministic, so that a seed can replay it:\n    "
-                    + String.join("\n    ", ofAnswer.hazards())
-                    + "\nTo get a warning instead, name the file by its path.");
+        if (!trials.getFirst().options().faults().isEmpty())
+            throw new UserError("--faults works only in the simulator. With --processes, use --nemesis partition.");
+        if (program == null && target.isAnswer()) NodeCheck.load(target, NodeSource.read(target.file()));
+        var command = BinCommand.command(target.nodeOr(program));
+        var hazards = program != null
+                ? List.<String>of()
+                : NodeSource.read(target.file()).hazardsAsProcess();
+        return NodeCheck.processes(target, command, hazards, trials);
     }
 
     /** The same job, whose first outcome says too why a stock JBang would fail with the file. */
-    private Job warned(Job job) throws SourceProblem {
+    private NodeCheck warned(NodeCheck job) throws SourceProblem {
         if (program != null) return job;
         var shared = Repository.root().resolve("shared");
-        var refusals = NodeSource.read(job.target.file()).refusedByJBang(shared);
+        var refusals = NodeSource.read(job.target().file()).refusedByJBang(shared);
         if (refusals.isEmpty()) return job;
         var warning = Anomaly.warns(Simulation.JBANG_FAILS, refusals.size(), String.join("\n        ", refusals));
-        var anomaly = strict ? warning.strict() : warning;
-        long first = firstSeed(job.trials);
-        Runner runner = (workload, trial, seed) -> {
-            var outcome = job.runner.run(workload, trial, seed);
-            boolean isFirst = seed == first && trial == job.trials.getFirst();
-            return isFirst ? outcome.map(one -> one.with(anomaly)) : outcome;
-        };
-        return new Job(job.target, job.trials, runner, job.simulated);
+        return job.reporting(strict ? warning.strict() : warning);
     }
 
     /** The first seed is run as in any check, since two runs as small as a search's would often agree by luck. */
-    private Result search(Job job, Table table, Output operations) throws SourceProblem {
-        var made = job.simulated.orElseThrow();
-        var trial = job.trials.getFirst();
-        var workload = Workloads.named(trial.options().workload());
-        var first = job.runner.run(workload, trial, firstSeed(job.trials)).orElseThrow();
+    private Result search(NodeCheck job, Table table, Output operations) throws SourceProblem {
+        var made = job.simulated().orElseThrow();
+        var first = job.runOnce(firstSeed(job.trials())).orElseThrow();
         var flaws = first.anomalies().stream()
                 .filter(anomaly -> Simulation.isOfTheSource(anomaly) || anomaly.severity() == Anomaly.Severity.WARNS)
                 .toList();
         long beganNanos = System.nanoTime();
-        var found = searching.search(job.target, job.trials, made.nodes, seed, table);
+        var found = searching.search(job.target(), job.trials(), made.nodes(), seed, table);
         double wallSeconds = (System.nanoTime() - beganNanos) / 1e9;
-        var result = SearchResult.of(job.target.name(), job.target.file().toString(), found, wallSeconds)
+        var result = SearchResult.of(job.target().name(), job.target().file().toString(), found, wallSeconds)
                 .with(flaws);
         if (!result.failed() && first.verdict() == Verdict.FAIL) {
             table.print(List.of("The search found nothing in " + found.runs() + " small runs, but a full run fails."));
-            return report(job, List.of(List.of(first)), wallSeconds, table, operations);
+            return report(job, job.result(List.of(List.of(first)), wallSeconds), table, operations);
         }
         var failure = result.failure();
-        var replay = failure == null ? "" : replay(job.target, failure.schedule()) + failure.seed();
+        var replay = failure == null ? "" : replay(job.target(), failure.schedule()) + failure.seed();
         table.print(result, replay);
         if (interrupted) table.print(List.of(INTERRUPTED));
         if (failure == null || interrupted || noStory) return result;
-        return new Explainer(table, made.source, made.nodes, trace)
+        return job.explainer(table, trace)
+                .orElseThrow()
                 .explain(result, found.failure().orElseThrow(), replay);
     }
 
-    /** Such runs take long, and no further one would change the verdict. */
-    private static boolean isTooDear(Job job, List<List<Outcome>> runs) {
-        return job.trials.getFirst().limits().areFarExceeded(runs.getFirst().getLast());
-    }
-
-    private StageResult judge(Job job, Table table, Output operations) throws SourceProblem {
-        var seeds = seeds(job.trials);
-        long beganNanos = System.nanoTime();
-        var runs = new ArrayList<List<Outcome>>();
-        try (var progress = table.progress(job.target.name(), (long) seeds.size() * job.trials.size())) {
-            for (var trial : job.trials)
-                if (runs.isEmpty() || !interrupted && !isTooDear(job, runs))
-                    runs.add(run(job.runner, trial, seeds, progress::step));
+    private StageResult judge(NodeCheck job, Table table, Output operations) throws SourceProblem {
+        var plan = new SeedPlan(seeds(job.trials()), seedCount == null, histories());
+        StageResult result;
+        try (var progress = table.progress(
+                job.target().name(), (long) plan.seeds().size() * job.trials().size())) {
+            result = job.run(plan, progress::step);
         }
-        return report(job, runs, (System.nanoTime() - beganNanos) / 1e9, table, operations);
+        interrupted |= job.wasStopped();
+        return report(job, result, table, operations);
     }
 
-    private StageResult report(Job job, List<List<Outcome>> runs, double wallSeconds, Table table, Output operations)
-            throws SourceProblem {
-        var result = new StageResult(job.target.name(), job.target.file().toString(), runs, wallSeconds);
-        table.print(result, details(job), replay(job.target, searching.schedule()));
+    private Histories histories() {
+        if (history != null) {
+            return Histories.ALL;
+        }
+        return seedCount == null && !processes && !noStory ? Histories.OF_FAILURES : Histories.NONE;
+    }
+
+    private StageResult report(NodeCheck job, StageResult result, Table table, Output operations) throws SourceProblem {
+        table.print(result, details(job), replay(job.target(), searching.schedule()));
         var notation =
-                Workloads.named(job.trials.getFirst().options().workload()).notation();
-        runs.stream()
+                Workloads.named(job.trials().getFirst().options().workload()).notation();
+        result.runs().stream()
                 .flatMap(List::stream)
                 .max(Comparator.comparing(Outcome::verdict))
                 .map(Outcome::history)
@@ -383,8 +332,8 @@ final class CheckCommand implements Callable<Integer> {
             table.print(List.of(INTERRUPTED));
             return result;
         }
-        if (processes && result.failed()) table.print(List.of(noStory(job.target)));
-        return job.simulated.isPresent() ? explain(job, job.simulated.get(), result, table) : result;
+        if (processes && result.failed()) table.print(List.of(noStory(job.target())));
+        return job.simulated().isPresent() ? explain(job, result, table) : result;
     }
 
     /** Says why there is none, and where there may be one. */
@@ -404,40 +353,15 @@ final class CheckCommand implements Callable<Integer> {
     }
 
     /** Says why a stage failed, or shows a run that did not, as far as that is asked. */
-    private StageResult explain(Job job, Simulated made, StageResult result, Table table) throws SourceProblem {
-        var explainer = new Explainer(table, made.source, made.nodes, trace);
-        var replay = replay(job.target, searching.schedule());
-        if (result.failed()) return noStory ? result : explainer.explain(result, job.trials, replay);
-        if (trace && seed != null) explainer.show(result, job.trials);
+    private StageResult explain(NodeCheck job, StageResult result, Table table) throws SourceProblem {
+        var explainer = job.explainer(table, trace).orElseThrow();
+        var replay = replay(job.target(), searching.schedule());
+        if (result.failed()) return noStory ? result : explainer.explain(result, job.trials(), replay);
+        if (trace && seed != null) explainer.show(result, job.trials());
         else if (trace)
             table.print(List.of("    no trace, because no run failed. To trace a passing run: " + replay
                     + result.runs().getFirst().getFirst().seed() + " --trace"));
         return result;
-    }
-
-    /** Simulated seeds run on all cores; processes have the machine for themselves. */
-    private List<Outcome> run(Runner runner, Trial trial, List<Long> seeds, Runnable whenOneIsDone) {
-        var workload = Workloads.named(trial.options().workload());
-        int atOnce = processes ? 1 : Runtime.getRuntime().availableProcessors();
-        boolean isTold = seed != null && !processes && !noStory; // should it fail, by what is in its history
-        var outcomes = Seeds.eachWithRoom(
-                seeds,
-                atOnce,
-                seed -> {
-                    var outcome = runner.run(workload, trial, seed);
-                    if (outcome.isEmpty()) interrupted = true;
-                    return outcome.map(one ->
-                            history != null || isTold && one.verdict() == Verdict.FAIL ? one : one.withoutHistory());
-                },
-                outcome -> interrupted || isEnough(trial, outcome.orElseThrow()),
-                outcome -> !interrupted && Judge.wasOverfull(outcome.orElseThrow()),
-                whenOneIsDone);
-        return outcomes.stream().flatMap(Optional::stream).toList();
-    }
-
-    /** Whether no further seed would change the verdict, and each takes long. */
-    private static boolean isEnough(Trial trial, Outcome outcome) {
-        return outcome.hasNodeFailure() || trial.limits().areFarExceeded(outcome);
     }
 
     /**

@@ -1,0 +1,47 @@
+package bench.check;
+
+import bench.run.Outcome;
+import bench.run.Verdict;
+import java.util.List;
+
+/**
+ * Which seeds a {@link NodeCheck} runs, and what it keeps of them.
+ *
+ * @param stopsAtFailure whether to skip the seeds after the first one that fails
+ * @param histories which outcomes keep their history, which can take tens of megabytes
+ */
+public record SeedPlan(List<Long> seeds, boolean stopsAtFailure, Histories histories) {
+    public enum Histories {
+        NONE,
+
+        /** Saves the explanation from running the seed again. */
+        OF_FAILURES,
+
+        ALL
+    }
+
+    public static SeedPlan untilFirstFailure(List<Long> seeds) {
+        return new SeedPlan(seeds, true, Histories.OF_FAILURES);
+    }
+
+    /**
+     * Returns the plan for the next trial. After a failure, it still runs the seeds up to the failing one, because an
+     * earlier seed or a worse anomaly would be the one to explain.
+     */
+    SeedPlan after(List<Outcome> outcomes) {
+        boolean hasFailed = outcomes.stream().anyMatch(outcome -> outcome.verdict() == Verdict.FAIL);
+        if (!stopsAtFailure || !hasFailed) {
+            return this;
+        }
+        return new SeedPlan(seeds.subList(0, outcomes.size()), true, histories);
+    }
+
+    Outcome trimmed(Outcome outcome) {
+        boolean keepsHistory = switch (histories) {
+            case NONE -> false;
+            case OF_FAILURES -> outcome.verdict() == Verdict.FAIL;
+            case ALL -> true;
+        };
+        return keepsHistory ? outcome : outcome.withoutHistory();
+    }
+}
