@@ -147,6 +147,7 @@ public final class Course {
                     "Reference",
                     List.of(
                             page("commands", "Commands"),
+                            page("broker", "The broker"),
                             page("results", "Result formats"),
                             page("measured/scores", "Scores"),
                             page("measured/three-judges", "Simulator and Maelstrom"),
