@@ -46,6 +46,23 @@
             <version>0.10.2</version>
         </dependency>
 
+        <!-- The broker's replication -->
+        <dependency>
+            <groupId>org.apache.ratis</groupId>
+            <artifactId>ratis-server</artifactId>
+            <version>3.2.2</version>
+        </dependency>
+        <dependency>
+            <groupId>org.apache.ratis</groupId>
+            <artifactId>ratis-grpc</artifactId>
+            <version>3.2.2</version>
+        </dependency>
+        <dependency>
+            <groupId>org.apache.ratis</groupId>
+            <artifactId>ratis-metrics-default</artifactId>
+            <version>3.2.2</version>
+        </dependency>
+
         <!-- format and lint -->
         <dependency>
             <groupId>com.palantir.javaformat</groupId>

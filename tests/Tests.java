@@ -9,6 +9,9 @@
 //DEPS info.picocli:picocli:4.7.7
 //DEPS tools.jackson.core:jackson-databind:3.3.0
 //DEPS tools.jackson.dataformat:jackson-dataformat-toml:3.3.0
+//DEPS org.apache.ratis:ratis-server:3.2.2
+//DEPS org.apache.ratis:ratis-grpc:3.2.2
+//DEPS org.apache.ratis:ratis-metrics-default:3.2.2
 //DEPS org.asciidoctor:asciidoctorj:3.0.1
 //DEPS org.jsoup:jsoup:1.24.1
 //DEPS org.jetbrains.lets-plot:lets-plot-kotlin-jvm:4.5.0

@@ -5,6 +5,9 @@
 // The linted sources are compiled against this script's class path, so it includes their libraries:
 //DEPS com.palantir.javaformat:palantir-java-format:2.103.0
 //DEPS me.tongfei:progressbar:0.10.2
+//DEPS org.apache.ratis:ratis-server:3.2.2
+//DEPS org.apache.ratis:ratis-grpc:3.2.2
+//DEPS org.apache.ratis:ratis-metrics-default:3.2.2
 //DEPS org.asciidoctor:asciidoctorj:3.0.1
 //DEPS org.jetbrains.lets-plot:lets-plot-kotlin-jvm:4.5.0
 //DEPS org.jsoup:jsoup:1.24.1

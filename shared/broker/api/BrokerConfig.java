@@ -1,0 +1,25 @@
+package broker.api;
+
+import java.nio.file.Path;
+import java.time.Duration;
+
+/**
+ * How to start a broker.
+ *
+ * @param nodeId letters, digits, dots, hyphens and underscores
+ * @param host the address that Raft binds to and that other brokers connect to
+ * @param hasSeeds whether a broker with an empty data directory joins a cluster instead of starting one
+ * @param rebalanceInterval how often the controller moves replicas and leaders return to their preferred broker
+ * @param electionTimeout a follower starts an election after one to two times this much silence; a leader sends
+ *     heartbeats at half of it
+ */
+public record BrokerConfig(
+        String nodeId,
+        String host,
+        int raftPort,
+        Path dataDirectory,
+        boolean hasSeeds,
+        Duration rebalanceInterval,
+        Duration electionTimeout) {
+    public static final Duration DEFAULT_ELECTION_TIMEOUT = Duration.ofSeconds(1);
+}

@@ -1,0 +1,33 @@
+package broker.api;
+
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * One broker's view of the cluster. It can be slightly out of date.
+ *
+ * @param self what this broker should gossip about itself
+ * @param ready whether this broker is a voter in the metadata group and knows that group's leader
+ * @param controller the node id of the metadata group's leader
+ * @param brokers the node ids of the metadata group's voters, alive or not
+ */
+public record BrokerStatus(
+        LiveMembers.Member self,
+        boolean ready,
+        Optional<String> controller,
+        List<String> brokers,
+        List<Partition> partitions) {
+
+    /**
+     * One partition of the cluster.
+     *
+     * @param replicas node ids, the preferred leader first
+     * @param moving whether the Raft group has yet to adopt {@code replicas}
+     * @param local this broker's replica, if it has one
+     */
+    public record Partition(
+            PartitionId id, Optional<String> leader, List<String> replicas, boolean moving, Optional<Replica> local) {}
+
+    /** The records in one replica: offsets from {@code startOffset} up to, but not including, {@code endOffset}. */
+    public record Replica(long startOffset, long endOffset, long bytes) {}
+}
