@@ -5,10 +5,21 @@ import java.util.Collection;
 import java.util.stream.Collectors;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.exc.MismatchedInputException;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Says what is wrong with a message's fields to those who do not know Jackson's words. */
 final class Misfit {
+    private static final int LONGEST_QUOTE = 200;
+
     private Misfit() {}
+
+    /** The start of a request as JSON, with its type first and without its {@code msg_id}. */
+    static String quoted(ObjectNode request) {
+        var fields = request.objectNode().set("type", request.get("type")).setAll(request);
+        fields.remove("msg_id");
+        var json = Json.MAPPER.writeValueAsString(fields);
+        return json.length() <= LONGEST_QUOTE ? json : json.substring(0, LONGEST_QUOTE) + "...";
+    }
 
     /** A clause such as {@code offsets.7 is not an integer}. */
     static String tell(JacksonException misfit) {

@@ -350,7 +350,7 @@ public abstract class Node {
         try {
             request = Json.read(message.body(), handler.type);
         } catch (JacksonException e) {
-            throw new RpcError(RpcError.MALFORMED_REQUEST, Misfit.tell(e));
+            throw new RpcError(RpcError.MALFORMED_REQUEST, Misfit.tell(e) + " in " + Misfit.quoted(message.body()));
         }
         return handler.body.apply(request, message.src());
     }

@@ -38,13 +38,6 @@ final class StockJBangTest {
     }
 
     @Test
-    void aPublicClassOfAnotherNameThanTheFiles() throws IOException {
-        warnsOf(
-                echo().replace("final class EchoNode", "public final class EchoNode"),
-                "1-mine.java: class EchoNode is public, so the file would have to be EchoNode.java; remove \"public\"");
-    }
-
-    @Test
     void noKernelOrNoneWhereItIsSaidToBe() throws IOException {
         var refusal = "FILE needs the line " + KERNEL;
         warnsOf(echo().replace(KERNEL, ""), refusal);

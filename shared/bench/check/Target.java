@@ -5,6 +5,7 @@ import bench.run.Limits;
 import bench.run.Stage;
 import bench.run.Trial;
 import bench.support.Repository;
+import bench.support.Shell;
 import bench.support.Spelling;
 import bench.support.UserError;
 import bench.workload.Workloads;
@@ -37,11 +38,47 @@ public record Target(String name, Path file, Optional<Stage> stage) {
         var file = Path.of(word);
         if (!word.endsWith(".java") && !Files.exists(file)) throw new UserError(unknown(word));
         if (!Files.isRegularFile(file)) throw new UserError(notAFile(file));
+        return new Target(String.valueOf(file.getFileName()), file, stageInName(file));
+    }
+
+    /**
+     * The targets that a command line names. A file whose name has no stage is judged as the stage before it, in place
+     * of that stage's solution: {@code 3a BroadcastNode.java}.
+     *
+     * @param given Maelstrom's options from the command line. With {@code --workload}, a file needs no stage.
+     */
+    public static List<Target> allNamed(List<String> words, List<String> given) {
+        var targets = new ArrayList<Target>();
+        Optional<Stage> lastStage = Optional.empty();
+        for (var word : words) {
+            var target = named(word);
+            if (target.stage.isPresent()) {
+                lastStage = target.isAnswer() ? target.stage : Optional.empty();
+            } else if (lastStage.isPresent() && !given.contains("--workload")) {
+                if (targets.getLast().isAnswer()) {
+                    targets.removeLast();
+                }
+                target = new Target(target.name, target.file, lastStage);
+            }
+            targets.add(target);
+        }
+        return targets;
+    }
+
+    /** The words that name this target on a command line, quoted for a shell. */
+    public String words() {
+        if (isAnswer()) {
+            return name;
+        }
+        var path = Shell.quoted(file.toString());
+        return stage.isEmpty() || stage.equals(stageInName(file))
+                ? path
+                : stage.get().id() + " " + path;
+    }
+
+    private static Optional<Stage> stageInName(Path file) {
         var inName = STAGE_IN_NAME.matcher(String.valueOf(file.getFileName()));
-        return new Target(
-                String.valueOf(file.getFileName()),
-                file,
-                inName.matches() ? Stage.find(inName.group(1)) : Optional.empty());
+        return inName.matches() ? Stage.find(inName.group(1)) : Optional.empty();
     }
 
     /** A program, judged as the command line says. */
@@ -51,7 +88,7 @@ public record Target(String name, Path file, Optional<Stage> stage) {
 
     /** Whether it was named as a stage: then it is our answer, and no learner's. */
     public boolean isAnswer() {
-        return stage.isPresent() && !name.endsWith(".java");
+        return stage.isPresent() && name.equals(stage.get().id());
     }
 
     /** What is judged: {@code program}, or this file where that is null. */
@@ -125,7 +162,7 @@ public record Target(String name, Path file, Optional<Stage> stage) {
     private List<String> requireWorkload(List<String> given) {
         if (given.contains("--workload")) return given;
         throw new UserError(file
-                + ": cannot tell which stage this file solves. Start its name with the stage (3c-mine.java),"
-                + " or add --workload.");
+                + ": cannot tell which stage this file solves. Name the stage before the file (check 3c FILE), start"
+                + " its name with the stage (3c-mine.java), or add --workload.");
     }
 }

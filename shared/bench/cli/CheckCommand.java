@@ -74,7 +74,9 @@ final class CheckCommand implements Callable<Integer> {
 
     @Parameters(
             paramLabel = "STAGE|FILE",
-            description = "A stage, such as 3c, or a .java file with a node. Default: all stages.")
+            description =
+                    "A stage, such as 3c, or a .java file with a node. If a file's name does not start with its stage,"
+                            + " name the stage before it: 3a BroadcastNode.java. Default: all stages.")
     private List<String> words = List.of();
 
     @Option(
@@ -235,11 +237,10 @@ final class CheckCommand implements Callable<Integer> {
             throw new UserError("--bin needs exactly one stage (check 3c --processes --bin PROGRAM), or a --workload.");
         var all = words.isEmpty() ? Stage.ALL.stream().map(Stage::id).toList() : words;
         if (trace && processes) throw new UserError("--trace works only in the simulator. Remove --processes.");
-        if (history != null && (all.size() != 1 && !isProgramOnly() || numberOfSeeds() != 1))
+        var targets = isProgramOnly() ? List.of(Target.of(program)) : Target.allNamed(all, given);
+        if (history != null && (targets.size() != 1 || numberOfSeeds() != 1))
             throw new UserError("--history writes a single run. Name one stage and a --seed.");
-        return isProgramOnly()
-                ? List.of(Target.of(program))
-                : all.stream().map(Target::named).toList();
+        return targets;
     }
 
     /** Whether the options say by what the program is to be judged, as they do to Maelstrom. */
@@ -381,9 +382,6 @@ final class CheckCommand implements Callable<Integer> {
 
     private String command(Target target) {
         if (isProgramOnly()) return Repository.launcher() + " check";
-        return Repository.launcher() + " check "
-                + (target.isAnswer()
-                        ? target.name()
-                        : Shell.quoted(target.file().toString()));
+        return Repository.launcher() + " check " + target.words();
     }
 }

@@ -91,7 +91,7 @@ final class MaelstromCommand implements Callable<Integer> {
     public Integer call() throws SourceProblem {
         out = spec.commandLine().getOut();
         var given = Arguments.givenIn(spec.commandLine().getParseResult());
-        var targets = words.stream().map(Target::named).toList();
+        var targets = Target.allNamed(words, given);
         var adocOut = new Output(
                 "--adoc",
                 adoc,

@@ -39,7 +39,7 @@ public record NodeSource(Path file, String text) {
         if (Files.isDirectory(file)) throw new SourceProblem(file + " is a folder; name a .java file in it");
         if (!Files.exists(file)) throw new SourceProblem("there is no file " + file);
         try {
-            return new NodeSource(file, Files.readString(file));
+            return new NodeSource(file, withoutByteOrderMark(Files.readString(file)));
         } catch (MalformedInputException e) {
             throw new SourceProblem(file + " is not valid UTF-8 text");
         } catch (AccessDeniedException e) {
@@ -47,6 +47,18 @@ public record NodeSource(Path file, String text) {
         } catch (IOException e) {
             throw new SourceProblem(file + " cannot be read: " + e.getMessage());
         }
+    }
+
+    private static String withoutByteOrderMark(String text) {
+        return text.startsWith("\uFEFF") ? text.substring(1) : text;
+    }
+
+    /** Whether {@code //MAIN} names this class, with or without its package. True if there is no such line. */
+    private boolean mayBeMain(String className) {
+        var named = directives("MAIN");
+        return named.isEmpty()
+                || named.contains(className)
+                || named.contains(className.substring(className.lastIndexOf('.') + 1));
     }
 
     /** What follows {@code //NAME} at the beginning of lines, one entry a line. */
@@ -135,10 +147,7 @@ public record NodeSource(Path file, String text) {
                         .anyMatch(method -> method.methodName().equalsString("main")))
                 .map(Map.Entry::getKey)
                 .toList();
-        var named = directives("MAIN");
-        var chosen = withMain.stream()
-                .filter(type -> named.isEmpty() || named.contains(type))
-                .toList();
+        var chosen = withMain.stream().filter(this::mayBeMain).toList();
         if (chosen.size() == 1) return chosen.getFirst();
         if (withMain.isEmpty())
             throw new SourceProblem(file + " has no main method: its node needs void main() { serve(); }");
@@ -208,9 +217,7 @@ public record NodeSource(Path file, String text) {
                 .filter(type -> Node.class.isAssignableFrom(type) && !Modifier.isAbstract(type.getModifiers()))
                 .toList();
         var main = directives("MAIN");
-        var chosen = nodes.stream()
-                .filter(type -> main.isEmpty() || main.contains(type.getName()))
-                .toList();
+        var chosen = nodes.stream().filter(type -> mayBeMain(type.getName())).toList();
         if (chosen.size() == 1) return chosen.getFirst();
         var names = String.join(", ", nodes.stream().map(Class::getName).toList());
         if (nodes.isEmpty()) throw hasNoNode();

@@ -1,17 +1,14 @@
 package bench.source;
 
-import java.lang.classfile.Attributes;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassModel;
 import java.lang.classfile.constantpool.ClassEntry;
 import java.lang.classfile.constantpool.MethodRefEntry;
-import java.lang.reflect.AccessFlag;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -29,6 +26,10 @@ final class StockJBang {
      * @return what is to be changed, and how: a sentence for each
      */
     static List<String> refusals(NodeSource source, Map<String, byte[]> classes, Path shared) throws SourceProblem {
+        if (Stream.of("JAVA", "DEPS", "SOURCES", "MAIN")
+                .allMatch(name -> source.directives(name).isEmpty())) {
+            return List.of(); // plain Java, not meant for JBang
+        }
         var models = classes.values().stream()
                 .map(bytes -> ClassFile.of().parse(bytes))
                 .toList();
@@ -44,7 +45,6 @@ final class StockJBang {
                     && sources.stream().noneMatch(each -> names(each, part)))
                 refusals.add(source.file() + " needs the line //SOURCES " + way(source.file(), shared.resolve(part))
                         + "/*.java");
-        models.forEach(type -> misplaced(type).ifPresent(refusals::add));
         try {
             source.mainClass(classes);
             if (models.stream().noneMatch(StockJBang::serves))
@@ -62,17 +62,6 @@ final class StockJBang {
         if (!asked.matches("\\d{1,4}\\+?")) return false;
         int release = Integer.parseInt(asked.replace("+", ""));
         return release <= Runtime.version().feature() && (asked.endsWith("+") || release >= OLDEST_JAVA);
-    }
-
-    /** A public class has to be in a file of its name. */
-    private static Optional<String> misplaced(ClassModel type) {
-        var name = type.thisClass().asInternalName().replaceFirst(".*/", "");
-        boolean isNested = type.findAttribute(Attributes.nestHost()).isPresent();
-        return type.findAttribute(Attributes.sourceFile())
-                .map(attribute -> attribute.sourceFile().stringValue())
-                .filter(file -> type.flags().has(AccessFlag.PUBLIC) && !isNested && !file.equals(name + ".java"))
-                .map(file -> file + ": class " + name + " is public, so the file would have to be " + name
-                        + ".java; remove \"public\"");
     }
 
     private static boolean uses(ClassModel type, String part) {

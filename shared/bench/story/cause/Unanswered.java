@@ -96,8 +96,8 @@ final class Unanswered {
                             "does not fit its record",
                             server + " has a record for this request, and the request does not fit it: "
                                     + answer.body().path("text").asString("") + ".",
-                            "Declare what clients send: a JsonNode takes any value, an Optional one that may be null or"
-                                    + " missing.")
+                            "Give the record's components the names and types of these fields. A JsonNode takes any"
+                                    + " value, and an Optional may be null or missing.")
                     .citing(deed));
         var ended = Optional.of(Refused.ended(server, place.map(Words::at).orElse(""), answer))
                 .filter(any -> code == RpcError.CRASH);
