@@ -155,6 +155,17 @@ class DependencyTest {
                 "bench.history",
                 "node"),
         EXERCISE("bench.workshop.exercise", "bench.run"),
+        BROKER_JUDGE(
+                "bench.broker",
+                "bench.check",
+                "bench.support",
+                "bench.process",
+                "bench.run",
+                "bench.world",
+                "bench.workload",
+                "bench.checker..",
+                "bench.history",
+                "node"),
         VERBS("bench.cli", "bench..", "node"),
         FORMAT("format");
 

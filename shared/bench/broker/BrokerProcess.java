@@ -1,0 +1,154 @@
+package bench.broker;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import bench.process.Children;
+import java.io.IOException;
+import java.lang.ProcessBuilder.Redirect;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * One broker of a {@link LocalCluster}, across its restarts. {@link Children} kills it when this JVM ends in any way,
+ * even while the broker is paused.
+ */
+public final class BrokerProcess {
+    private static final int LOG_TAIL_BYTES = 4096;
+
+    private final String id;
+    private final Ports ports;
+    private final BrokerProgram program;
+    private final Path dataDirectory;
+    private final Path log;
+    private final BrokerClient client;
+    private Process process; // null before the first start, and after a kill
+    private boolean isPaused;
+
+    BrokerProcess(String id, Ports ports, BrokerProgram program, Path clusterDirectory) {
+        this.id = id;
+        this.ports = ports;
+        this.program = program;
+        this.dataDirectory = clusterDirectory.resolve(id);
+        this.log = clusterDirectory.resolve(id + ".log");
+        this.client = new BrokerClient(URI.create("http://" + Ports.LOOPBACK + ":" + ports.http()));
+    }
+
+    public String id() {
+        return id;
+    }
+
+    public Ports ports() {
+        return ports;
+    }
+
+    public Path dataDirectory() {
+        return dataDirectory;
+    }
+
+    /** The file to which every incarnation appends its stdout and stderr. */
+    public Path log() {
+        return log;
+    }
+
+    public BrokerClient client() {
+        return client;
+    }
+
+    /** The process id of the current incarnation. */
+    public synchronized long pid() {
+        if (process == null) {
+            throw new IllegalStateException(id + " is not running");
+        }
+        return process.pid();
+    }
+
+    synchronized void start(List<Ports> seeds) {
+        if (process != null) {
+            throw new IllegalStateException(id + " is already running");
+        }
+        var builder = program.builder(flags(seeds))
+                .redirectErrorStream(true)
+                .redirectOutput(Redirect.appendTo(log.toFile()));
+        try {
+            process = Children.start(builder);
+        } catch (IOException e) {
+            throw new ClusterException(id + " could not be started: " + e.getMessage(), e);
+        }
+    }
+
+    private List<String> flags(List<Ports> seeds) {
+        var flags = new ArrayList<String>();
+        flags.add("--node-id=" + id);
+        flags.add("--port=" + ports.http());
+        flags.add("--cluster-port=" + ports.cluster());
+        flags.add("--data-dir=" + dataDirectory.toAbsolutePath());
+        flags.add("--exit-with-stdin");
+        if (!seeds.isEmpty()) {
+            var addresses = seeds.stream().map(seed -> Ports.LOOPBACK + ":" + seed.cluster());
+            flags.add("--seeds=" + String.join(",", addresses.toList()));
+        }
+        return flags;
+    }
+
+    /** Sends SIGKILL, and waits until the process is gone. Does nothing if the broker was already killed. */
+    public synchronized void kill() {
+        if (process != null) {
+            Children.kill(List.of(process));
+        }
+        process = null;
+        isPaused = false;
+    }
+
+    /** Sends SIGSTOP. The broker's sockets stay open, as in a long garbage collection. */
+    public synchronized void pause() {
+        signal("STOP");
+        isPaused = true;
+    }
+
+    /** Sends SIGCONT. */
+    public synchronized void resume() {
+        signal("CONT");
+        isPaused = false;
+    }
+
+    /** Java can send only SIGTERM and SIGKILL, so the shell sends the others. */
+    private void signal(String name) {
+        var kill = new ProcessBuilder("/bin/sh", "-c", "kill -" + name + " " + pid()).redirectError(Redirect.DISCARD);
+        if (!process.isAlive() || BrokerProgram.exitCodeOf(kill) != 0) {
+            throw new ClusterException(unexpectedExit().orElse("could not send SIG" + name + " to " + id));
+        }
+    }
+
+    public synchronized boolean isKilled() {
+        return process == null;
+    }
+
+    public synchronized boolean isPaused() {
+        return isPaused;
+    }
+
+    /** Describes the broker's exit, if it exited without having been killed by {@link #kill}. */
+    public synchronized Optional<String> unexpectedExit() {
+        if (process == null || process.isAlive()) {
+            return Optional.empty();
+        }
+        return Optional.of(id + " exited with code " + process.exitValue() + ": " + lastLogLine());
+    }
+
+    private String lastLogLine() {
+        try (var in = Files.newInputStream(log)) {
+            in.skipNBytes(Math.max(0, Files.size(log) - LOG_TAIL_BYTES));
+            return new String(in.readAllBytes(), UTF_8)
+                    .lines()
+                    .filter(line -> !line.isBlank() && !Character.isWhitespace(line.charAt(0))) // not a stack frame
+                    .reduce((earlier, later) -> later)
+                    .orElse("its log is empty");
+        } catch (IOException e) {
+            return "its log cannot be read";
+        }
+    }
+}

@@ -1,0 +1,182 @@
+package bench.broker;
+
+import bench.support.UserError;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BooleanSupplier;
+
+/** Brokers n0, n1, ... as processes on this machine. Closing the cluster kills them, and keeps their files. */
+public final class LocalCluster implements AutoCloseable {
+    /** A bound against hanging. It is generous because several JVMs may be starting on a busy machine. */
+    public static final Duration PATIENCE = Duration.ofMinutes(3);
+
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
+
+    private final BrokerProgram program;
+    private final Path directory;
+    private final List<BrokerProcess> brokers = new CopyOnWriteArrayList<>();
+
+    private LocalCluster(BrokerProgram program, Path directory) {
+        this.program = program;
+        this.directory = directory;
+    }
+
+    /** Starts {@code size} brokers on free ports, and waits until they are healthy. */
+    public static LocalCluster start(BrokerProgram program, Path directory, int size) {
+        var ports = new ArrayList<Ports>();
+        while (ports.size() < size) {
+            ports.add(Ports.free(ports));
+        }
+        return start(program, directory, ports);
+    }
+
+    /**
+     * Starts one broker for each of {@code ports}, and waits until they are healthy.
+     *
+     * @param directory gets a data directory and a log for each broker; they may exist from an earlier start
+     * @throws ClusterException if a broker exits or does not become healthy
+     */
+    public static LocalCluster start(BrokerProgram program, Path directory, List<Ports> ports) {
+        try {
+            Files.createDirectories(directory);
+        } catch (IOException e) {
+            throw new ClusterException("cannot create the folder " + directory + ": " + UserError.reason(e), e);
+        }
+        var cluster = new LocalCluster(program, directory);
+        try {
+            var first = cluster.add(ports.getFirst());
+            // The first broker cannot be healthy yet if it is restarting from old data, because it needs a majority.
+            cluster.await(first.id() + " accepts requests", first.client()::isReachable);
+            ports.stream().skip(1).forEach(cluster::add);
+            cluster.awaitHealthy();
+            return cluster;
+        } catch (RuntimeException e) {
+            cluster.close();
+            throw e;
+        }
+    }
+
+    public Path directory() {
+        return directory;
+    }
+
+    public List<BrokerProcess> brokers() {
+        return List.copyOf(brokers);
+    }
+
+    public BrokerProcess broker(int index) {
+        return brokers.get(index);
+    }
+
+    /** Starts one more broker on free ports. Does not wait for it. */
+    public BrokerProcess add() {
+        return add(Ports.free(brokers.stream().map(BrokerProcess::ports).toList()));
+    }
+
+    private BrokerProcess add(Ports ports) {
+        var broker = new BrokerProcess("n" + brokers.size(), ports, program, directory);
+        brokers.add(broker);
+        broker.start(seedsOf(broker));
+        return broker;
+    }
+
+    /** Starts a killed broker again, with its old ports and data. Does not wait for it. */
+    public void restart(BrokerProcess broker) {
+        broker.start(seedsOf(broker));
+    }
+
+    private List<Ports> seedsOf(BrokerProcess broker) {
+        return brokers.stream()
+                .filter(other -> other != broker)
+                .map(BrokerProcess::ports)
+                .toList();
+    }
+
+    /** Resumes every paused broker and restarts every killed one. Does not wait for them. */
+    public void heal() {
+        for (var broker : brokers) {
+            if (broker.isKilled()) {
+                restart(broker);
+            } else if (broker.isPaused()) {
+                broker.resume();
+            }
+        }
+    }
+
+    /** Waits until every broker that is neither killed nor paused reports that it is healthy. */
+    public void awaitHealthy() {
+        for (var broker : brokers) {
+            if (!broker.isKilled() && !broker.isPaused()) {
+                await(broker.id() + " is healthy", broker.client()::isHealthy);
+            }
+        }
+    }
+
+    /** Waits until every partition of {@code topic} has a leader and {@code replicas} replicas. */
+    public void awaitReplicas(String topic, int replicas) {
+        var client = brokers.getFirst().client();
+        await(topic + " has " + replicas + " replicas", () -> {
+            var partitions = client.status().partitionsOf(topic);
+            return !partitions.isEmpty()
+                    && partitions.stream()
+                            .allMatch(each -> each.leader() != null && each.replicas().size() >= replicas);
+        });
+    }
+
+    /**
+     * Polls until {@code condition} holds. A {@link RequestException} from it means that it does not hold yet.
+     *
+     * @param goal completes the sentence "gave up waiting until ..."
+     * @throws ClusterException if a broker exits by itself, or after {@link #PATIENCE}
+     */
+    public void await(String goal, BooleanSupplier condition) {
+        long deadlineNanos = System.nanoTime() + PATIENCE.toNanos();
+        var lastError = "";
+        while (true) {
+            requireNoExit();
+            try {
+                if (condition.getAsBoolean()) {
+                    return;
+                }
+            } catch (RequestException e) {
+                lastError = "; the last error: " + e.getMessage();
+            }
+            if (System.nanoTime() - deadlineNanos > 0) {
+                throw new ClusterException(
+                        "gave up after " + PATIENCE.toSeconds() + " s of waiting until " + goal + lastError);
+            }
+            sleep(POLL_INTERVAL);
+        }
+    }
+
+    /** @throws ClusterException if a broker has exited without having been killed */
+    public void requireNoExit() {
+        var exit = brokers.stream()
+                .map(BrokerProcess::unexpectedExit)
+                .flatMap(Optional::stream)
+                .findFirst();
+        if (exit.isPresent()) {
+            throw new ClusterException(exit.get());
+        }
+    }
+
+    static void sleep(Duration duration) {
+        try {
+            Thread.sleep(duration);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new ClusterException("interrupted while waiting for the brokers", e);
+        }
+    }
+
+    @Override
+    public void close() {
+        brokers.forEach(BrokerProcess::kill);
+    }
+}

@@ -1,0 +1,60 @@
+package bench.broker;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
+import java.util.concurrent.ThreadLocalRandom;
+
+/** The loopback ports of one broker. */
+public record Ports(int http, int cluster) {
+    public static final String LOOPBACK = "127.0.0.1";
+
+    private static final int RAFT_OFFSET = 1000;
+
+    /**
+     * Free ports come from below the ephemeral range. Otherwise an outgoing connection could take the port of a killed
+     * broker before it restarts.
+     */
+    private static final int LOWEST = 10_000;
+
+    private static final int HIGHEST = 30_000;
+    private static final int ATTEMPTS = 100;
+
+    /** Returns ports on which nothing listens now, and that are not among those {@code taken}. */
+    static Ports free(Collection<Ports> taken) {
+        var reserved = taken.stream().flatMap(ports -> ports.all().stream()).toList();
+        for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
+            int http = ThreadLocalRandom.current().nextInt(LOWEST, HIGHEST);
+            var ports = new Ports(http, http + 1);
+            if (Collections.disjoint(ports.all(), reserved) && ports.inUse().isEmpty()) {
+                return ports;
+            }
+        }
+        throw new ClusterException("found no free ports on " + LOOPBACK + " between " + LOWEST + " and " + HIGHEST);
+    }
+
+    public int raft() {
+        return cluster + RAFT_OFFSET;
+    }
+
+    public List<Integer> all() {
+        return List.of(http, cluster, raft());
+    }
+
+    /** Returns those of the ports that cannot be bound. */
+    public List<Integer> inUse() {
+        return all().stream().filter(port -> !canBind(port)).toList();
+    }
+
+    private static boolean canBind(int port) {
+        try (var socket = new ServerSocket()) {
+            socket.bind(new InetSocketAddress(LOOPBACK, port));
+            return true;
+        } catch (IOException e) {
+            return false;
+        }
+    }
+}
