@@ -166,6 +166,14 @@ class DependencyTest {
                 "bench.checker..",
                 "bench.history",
                 "node"),
+        WORKSHOP(
+                "bench.workshop",
+                "bench.workshop.exercise",
+                "bench.support",
+                "bench.report",
+                "bench.run",
+                "bench.source",
+                "node"),
         VERBS("bench.cli", "bench..", "node"),
         FORMAT("format");
 

@@ -34,12 +34,12 @@ public final class Excerpt {
     }
 
     /** One line for a terminal. */
-    static String line(String line) {
+    public static String line(String line) {
         return escaped(shortened(line, HEAD_OF_LINE));
     }
 
     /** A line whatever its length, of which a terminal only shows the characters. */
-    static String escaped(String line) {
+    public static String escaped(String line) {
         if (line.chars().noneMatch(Excerpt::isObeyed)) return line;
         var escaped = new StringBuilder();
         for (char character : line.toCharArray())
