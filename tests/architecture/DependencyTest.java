@@ -174,6 +174,21 @@ class DependencyTest {
                 "bench.run",
                 "bench.source",
                 "node"),
+        WORKSHOP_JUDGE(
+                "bench.workshop.judge",
+                "bench.workshop.exercise",
+                "bench.check",
+                "bench.report",
+                "bench.score",
+                "bench.story",
+                "bench.run",
+                "bench.source",
+                "bench.process",
+                "bench.support",
+                "bench.workload",
+                "bench.world.faults",
+                "bench.checker",
+                "node"),
         VERBS("bench.cli", "bench..", "node"),
         FORMAT("format");
 

@@ -123,6 +123,12 @@ public final class NodeCheck {
         return new NodeCheck(target, otherTrials, runner, simulated);
     }
 
+    /** Returns a check that treats its first seed like any other, for a node that has had those checks already. */
+    public NodeCheck withoutFirstSeedChecks() {
+        Runner plain = (workload, trial, seed, _) -> runner.run(workload, trial, seed, false);
+        return new NodeCheck(target, trials, plain, simulated);
+    }
+
     public Target target() {
         return target;
     }

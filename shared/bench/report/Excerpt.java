@@ -19,7 +19,7 @@ public final class Excerpt {
     }
 
     /** The text for a terminal. What follows its first line is indented, so that it does not look like the bench's own. */
-    static String shown(String text) {
+    public static String shown(String text) {
         var all = kept(text).lines().toList();
         var shown = new ArrayList<String>();
         for (var line : all.subList(0, Math.min(MOST_LINES, all.size())))

@@ -66,6 +66,12 @@ public record Outcome(long seed, History<?> history, Judge.Opinion opinion, Stat
         return new Outcome(seed, new History<>(List.of()), opinion, stats, log);
     }
 
+    /** Returns this run with {@code kept} as its only anomalies. */
+    public Outcome withOnly(List<Anomaly> kept) {
+        var narrowed = new Judge.Opinion(opinion.findings(), kept, opinion.vacuous(), opinion.remarks());
+        return new Outcome(seed, history, narrowed, stats, log);
+    }
+
     /** This run, of which {@code anomaly} is to be said as well. */
     public Outcome with(Anomaly anomaly) {
         return new Outcome(seed, history, opinion.with(anomaly), stats, log);

@@ -46,7 +46,7 @@ public record Cost(
         }
     }
 
-    static Cost of(List<Outcome> outcomes) {
+    public static Cost of(List<Outcome> outcomes) {
         var lags = findings(outcomes, outcome -> outcome.opinion().findings().worstLagMillis());
         return new Cost(
                 perOp(outcomes, Stats::serverMessages),

@@ -67,6 +67,11 @@ public final class Watchdog {
         watched.remove(loop);
     }
 
+    /** Ends every run in this JVM with {@code reason}, as soon as its current task yields. */
+    public static void cancelAll(Error reason) {
+        watched.keySet().forEach(loop -> loop.cancel(reason));
+    }
+
     /**
      * Waits for {@code work}.
      *

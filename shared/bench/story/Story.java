@@ -132,14 +132,20 @@ public record Story(
 
     /** For a person, in at most fifteen lines of at most a hundred columns; only the command may be longer. */
     public List<String> words() {
+        var words = new ArrayList<>(timeline());
+        words.addAll(wrapped("  Why: " + why, "       "));
+        if (advice != null) words.addAll(wrapped("  " + advice, "  "));
+        words.add("  Replay: " + replay);
+        return words;
+    }
+
+    /** Returns the headline and the events: the part of {@link #words} that comes before the diagnosis. */
+    public List<String> timeline() {
         var words = new ArrayList<String>();
         var run = shrunk == null ? overrun.words() : shrunk.words();
         words.add(cut(subject + "  ✗ " + anomaly + ", seed " + seed + " (" + run + ")"));
         if (overrun != null) words.addAll(costs(overrun.costs));
         words.addAll(inColumns(events, subject.endsWith(".java") ? subject : subject + ".java"));
-        words.addAll(wrapped("  Why: " + why, "       "));
-        if (advice != null) words.addAll(wrapped("  " + advice, "  "));
-        words.add("  Replay: " + replay);
         return words;
     }
 

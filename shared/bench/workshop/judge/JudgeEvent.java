@@ -1,0 +1,19 @@
+package bench.workshop.judge;
+
+import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import java.util.List;
+
+/** What the judge reports about a submission, in this order. */
+@JsonTypeInfo(use = JsonTypeInfo.Id.SIMPLE_NAME)
+public sealed interface JudgeEvent {
+    /** A step has begun, or has finished another of its runs. */
+    record Progressed(Step step, int runsDone, int runs) implements JudgeEvent {}
+
+    record Judged(Judgement judgement) implements JudgeEvent {}
+
+    /** Follows a failed run. Paragraphs are not wrapped. If there is no explanation, the lines say why. */
+    record Explained(List<String> lines) implements JudgeEvent {}
+
+    /** The judge is idle again. */
+    record Finished() implements JudgeEvent {}
+}

@@ -1,0 +1,227 @@
+package bench.workshop.judge;
+
+import bench.check.NodeCheck;
+import bench.check.SeedPlan;
+import bench.check.Target;
+import bench.checker.Anomaly;
+import bench.report.Excerpt;
+import bench.run.Failure;
+import bench.run.Outcome;
+import bench.run.Simulation;
+import bench.run.Stage;
+import bench.run.Verdict;
+import bench.score.Cost;
+import bench.source.Compilation;
+import bench.source.NodeSource;
+import bench.source.SourceProblem;
+import bench.story.Investigation;
+import bench.story.Story;
+import bench.story.Storyteller;
+import bench.support.Repository;
+import bench.support.Shell;
+import bench.workshop.exercise.Exercise;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+
+/**
+ * Judges one submission in this JVM, in {@linkplain Step steps}, and stops at the first failure. Warnings count as
+ * failures. To judge code that may damage the JVM, use a {@link WarmJudge}.
+ */
+public final class StepwiseJudge {
+    /**
+     * Anomalies which say that something did not happen often enough. A correct node can show them in a short run, for
+     * example if a partition lasts for all of it, so the official run decides.
+     */
+    private static final Set<String> NEED_A_FULL_RUN =
+            Set.of("never ok", "mostly unanswered", "never-read", "only-empty-polls", "nothing-read", "nothing-shared");
+
+    private static final String NO_EXPLANATION = "No explanation: ";
+
+    private final Submission submission;
+    private final Consumer<JudgeEvent.Progressed> progress;
+    private final Target target;
+    private final Map<RunPlan, List<Outcome>> outcomes = new LinkedHashMap<>();
+    private NodeCheck check;
+    private Optional<FailedRun> failedRun = Optional.empty();
+    private boolean mayHaveDamagedJvm;
+
+    private record FailedRun(Step step, RunPlan plan, Outcome outcome, List<Anomaly> anomalies) {}
+
+    /** @param progress called from any thread */
+    public StepwiseJudge(Submission submission, Consumer<JudgeEvent.Progressed> progress) {
+        this.submission = submission;
+        this.progress = progress;
+        Path file = Path.of(submission.file());
+        Stage stage = Stage.find(submission.stage()).orElseThrow();
+        this.target = new Target(String.valueOf(file.getFileName()), file, Optional.of(stage));
+    }
+
+    /** Judges {@code file} as a solution of {@code exercise}. */
+    public static Judgement judge(Exercise exercise, Path file) {
+        try {
+            return new StepwiseJudge(Submission.of(exercise, NodeSource.read(file)), _ -> {}).judge();
+        } catch (SourceProblem e) {
+            return new Judgement.NotRunnable(e.getMessage());
+        }
+    }
+
+    /** Call this once. */
+    public Judgement judge() {
+        List<RunPlan> plans = RunPlan.of(target, submission.options());
+        try {
+            compile();
+        } catch (SourceProblem e) {
+            return new Judgement.NotRunnable(e.getMessage());
+        }
+        List<RunPlan> shortPlans =
+                plans.stream().flatMap(plan -> plan.shortened().stream()).toList();
+        failedRun = runStep(Step.SHORT_RUN, shortPlans)
+                .or(() -> runStep(Step.OFFICIAL_RUN, plans))
+                .or(() -> runStep(Step.MORE_SEEDS, plans));
+        return failedRun.map(this::failed).orElseGet(() -> passedOrInconclusive(plans));
+    }
+
+    /** Whether the node may have left a thread running or the heap full. */
+    boolean mayHaveDamagedJvm() {
+        return mayHaveDamagedJvm;
+    }
+
+    private void compile() throws SourceProblem {
+        progress.accept(new JudgeEvent.Progressed(Step.COMPILE, 0, 1));
+        NodeSource source = submission.source();
+        Compilation.of(source);
+        mayHaveDamagedJvm = true; // Loading runs the node's constructor, which may never return.
+        check = NodeCheck.simulated(target, source, List.of());
+        mayHaveDamagedJvm = !check.simulated().orElseThrow().nodes().hazards().isEmpty();
+    }
+
+    private Optional<FailedRun> runStep(Step step, List<RunPlan> plans) {
+        if (plans.isEmpty()) {
+            return Optional.empty();
+        }
+        int runs = plans.stream().mapToInt(plan -> seeds(step, plan).size()).sum();
+        var runsDone = new AtomicInteger();
+        progress.accept(new JudgeEvent.Progressed(step, 0, runs));
+        Runnable afterEachRun =
+                () -> progress.accept(new JudgeEvent.Progressed(step, runsDone.incrementAndGet(), runs));
+        for (RunPlan plan : plans) {
+            for (Outcome outcome : run(plan, seeds(step, plan), afterEachRun)) {
+                mayHaveDamagedJvm |= outcome.hasNodeFailure();
+                List<Anomaly> anomalies = outcome.anomalies().stream()
+                        .filter(anomaly -> step != Step.SHORT_RUN || !NEED_A_FULL_RUN.contains(anomaly.type()))
+                        .toList();
+                if (!anomalies.isEmpty()) {
+                    return Optional.of(new FailedRun(step, plan, outcome, anomalies));
+                }
+                outcomes.computeIfAbsent(plan, _ -> new ArrayList<>()).add(outcome);
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static List<Long> seeds(Step step, RunPlan plan) {
+        List<Long> seeds = plan.seeds();
+        return step == Step.MORE_SEEDS ? seeds.subList(1, seeds.size()) : seeds.subList(0, 1);
+    }
+
+    /** The very first run is the cheapest, so only that one runs twice to check that the node is deterministic. */
+    private List<Outcome> run(RunPlan plan, List<Long> seeds, Runnable afterEachRun) {
+        NodeCheck ofPlan = check.with(List.of(plan.trial()));
+        check = check.withoutFirstSeedChecks();
+        return ofPlan.run(SeedPlan.untilFirstFailure(seeds), afterEachRun)
+                .runs()
+                .getFirst();
+    }
+
+    private Judgement failed(FailedRun run) {
+        List<Judgement.Problem> problems = run.anomalies().stream()
+                .map(anomaly -> new Judgement.Problem(anomaly.type(), anomaly.count(), Excerpt.shown(anomaly.text())))
+                .toList();
+        String description = run.plan().describe() + ", seed " + run.outcome().seed();
+        return new Judgement.Failed(run.step(), description, problems, replay(run), log(run.outcome()));
+    }
+
+    private Judgement passedOrInconclusive(List<RunPlan> plans) {
+        var descriptions = new ArrayList<String>();
+        for (RunPlan plan : plans) {
+            List<Outcome> seeds = outcomes.get(plan);
+            List<Outcome> conclusive = seeds.stream()
+                    .filter(outcome -> outcome.verdict() == Verdict.PASS)
+                    .toList();
+            if (conclusive.isEmpty()) {
+                Outcome official = seeds.getFirst();
+                return new Judgement.Inconclusive(official.opinion().vacuous(), log(official));
+            }
+            descriptions.add(describe(plan, conclusive, seeds.size() - conclusive.size()));
+        }
+        List<Outcome> measured = outcomes.get(plans.getFirst()).subList(0, Figure.SEEDS);
+        return new Judgement.Passed(descriptions, Figure.of(Cost.of(measured)), log(measured.getFirst()));
+    }
+
+    private static String describe(RunPlan plan, List<Outcome> conclusive, int inconclusive) {
+        long operations = conclusive.stream()
+                .mapToLong(outcome -> outcome.stats().invocations())
+                .sum();
+        String text = String.format(
+                Locale.ROOT, "%s: %d seeds, %,d operations", plan.describe(), conclusive.size(), operations);
+        return inconclusive == 0 ? text : text + " (and " + inconclusive + " inconclusive)";
+    }
+
+    private static List<String> log(Outcome outcome) {
+        return outcome.log().stream()
+                .flatMap(entry -> Excerpt.shown(entry).lines())
+                .toList();
+    }
+
+    private String replay(FailedRun run) {
+        var words = new ArrayList<>(List.of("--strict"));
+        words.addAll(run.plan().options());
+        words.addAll(List.of("--seed", Long.toString(run.outcome().seed())));
+        return Repository.launcher() + " check " + target.words() + " "
+                + String.join(" ", words.stream().map(Shell::quoted).toList());
+    }
+
+    /**
+     * Shrinks the run that {@link #judge} found to fail, and explains it. Paragraphs are not wrapped.
+     *
+     * @throws java.util.NoSuchElementException if no run failed
+     */
+    public List<String> explain() {
+        FailedRun run = failedRun.orElseThrow();
+        Outcome outcome = run.outcome().withOnly(run.anomalies());
+        Optional<String> obstacle = Storyteller.whyNone(outcome);
+        if (obstacle.isPresent()) {
+            return List.of(NO_EXPLANATION + obstacle.get() + ".");
+        }
+        NodeCheck.Simulated node = check.simulated().orElseThrow();
+        try {
+            return lines(new Investigation(node.source(), node.nodes())
+                    .investigate(target.name(), new Failure(run.plan().trial(), outcome), replay(run), () -> {})
+                    .orElseThrow()
+                    .story());
+        } catch (Investigation.Unrepeatable e) {
+            return List.of(NO_EXPLANATION
+                    + Simulation.notDeterministic("outcomes", node.nodes()).text() + ".");
+        } catch (SourceProblem e) {
+            return List.of(NO_EXPLANATION + e.getMessage());
+        }
+    }
+
+    private static List<String> lines(Story story) {
+        var lines = new ArrayList<>(story.timeline());
+        lines.add("");
+        lines.add("Why: " + story.why());
+        if (story.advice() != null) {
+            lines.add(story.advice());
+        }
+        return lines;
+    }
+}
