@@ -2,7 +2,7 @@
 //JAVA 25+
 //DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../shared/node/*.java
-//MAIN EchoExercise
+//MAIN Stage1
 
 import node.Node;
 import node.Request;
@@ -16,12 +16,12 @@ import tools.jackson.databind.node.StringNode;
  * {@code "echo_ok"}. A {@code JsonNode} holds any JSON value. {@code on} registers a handler, which turns a request
  * into its reply.
  */
-final class EchoExercise extends Node {
+final class Stage1 extends Node {
     record Echo(JsonNode echo) implements Request<EchoOk> {}
 
     record EchoOk(JsonNode echo) {}
 
-    EchoExercise() {
+    Stage1() {
         on(Echo.class, request -> {
             // TODO: Reply with the request's payload.
             return new EchoOk(StringNode.valueOf("hello"));

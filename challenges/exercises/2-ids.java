@@ -2,7 +2,7 @@
 //JAVA 25+
 //DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../shared/node/*.java
-//MAIN UniqueIdsExercise
+//MAIN Stage2
 
 import node.Node;
 import node.Request;
@@ -13,14 +13,14 @@ import node.Request;
  * <p>Three nodes run this code, each with its own fields. They must keep replying while the network between them is
  * partitioned.
  */
-final class UniqueIdsExercise extends Node {
+final class Stage2 extends Node {
     record Generate() implements Request<GenerateOk> {}
 
     record GenerateOk(String id) {}
 
     private long counter;
 
-    UniqueIdsExercise() {
+    Stage2() {
         on(Generate.class, request -> {
             // TODO: These IDs are unique on one node. Make them unique in the whole cluster.
             counter++;

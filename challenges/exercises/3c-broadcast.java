@@ -1,0 +1,62 @@
+///usr/bin/env true; exec "$(dirname "$0")/../../jbang" run "$0" "$@"
+//JAVA 25+
+//DEPS tools.jackson.core:jackson-databind:3.3.0
+//SOURCES ../../shared/node/*.java
+//MAIN Stage3c
+
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import node.Node;
+import node.Notice;
+import node.Request;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * Stage 3c: broadcast despite partitions. A partition silently drops all messages between two groups of nodes, for
+ * seconds at a time. Ten seconds after the last one heals, every node must have every acknowledged value.
+ *
+ * <p>Besides {@code send}, the kernel has {@code rpc(node, request)}, which awaits a reply and throws {@code RpcError}
+ * if none comes, and {@code go(task)}, which runs a task in the background.
+ */
+final class Stage3c extends Node {
+    record Topology() implements Request<TopologyOk> {}
+
+    record TopologyOk() {}
+
+    record Broadcast(JsonNode message) implements Request<BroadcastOk> {}
+
+    record BroadcastOk() {}
+
+    record Read() implements Request<ReadOk> {}
+
+    record ReadOk(Set<JsonNode> messages) {}
+
+    record Gossip(List<JsonNode> values) implements Notice {}
+
+    private final Set<JsonNode> seen = new LinkedHashSet<>();
+
+    Stage3c() {
+        on(Topology.class, request -> new TopologyOk());
+        on(Read.class, request -> new ReadOk(seen));
+        on(Broadcast.class, request -> {
+            seen.add(request.message());
+            sendToPeers(new Gossip(List.of(request.message())));
+            return new BroadcastOk();
+        });
+        on(Gossip.class, gossip -> {
+            seen.addAll(gossip.values());
+        });
+    }
+
+    private void sendToPeers(Gossip gossip) {
+        for (var peer : peers()) {
+            // TODO: This works until a partition drops the message.
+            send(peer, gossip);
+        }
+    }
+
+    void main() {
+        serve();
+    }
+}

@@ -1,0 +1,115 @@
+///usr/bin/env true; exec "$(dirname "$0")/../../../jbang" run "$0" "$@"
+//JAVA 25+
+//DEPS tools.jackson.core:jackson-databind:3.3.0
+//SOURCES ../../../shared/node/*.java
+//MAIN Stage6bBug
+
+import com.fasterxml.jackson.annotation.JsonFormat;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import node.Node;
+import node.Request;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.NullNode;
+
+/**
+ * Last-writer-wins replication. Each transaction gets a timestamp, and for each key every node keeps the write with
+ * the highest one.
+ *
+ * <p>The bug: the timestamps came from the wall clock, so a write did not always have a higher time than the write that
+ * it replaced. Its own node stored it, and the peer rejected it as not newer. A finer wall clock makes that rarer, but
+ * can still tie or jump back. A Lamport clock gives a new write a higher time than every write that its node has seen.
+ */
+final class Stage6bBug extends Node {
+    record Txn(List<Op> txn) implements Request<TxnOk> {}
+
+    record TxnOk(List<Op> txn) {}
+
+    /** A read or a write. On the wire: {@code ["r", key, null]} or {@code ["w", key, value]}. */
+    @JsonFormat(shape = JsonFormat.Shape.ARRAY)
+    record Op(String kind, JsonNode key, JsonNode value) {}
+
+    record Write(JsonNode key, JsonNode value, long time, String origin) {
+        boolean isNewerThan(Write other) {
+            if (time != other.time) {
+                return time > other.time;
+            }
+            return origin.compareTo(other.origin) > 0;
+        }
+    }
+
+    record Replicate(List<Write> writes) implements Request<ReplicateOk> {}
+
+    record ReplicateOk() {}
+
+    private static final Duration BATCH_INTERVAL = Duration.ofMillis(100);
+
+    private final Map<JsonNode, Write> store = new HashMap<>();
+    private final List<Write> outbox = new ArrayList<>();
+    private long clock;
+
+    Stage6bBug() {
+        on(Txn.class, this::execute);
+        on(Replicate.class, request -> {
+            request.writes().forEach(this::install);
+            return new ReplicateOk();
+        });
+        every(BATCH_INTERVAL, this::flush);
+    }
+
+    private TxnOk execute(Txn request) {
+        var buffer = new LinkedHashMap<JsonNode, JsonNode>();
+        var results = new ArrayList<Op>();
+        for (var op : request.txn()) {
+            if (op.kind().equals("r")) {
+                results.add(new Op("r", op.key(), buffer.getOrDefault(op.key(), read(op.key()))));
+            } else {
+                buffer.put(op.key(), op.value());
+                results.add(op);
+            }
+        }
+        commit(buffer);
+        return new TxnOk(results);
+    }
+
+    private JsonNode read(JsonNode key) {
+        var write = store.get(key);
+        return write == null ? NullNode.instance : write.value();
+    }
+
+    private void commit(Map<JsonNode, JsonNode> buffer) {
+        clock++;
+        buffer.forEach((key, value) -> {
+            var write = new Write(key, value, clock, id());
+            store.put(key, write);
+            outbox.add(write);
+        });
+    }
+
+    private void install(Write write) {
+        clock = Math.max(clock, write.time());
+        var current = store.get(write.key());
+        if (current == null || write.isNewerThan(current)) {
+            store.put(write.key(), write);
+        }
+    }
+
+    private void flush() {
+        if (outbox.isEmpty()) {
+            return;
+        }
+        var batch = new Replicate(List.copyOf(outbox));
+        outbox.clear();
+        for (var peer : peers()) {
+            go(() -> retry(() -> rpc(peer, batch)));
+        }
+    }
+
+    void main() {
+        serve();
+    }
+}
