@@ -12,20 +12,20 @@
 //RUNTIME_OPTIONS --enable-native-access=ALL-UNNAMED
 //RUNTIME_OPTIONS --sun-misc-unsafe-memory-access=allow
 //SOURCES *.java
+//SOURCES ../../shared/bench/support/Location.java
 //SOURCES ../../shared/bench/support/Stdout.java
 //MAIN site.Book
 
 package site;
 
+import bench.support.Location;
 import bench.support.Stdout;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -85,14 +85,8 @@ public final class Book {
         }
     }
 
-    /** The clone's top folder: what the launcher says, or the nearest one above the working directory that is one. */
+    /** The clone's top folder. */
     static Path root() {
-        var told = System.getProperty("bench.root");
-        if (told != null) return Path.of(told);
-        return Stream.iterate(Path.of("").toAbsolutePath(), folder -> folder != null, Path::getParent)
-                .filter(folder -> Files.exists(folder.resolve("jbang-catalog.json")))
-                .findFirst()
-                .orElseThrow(
-                        () -> new Refusal("cannot find the repository: run this inside it, or through its ./jbang"));
+        return Location.find().orElseThrow(() -> new Refusal(Location.NOT_FOUND));
     }
 }

@@ -57,7 +57,7 @@ class PomTest {
         for (var folder : List.of("challenges", "docs", "shared", "tests")) {
             for (var file : javaFiles(Path.of(folder))) {
                 for (var line : Files.readAllLines(file)) {
-                    if (line.startsWith(DEPS)) {
+                    if (line.startsWith(DEPS) && !line.endsWith(".jar")) {
                         dependencies.putIfAbsent(line.substring(DEPS.length()).strip(), file);
                     }
                 }

@@ -1,9 +1,7 @@
 package bench.support;
 
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
-import java.util.stream.Stream;
 import node.Json;
 
 /** Where this clone is. */
@@ -13,21 +11,12 @@ public final class Repository {
     private Repository() {}
 
     /**
-     * The clone's top folder: what the launcher says, or the nearest one above the working directory that is one.
+     * The top folder of the clone or of the unpacked archive: see {@link Location}.
      *
      * @throws UserError where there is none
      */
     public static Path root() {
-        var told = System.getProperty("bench.root");
-        if (told != null) return shortened(Path.of(told));
-        var here = Path.of("").toAbsolutePath();
-        return Stream.iterate(here, folder -> folder != null, Path::getParent)
-                .filter(folder ->
-                        Files.exists(folder.resolve(CATALOG)) && Files.isDirectory(folder.resolve("challenges")))
-                .findFirst()
-                .map(Repository::shortened)
-                .orElseThrow(() -> new UserError(
-                        here + " is not inside the repository. Change to the repository, or use its ./jbang."));
+        return Location.find().map(Repository::shortened).orElseThrow(() -> new UserError(Location.NOT_FOUND));
     }
 
     /** The launcher, as a shell in the working directory has to be given it. */
