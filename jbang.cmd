@@ -13,6 +13,7 @@ for /f "tokens=1* delims==" %%n in ('powershell -NoProfile -ExecutionPolicy Bypa
 )
 if not defined READY exit /b 69
 if "%READY%" == "listed" exit /b 0
+if "%READY%" == "archive" goto archive
 
 rem An alias of this repository means the same in every folder.
 if defined ALIAS set PREFIX=run "-R=-Dbench.root=%~dp0." --catalog "%~dp0jbang-catalog.json"
@@ -37,6 +38,11 @@ rem JBang exits with 255 to have a command line run in its place.
 for /f "usebackq delims=" %%l in ("%OUTPUT%") do set "OUTPUT_LINE=%%l"
 del "%OUTPUT%"
 %OUTPUT_LINE%
+exit /b %ERRORLEVEL%
+
+:archive
+rem The offline archive has no JBang, and its judge is already compiled.
+"%JAVA_HOME%\bin\java.exe" "-Dbench.root=%~dp0." -cp "%~dp0lib\*" "@%~dp0lib\judge.args" %*
 exit /b %ERRORLEVEL%
 
 :installed

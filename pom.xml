@@ -63,6 +63,13 @@
             <version>3.2.2</version>
         </dependency>
 
+        <!-- dist -->
+        <dependency>
+            <groupId>org.apache.commons</groupId>
+            <artifactId>commons-compress</artifactId>
+            <version>1.28.0</version>
+        </dependency>
+
         <!-- format and lint -->
         <dependency>
             <groupId>com.palantir.javaformat</groupId>

@@ -17,6 +17,8 @@ locate() {
   sum=$({
     checksum_sources
     cksum "$root/jbang" "$root"/.jbang/* "$java_home/release"
+    # When the judge compiles a node, it uses this kernel, whichever one the file names.
+    [ -z "$is_node" ] || cksum "$root"/shared/node/*.java "$root"/shared/kv/*.java 2>/dev/null
   } | LC_ALL=C sort | cksum) # sorted, because not every file system lists files in a stable order
   launch=$builds/$script_id.${sum%% *}
 }
@@ -83,11 +85,11 @@ repeat_failure() {
   fi
 }
 
-# Has JBang build $source, and stores the result as $launch. Returns 1 if a source changed during the build.
+# Builds $source, and stores the result as $launch. Returns 1 if a source changed during the build.
 build() {
   require_writable
   try_java -version
-  find_jbang
+  choose_builder
   make_work "$launch"
   if [ -e "$launch" ]; then
     say "building $script again, because its cached build is damaged"
@@ -95,10 +97,7 @@ build() {
   else
     say "building $script"
   fi
-  run compile --verbose run -R=--dry-run "--build-dir=$work" "$source"
-  words=$(plain_log | sed -n 's/^\[jbang\] \[[0-9:]*\] run: //p')
-  [ -n "$words" ] || explain_failure
-  eval "keep $words" || fail "cannot write to $builds. Is the disk full?"
+  "$builder"
   expected=$launch
   locate
   if [ "$launch" != "$expected" ]; then
@@ -109,12 +108,32 @@ build() {
     . "$root/.jbang/node.sh"
     add_class_archive
   fi
-  rm "$work/log"
+  rm -f "$work/log"
   write_manifest "$work"
   publish "$work" "$launch"
   train
   remove_old_builds
   return 0
+}
+
+# Sets $builder to the function that puts the jars of $source and their `args` into $work.
+choose_builder() {
+  . "$root/.jbang/judge.sh"
+  if [ -n "$is_archive" ] && [ "$source" = "$root/shared/bench/Bench.java" ]; then
+    builder=copy_compiled_judge
+  elif [ -n "$is_node" ] && { [ -n "$is_archive" ] || jbang_would_fail; }; then
+    builder=build_with_judge
+  else
+    find_jbang
+    builder=build_with_jbang
+  fi
+}
+
+build_with_jbang() {
+  run compile --verbose run -R=--dry-run "--build-dir=$work" "$source"
+  words=$(plain_log | sed -n 's/^\[jbang\] \[[0-9:]*\] run: //p')
+  [ -n "$words" ] || explain_failure
+  eval "keep $words" || fail "cannot write to $builds. Is the disk full?"
 }
 
 # Keeps any build that is running, and the two before $launch, which another launcher may be about to start.

@@ -11,6 +11,7 @@ fetch_jdk() {
   Windows          winget install EclipseAdoptium.Temurin.25.JDK
   elsewhere        https://adoptium.net, and set JAVA_HOME to where you unpacked it"
   [ -n "$older" ] || fail "found no JDK in JAVA_HOME, on PATH or in the usual places. $how"
+  [ -z "$is_archive" ] || fail "found only JDK $older_release, in $older. $how"
   java_home=$older
   suggest_building_first
   find_jbang

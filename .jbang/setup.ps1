@@ -172,6 +172,19 @@ if (-not $jdk -and -not $older) { Fail "found no JDK in JAVA_HOME, on PATH or in
 
 $env:JAVA_HOME = if ($jdk) { $jdk } else { $older }
 Confirm-Java
+
+# The offline archive fetches nothing. On Windows it offers only the judge's verbs.
+if (Test-Path -LiteralPath "$PSScriptRoot\..\lib\judge.args") {
+    if (-not $jdk) { Fail "found only JDK $(Get-Release $older), in $older. $how" }
+    $alias = $aliases | Where-Object { $_.Name -ceq $env:FIRST }
+    if ($alias.Value.'script-ref' -ne 'shared/bench/Bench.java') {
+        Fail """$env:FIRST"" is not a verb of the offline archive on Windows. Run jbang.cmd to list the verbs."
+    }
+    "JAVA_HOME=$jdk"
+    'READY=archive'
+    exit
+}
+
 $installed = Find-JBang
 if (-not $installed -and -not (Test-Path $cache)) { Install-JBang }
 

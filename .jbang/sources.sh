@@ -2,20 +2,32 @@
 
 newline='
 '
+byte_order_mark=$(printf '\357\273\277')
 
 # Sets $source to the absolute path of Java file $1, $directives to its JBang directives, and $is_node if the file
-# lists the node library among its sources.
+# lists the node library among its sources, or imports it without listing anything.
 read_script() {
   case $1 in
     /*) source=$1 ;;
     *) source=./$1 ;;
   esac
   source=$(cd -P "${source%/*}/" 2>/dev/null && printf '%s' "${PWD%/}")/${source##*/}
-  directives=$newline$(LC_ALL=C grep '^//[A-Z]' "$source" 2>/dev/null)
+  directives=$newline$(LC_ALL=C sed -n -e "1s/^$byte_order_mark//" -e '/^\/\/[A-Z]/p' "$source" 2>/dev/null)
   case $directives in
     *"$newline//SOURCES "*shared/node/*) is_node=yes ;;
     *) is_node='' ;;
   esac
+  if names_no_sources && LC_ALL=C grep -qE "^($byte_order_mark)?import node\\." "$source" 2>/dev/null; then
+    is_node=yes
+  fi
+}
+
+# Succeeds if the directives name nothing that could hold the node library: no source, and no library but Jackson.
+names_no_sources() {
+  case $directives in
+    *"$newline//SOURCES "*) return 1 ;;
+  esac
+  ! printf '%s\n' "$directives" | grep '^//DEPS ' | grep -qv ':jackson-databind:'
 }
 
 # Succeeds if the build cache can run $source. The cache holds plain class paths for one JDK, so JBang itself has to
@@ -47,7 +59,10 @@ checksum_sources() (
     cksum "$@"
     files=''
     # With /dev/null as a second file, grep always prints PATH:LINE.
-    for match in $(grep -E '^//(SOURCES|FILES|DEPS) ' /dev/null "$@"); do
+    for match in $(grep -E "^($byte_order_mark)?//(SOURCES|FILES|DEPS) " /dev/null "$@"); do
+      case $match in
+        *":$byte_order_mark//"*) match=${match%%":$byte_order_mark//"*}://${match#*":$byte_order_mark//"} ;;
+      esac
       follow_directive "${match%%://[SFD]*}" "${match#*://[SFD]* }"
     done
     set -- $files

@@ -4,6 +4,7 @@
 //DEPS tools.jackson.dataformat:jackson-dataformat-toml:3.3.0
 //DEPS info.picocli:picocli:4.7.7
 //DEPS me.tongfei:progressbar:0.10.2
+//DEPS org.apache.commons:commons-compress:1.28.0
 //SOURCES ../node/*.java
 //SOURCES ../kv/*.java
 //SOURCES **/*.java

@@ -5,6 +5,7 @@
 // The linted sources are compiled against this script's class path, so it includes their libraries:
 //DEPS com.palantir.javaformat:palantir-java-format:2.103.0
 //DEPS me.tongfei:progressbar:0.10.2
+//DEPS org.apache.commons:commons-compress:1.28.0
 //DEPS org.apache.ratis:ratis-server:3.2.2
 //DEPS org.apache.ratis:ratis-grpc:3.2.2
 //DEPS org.apache.ratis:ratis-metrics-default:3.2.2

@@ -27,6 +27,7 @@ class CatalogTest {
             "bin",
             "book",
             "check",
+            "dist",
             "format",
             "gallery",
             "judge",

@@ -42,6 +42,7 @@ class DependencyTest {
                 "bench.edn",
                 "bench.checker..",
                 "bench.history"),
+        DIST("bench.dist", "bench.launch", "bench.source", "bench.process", "bench.support", "node"),
         MAELSTROM("bench.maelstrom", "bench.process", "bench.checker"),
         SERVICE("bench.world.service", "node"),
         TRACE("bench.trace", "bench.world.faults", "bench.source", "node"),
@@ -264,6 +265,7 @@ class DependencyTest {
                 var target = dependency.getTargetClass().getBaseComponentType();
                 if (target.isPrimitive() || !NOT_OURS.test(target)) continue;
                 if (JDK_AND_JACKSON.matcher(target.getName()).lookingAt()) continue;
+                if (type.getName().equals("bench.dist.Zip")) continue;
                 if (outermost(type).getName().equals("bench.run.Arguments")
                         && target.getName().startsWith("picocli.")) continue;
                 others.computeIfAbsent(type.getName(), name -> new ArrayList<>())

@@ -39,6 +39,8 @@ import picocli.CommandLine.TypeConversionException;
             BenchJudgeCommand.class,
             GalleryCommand.class,
             ScoreCommand.class,
+            DistCommand.class,
+            CompileNodeCommand.class,
             AutoComplete.GenerateCompletion.class
         },
         mixinStandardHelpOptions = true,

@@ -90,7 +90,7 @@ public record Executable(Path script, Path jar, Optional<String> whyNoCache) {
             var lock = parts.resolve(name + ".lock");
             try (var channel = FileChannel.open(lock, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
                 channel.lock(); // until the channel is closed
-                var stamp = stamp(source);
+                var stamp = stamp(source, parts);
                 var jar = parts.resolve(name + "-" + stamp + ".jar");
                 var made = find(script, jar, stamp);
                 return made.isPresent() ? made.get() : make(source, script, jar, stamp);
@@ -157,13 +157,14 @@ public record Executable(Path script, Path jar, Optional<String> whyNoCache) {
         return "'" + word.toString().replace("'", "'\\''") + "'";
     }
 
-    private static String stamp(NodeSource source) throws SourceProblem, IOException {
+    private static String stamp(NodeSource source, Path folder) throws SourceProblem, IOException {
         try {
             var digest = MessageDigest.getInstance("SHA-256");
             var parts = new ArrayList<>(List.of(source.text()));
             for (var companion : source.companions()) parts.add(companion.text());
             for (var property : List.of("java.home", "java.vm.version")) parts.add(System.getProperty(property));
             parts.addAll(List.of(SCRIPT, FLAGS.toString(), Training.requests()));
+            parts.add(folder.toString()); // the script has absolute paths, so a moved program must be rebuilt
             for (var part : parts) { // each with its length: else text could move from one to the next unseen
                 var bytes = part.getBytes(StandardCharsets.UTF_8);
                 digest.update((bytes.length + "\n").getBytes(StandardCharsets.UTF_8));

@@ -63,7 +63,7 @@ final class Library {
         }
     }
 
-    private static List<Path> origins() {
+    static List<Path> origins() {
         return Stream.of(Node.class, Kv.class, JsonMapper.class, JsonFactory.class, JsonInclude.class)
                 .map(Library::origin)
                 .distinct()
