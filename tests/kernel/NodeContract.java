@@ -47,7 +47,7 @@ abstract class NodeContract implements AwaitContract {
     void anInitThatIsRefusedLeavesNoTrace() {
         talkFromTheStart("""
             c0 -> n0 {'type':'init','msg_id':1,'node_id':'n0','node_ids':['n0',null]}
-            n0 -> c0 {'type':'error','in_reply_to':1,'code':12,'text':'node_ids.1 is null'}
+            n0 -> c0 {'type':'error','in_reply_to':1,'code':12,'text':'node_ids.1 is null in {...}'}
             c0 -> n0 {'type':'init','msg_id':2,'node_id':'n0','node_ids':['n0']}
             n0 -> c0 {'type':'init_ok','in_reply_to':2}
             """);
@@ -217,15 +217,15 @@ abstract class NodeContract implements AwaitContract {
         var misfits = Stream.of("'x'", "'3'", "1.5", "[1]", "true");
         talk("""
             c1 -> n0 {'type':'add','msg_id':1}
-            n0 -> c1 {'type':'error','in_reply_to':1,'code':12,'text':'amount is missing'}
+            n0 -> c1 {'type':'error','in_reply_to':1,'code':12,'text':'amount is missing in {\\'type\\':\\'add\\'}'}
             """ + misfits.map("""
                 c1 -> n0 {'type':'add','msg_id':2,'amount':%s}
-                n0 -> c1 {'type':'error','in_reply_to':2,'code':12,'text':'amount is not an integer'}
+                n0 -> c1 {'type':'error','in_reply_to':2,'code':12,'text':'amount is not an integer in {...}'}
                 """::formatted).collect(Collectors.joining()) + """
             c1 -> n0 {'type':'add','msg_id':2,'amount':3000000000}
             n0 -> c1 {'type':'error','in_reply_to':2,'code':12,'text':...}
             c1 -> n0 {'type':'add','msg_id':3,'amount':null}
-            n0 -> c1 {'type':'error','in_reply_to':3,'code':12,'text':'amount is null'}
+            n0 -> c1 {'type':'error','in_reply_to':3,'code':12,'text':'amount is null in {...}'}
             c1 -> n0 {'type':'add','msg_id':4,'amount':1}
             n0 -> c1 {'type':'add_ok','in_reply_to':4,'total':1}
             """);
