@@ -131,6 +131,7 @@ function Find-JBang {
         "$jbangDir\bin\jbang.cmd"
     foreach ($command in $commands) {
         if (-not (Test-Path $command) -or (Test-Path "$(Split-Path $command)\.jbang\checksums")) { continue }
+        if (Test-Path "$(Split-Path $command)\.workshop") { continue }
         $version = cmd /c """$command"" --version 2>&1" | Select-Object -Last 1 # on stderr
         if ($version -match '^\d+\.\d+\.\d+$' -and [version] $version -ge $oldestJBang) { return $command }
         return

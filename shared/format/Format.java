@@ -117,11 +117,18 @@ public final class Format implements Callable<Integer> {
         try (Stream<Path> entries = Files.list(path)) {
             for (var entry : entries.sorted().toList()) {
                 var name = entry.getFileName().toString();
-                if (Files.isDirectory(entry) ? !NOT_SOURCES.contains(name) : name.endsWith(".java"))
-                    sources.addAll(sources(entry));
+                if (Files.isDirectory(entry)
+                        ? !NOT_SOURCES.contains(name) && !isWorkspace(entry)
+                        : name.endsWith(".java")) sources.addAll(sources(entry));
             }
         }
         return sources;
+    }
+
+    /** Whether {@code folder} holds a learner's exercises: {@code start} created it, or it has the default name. */
+    private static boolean isWorkspace(Path folder) {
+        return Files.isDirectory(folder.resolve(".workshop"))
+                || folder.endsWith("workshop") && Files.exists(folder.resolveSibling("jbang-catalog.json"));
     }
 
     static String read(Path source) throws IOException, Unreadable {

@@ -5,11 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import format.Format.Unreadable;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class FormatTest {
     private final Format format = new Format();
@@ -29,6 +31,19 @@ class FormatTest {
             }
         }
         assertEquals(List.of(), different, "run ./jbang format");
+    }
+
+    @Test
+    void skipsLearnersWorkspaces(@TempDir Path root) throws IOException {
+        var ours = root.resolve("shared/workshop/Ours.java");
+        var others = List.of("jbang-catalog.json", "workshop/src/Stage1.java", "ada/.workshop/lock", "ada/Stage1.java");
+        Files.createDirectories(ours.getParent());
+        Files.createFile(ours);
+        for (var name : others) {
+            Files.createDirectories(root.resolve(name).getParent());
+            Files.createFile(root.resolve(name));
+        }
+        assertEquals(List.of(ours), Format.sources(root));
     }
 
     @Test

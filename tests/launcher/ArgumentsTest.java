@@ -188,6 +188,16 @@ class ArgumentsTest {
         assertTrue(clone.jbang("--version").out().startsWith("JBang was asked\n"));
     }
 
+    @Test
+    void aWorkspacesLauncherOnPathIsNotTakenForAnInstalledJBang() throws Exception {
+        var workspace =
+                Files.createDirectories(folder.resolve("mine/.workshop")).getParent();
+        var forwarder = Files.writeString(workspace.resolve("jbang"), "#!/bin/sh\necho 9.9.9\n");
+        assertTrue(forwarder.toFile().setExecutable(true));
+        clone.set("PATH", workspace + ":" + clone.get("PATH"));
+        assertTrue(clone.jbang("--version").out().startsWith("JBang was asked\n"));
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"two  words", "it's", "a\"b", "ünï cödé 😀", "back\\slash", "$HOME*", "-dash", "#a;b&c"})
     void theCloneMayHaveAnyName(String name) throws Exception {

@@ -30,6 +30,11 @@ import picocli.CommandLine.TypeConversionException;
         name = "jbang",
         description = "Tests distributed systems in a deterministic simulator.",
         subcommands = {
+            StartCommand.class,
+            TaskCommand.class,
+            HintCommand.class,
+            SolutionCommand.class,
+            ProgressCommand.class,
             CheckCommand.class,
             JudgeCommand.class,
             BinCommand.class,

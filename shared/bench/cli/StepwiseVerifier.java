@@ -1,0 +1,36 @@
+package bench.cli;
+
+import bench.source.NodeSource;
+import bench.workshop.Verifier;
+import bench.workshop.exercise.Exercise;
+import bench.workshop.judge.JudgeEvent;
+import bench.workshop.judge.Judgement;
+import bench.workshop.judge.Submission;
+import bench.workshop.judge.WarmJudge;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/** Verifies files with the judge that {@code watch} uses. Its worker process starts with the first file. */
+final class StepwiseVerifier implements Verifier, AutoCloseable {
+    private final WarmJudge judge = new WarmJudge();
+
+    @Override
+    public Verdict judge(Exercise exercise, NodeSource source) {
+        var result = new CompletableFuture<Judgement>();
+        judge.submit(Submission.of(exercise, source), false, event -> {
+            if (event instanceof JudgeEvent.Judged(var judgement)) {
+                result.complete(judgement);
+            }
+        });
+        return switch (result.join()) {
+            case Judgement.Passed passed -> new Passed(passed.figuresByKey());
+            case Judgement.Failed failed -> new Failed(Optional.of(failed.anomaly()), failed.summary());
+            case Judgement other -> new Failed(Optional.empty(), other.summary());
+        };
+    }
+
+    @Override
+    public void close() {
+        judge.close();
+    }
+}

@@ -1,0 +1,124 @@
+package bench.workshop;
+
+import static bench.workshop.Workspaces.exercise;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import bench.support.UserError;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class CarryForwardTest {
+    @TempDir
+    Path folder;
+
+    private Workspace workspace;
+    private CarryForward carryForward;
+
+    @BeforeEach
+    void createWorkspace() throws IOException {
+        workspace = Workspaces.withStarters(folder, "3a", "3b", "3c", "5a", "5b");
+        carryForward = new CarryForward(workspace);
+    }
+
+    @Test
+    void putsTheLearnersCodeUnderTheNewTask() throws IOException {
+        Workspaces.write(workspace, "3a", """
+            //MAIN Stage3a
+            /** The old task, with class Decoy { in it. */
+            @SuppressWarnings({"unused"})
+            final class Stage3a extends Node {
+                String name = "Stage3a \\" {"; // Stage3a
+                char brace = '{';
+                Stage3a() {}
+            }
+            """);
+
+        assertEquals(Optional.of(exercise("3a")), carryForward.source(exercise("3b")));
+        carryForward.apply(exercise("3b"));
+
+        var starter = ExerciseSource.starter(exercise("3b"));
+        var task = starter.substring(starter.indexOf("/**"), starter.indexOf("final class"));
+        assertEquals(
+                "//MAIN Stage3b\n//SOURCES ../shared/node/*.java\n" + task + """
+                    @SuppressWarnings({"unused"})
+                    final class Stage3b extends Node {
+                        String name = "Stage3a \\" {"; // Stage3a
+                        char brace = '{';
+                        Stage3b() {}
+                    }
+                    """, Workspaces.read(workspace, "3b"));
+    }
+
+    @Test
+    void givesTopLevelHelpersUniqueNamesButKeepsTheProtocols() throws IOException {
+        Workspaces.write(workspace, "3a", """
+            package mine;
+            record Entry(Map.Entry<String, String> pair) {}
+            record Broadcast(int message) {}
+            class Stage3a { record Nested(Entry entry) {} }
+            """);
+
+        carryForward.apply(exercise("3b"));
+        carryForward.apply(exercise("3c"));
+
+        var carried = Workspaces.read(workspace, "3c");
+        assertTrue(carried.contains("record Entry3c(Map.Entry<String, String> pair)"), carried);
+        assertTrue(carried.contains("record Broadcast(int message)"), carried);
+        assertTrue(carried.contains("*/\nclass Stage3c { record Nested(Entry3c entry) {} }"), carried);
+    }
+
+    @Test
+    void findsARenamedNodeInAFileFromWindows() throws IOException {
+        Workspaces.write(workspace, "3a", "\uFEFF//MAIN mine.MyNode\r\npackage mine;\r\npublic class MyNode {}\r\n");
+
+        carryForward.apply(exercise("3b"));
+
+        var carried = Workspaces.read(workspace, "3b");
+        assertTrue(carried.startsWith("//MAIN mine.Stage3b\n"), carried);
+        assertTrue(carried.endsWith("*/\npublic class Stage3b {}\n"), carried);
+    }
+
+    @Test
+    void addsTheSourcesThatTheNewStageNeeds() throws IOException {
+        Workspaces.solve(workspace, "5a");
+
+        carryForward.apply(exercise("5b"));
+
+        assertEquals(header(ExerciseSource.starter(exercise("5b"))), header(Workspaces.read(workspace, "5b")));
+        assertFalse(Workspaces.read(workspace, "5b").contains("Stage 5a"));
+    }
+
+    @Test
+    void neverReplacesEditedWork() throws IOException {
+        Workspaces.solve(workspace, "3a");
+        Workspaces.write(workspace, "3b", Workspaces.read(workspace, "3b") + "// my first idea");
+
+        assertRefused("3b", "you have edited");
+    }
+
+    @Test
+    void needsCodeToCarry() throws IOException {
+        assertRefused("3b", "there is no code of yours");
+        assertRefused("3a", "does not build on an earlier one");
+    }
+
+    private void assertRefused(String id, String reason) throws IOException {
+        var before = Workspaces.snapshot(folder);
+        assertEquals(Optional.empty(), carryForward.source(exercise(id)));
+        var error = assertThrows(UserError.class, () -> carryForward.apply(exercise(id)));
+        assertTrue(error.getMessage().contains(reason), error.getMessage());
+        assertEquals(before, Workspaces.snapshot(folder));
+    }
+
+    private static List<String> header(String source) {
+        return source.lines().takeWhile(line -> line.startsWith("//")).toList();
+    }
+}

@@ -1,0 +1,114 @@
+package bench.workshop;
+
+import static bench.workshop.Workspaces.CATALOG;
+import static bench.workshop.Workspaces.COURSE;
+import static bench.workshop.Workspaces.exercise;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import bench.check.Target;
+import bench.source.NodeSource;
+import bench.support.UserError;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class SetupTest {
+    @TempDir
+    Path temp;
+
+    @Test
+    void createsAnExecutableStarterForEachExerciseThatCheckRecognizes() throws Exception {
+        var result = Setup.run(COURSE, temp.resolve("my course/it's mine"));
+
+        assertTrue(result.isNew());
+        for (var exercise : CATALOG.exercises()) {
+            var file = result.workspace().file(exercise);
+            assertEquals(Status.NOT_STARTED, result.workspace().status(exercise));
+            assertTrue(Files.isExecutable(file), file::toString);
+            assertEquals(
+                    Optional.of(exercise.stage()), Target.named(file.toString()).stage());
+            var source = NodeSource.read(file);
+            assertEquals(List.of(ExerciseSource.className(exercise)), source.directives("MAIN"));
+            for (var pattern : source.directives("SOURCES")) {
+                assertTrue(Files.isDirectory(file.resolveSibling(pattern.replace("/*.java", ""))), pattern);
+            }
+        }
+        var elsewhere = Workspaces.snapshot(result.workspace().folder());
+        elsewhere.values().removeIf(text -> !text.contains(COURSE.toString()) && !text.contains(temp.toString()));
+        assertEquals(
+                List.of(result.workspace().folder().resolve(".workshop/course")),
+                List.copyOf(elsewhere.keySet()),
+                "only one file may hold an absolute path");
+    }
+
+    @Test
+    void aSecondRunKeepsTheLearnersWorkAndRestoresTheRest() throws IOException {
+        var workspace = Setup.run(COURSE, temp).workspace();
+        Workspaces.write(workspace, "1", "// mine");
+        Workspaces.recordPass(workspace, "1");
+        Files.writeString(temp.resolve("pom.xml"), "<mine/>");
+        Files.delete(workspace.file(exercise("2")));
+        Files.writeString(temp.resolve("shared/node/Node.java"), "// edited");
+        Files.writeString(temp.resolve("shared/kv/Old.java"), "// from an older kernel");
+
+        var result = Setup.run(COURSE, temp);
+
+        assertFalse(result.isNew());
+        assertEquals(List.of(Path.of("src/Stage2.java")), result.created());
+        assertEquals(List.of(Path.of("shared/node/Node.java"), Path.of("shared/kv/Old.java")), result.replaced());
+        assertEquals(Status.PASSED, workspace.status(exercise("1")));
+        assertEquals("<mine/>", Files.readString(temp.resolve("pom.xml")));
+        assertEquals(
+                -1, Files.mismatch(COURSE.resolve("shared/node/Node.java"), temp.resolve("shared/node/Node.java")));
+        assertEquals("// edited", Files.readString(result.backups().resolve("shared/node/Node.java")));
+
+        var before = Workspaces.snapshot(temp);
+        Setup.run(COURSE, temp);
+        assertEquals(before, Workspaces.snapshot(temp));
+    }
+
+    @Test
+    void refusesAFolderThatIsInUse() throws IOException {
+        var notes = Files.writeString(temp.resolve("notes.txt"), "mine");
+        var before = Workspaces.snapshot(temp);
+
+        assertRefused(temp, "has other files in it");
+        assertRefused(notes, "is a file");
+        assertRefused(notes.resolve("below"), "cannot set up the workspace");
+        assertRefused(COURSE, "is part of the course itself");
+        assertRefused(COURSE.resolve("shared/bench/workshop"), "is part of the course itself");
+        assertEquals(before, Workspaces.snapshot(temp));
+    }
+
+    @Test
+    void leavesAWorkspaceFromANewerCourseAlone() throws IOException {
+        Workspaces.withStarters(temp, "1");
+        Files.writeString(temp.resolve("progress.json"), "{\"version\": 2}");
+        var before = Workspaces.snapshot(temp);
+
+        assertRefused(temp, "has format version 2");
+        assertEquals(before, Workspaces.snapshot(temp));
+    }
+
+    @Test
+    void thePomHasTheKernelsVersionOfJackson() throws Exception {
+        var dependency =
+                NodeSource.read(COURSE.resolve("shared/node/Json.java")).directives("DEPS");
+        var version = dependency.getFirst().split(":")[2];
+        var pom = Files.readString(COURSE.resolve("challenges/exercises/workspace/pom.xml"));
+
+        assertTrue(pom.replaceAll("\\s", "").contains("jackson-databind</artifactId><version>" + version + "<"));
+    }
+
+    private static void assertRefused(Path folder, String reason) {
+        var error = assertThrows(UserError.class, () -> Setup.run(COURSE, folder));
+        assertTrue(error.getMessage().contains(reason), error.getMessage());
+    }
+}
