@@ -159,6 +159,7 @@ class DependencyTest {
         BROKER_JUDGE(
                 "bench.broker",
                 "bench.check",
+                "bench.edn",
                 "bench.support",
                 "bench.process",
                 "bench.run",

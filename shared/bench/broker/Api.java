@@ -4,6 +4,9 @@ import java.util.List;
 
 /** The JSON documents of the broker's HTTP interface, as docs/broker.adoc specifies them. Null means absent. */
 public final class Api {
+    /** The most records in one append or read. */
+    public static final int MAX_RECORDS = 10_000;
+
     private Api() {}
 
     public record TopicSettings(Integer partitions, Integer replicas, Long retentionBytes) {
@@ -37,7 +40,8 @@ public final class Api {
     record GroupOffsets(List<CommittedOffset> offsets) {}
 
     /** One broker's view of the cluster. */
-    public record Status(String node, String metadataLeader, List<Member> members, List<Partition> partitions) {
+    public record Status(
+            String node, String metadataLeader, List<String> voters, List<Member> members, List<Partition> partitions) {
         public List<Partition> partitionsOf(String topic) {
             return partitions.stream()
                     .filter(partition -> partition.topic().equals(topic))
@@ -47,7 +51,7 @@ public final class Api {
 
     public record Member(String id, String url) {}
 
-    public record Partition(String topic, int partition, String leader, List<String> replicas) {}
+    public record Partition(String topic, int partition, String leader, List<String> replicas, boolean moving) {}
 
     /** An RFC 9457 error document. */
     record Problem(String code, String detail, Boolean mayHaveHappened) {}

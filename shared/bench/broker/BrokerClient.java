@@ -79,7 +79,9 @@ public final class BrokerClient {
 
     /** Returns at most {@code max} records from {@code offset} on, without waiting for new ones. */
     public Page read(String topic, int partition, long offset, int max) {
-        return get("/topics/" + topic + "/partitions/" + partition + "/records?offset=" + offset + "&max=" + max, Page.class);
+        return get(
+                "/topics/" + topic + "/partitions/" + partition + "/records?offset=" + offset + "&max=" + max,
+                Page.class);
     }
 
     public void commit(String group, List<CommittedOffset> offsets) {
@@ -96,7 +98,7 @@ public final class BrokerClient {
 
     /** Returns the reply to {@code GET path} as text, for example that of {@code /metrics}. */
     public String text(String path) {
-        return new String(send(request(path).build()), UTF_8);
+        return new String(send(request(path).build()).body(), UTF_8);
     }
 
     /** Whether the broker has joined its cluster. */
@@ -134,22 +136,26 @@ public final class BrokerClient {
         return HttpRequest.newBuilder(url.resolve(path));
     }
 
-    private <R> R parse(byte[] body, Class<R> type) {
+    private static <R> R parse(HttpResponse<byte[]> response, Class<R> type) {
         try {
-            return JSON.readValue(body, type);
+            return JSON.readValue(response.body(), type);
         } catch (JacksonException e) {
-            throw new RequestException(url + " sent a malformed reply: " + e.getOriginalMessage(), OK, true);
+            throw new RequestException(
+                    describe(response.request()) + " returned a malformed reply: " + e.getOriginalMessage(),
+                    response.statusCode(),
+                    true);
         }
     }
 
-    private byte[] send(HttpRequest request) {
+    private HttpResponse<byte[]> send(HttpRequest request) {
         var response = exchange(request);
         if (response.statusCode() == OK) {
-            return response.body();
+            return response;
         }
-        var problem = parse(response.body(), Problem.class);
+        var problem = parse(response, Problem.class);
         throw new RequestException(
-                describe(request) + " returned " + response.statusCode() + " " + problem.code() + ": " + problem.detail(),
+                describe(request) + " returned " + response.statusCode() + " " + problem.code() + ": "
+                        + problem.detail(),
                 response.statusCode(),
                 !Boolean.FALSE.equals(problem.mayHaveHappened()));
     }

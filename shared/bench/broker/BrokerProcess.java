@@ -18,6 +18,7 @@ import java.util.Optional;
  */
 public final class BrokerProcess {
     private static final int LOG_TAIL_BYTES = 4096;
+    private static final int SIGNAL_EXIT_CODES = 128; // plus the number of the signal
 
     private final String id;
     private final Ports ports;
@@ -70,9 +71,9 @@ public final class BrokerProcess {
         if (process != null) {
             throw new IllegalStateException(id + " is already running");
         }
-        var builder = program.builder(flags(seeds))
-                .redirectErrorStream(true)
-                .redirectOutput(Redirect.appendTo(log.toFile()));
+        var flags = flags(seeds);
+        flags.add("--exit-with-stdin");
+        var builder = program.builder(flags).redirectErrorStream(true).redirectOutput(Redirect.appendTo(log.toFile()));
         try {
             process = Children.start(builder);
         } catch (IOException e) {
@@ -80,13 +81,13 @@ public final class BrokerProcess {
         }
     }
 
-    private List<String> flags(List<Ports> seeds) {
+    /** Returns the flags that give the broker its identity. */
+    List<String> flags(List<Ports> seeds) {
         var flags = new ArrayList<String>();
         flags.add("--node-id=" + id);
         flags.add("--port=" + ports.http());
         flags.add("--cluster-port=" + ports.cluster());
-        flags.add("--data-dir=" + dataDirectory.toAbsolutePath());
-        flags.add("--exit-with-stdin");
+        flags.add("--data-dir=" + dataDirectory);
         if (!seeds.isEmpty()) {
             var addresses = seeds.stream().map(seed -> Ports.LOOPBACK + ":" + seed.cluster());
             flags.add("--seeds=" + String.join(",", addresses.toList()));
@@ -136,7 +137,11 @@ public final class BrokerProcess {
         if (process == null || process.isAlive()) {
             return Optional.empty();
         }
-        return Optional.of(id + " exited with code " + process.exitValue() + ": " + lastLogLine());
+        int code = process.exitValue();
+        if (code > SIGNAL_EXIT_CODES) {
+            return Optional.of(id + " was stopped by signal " + (code - SIGNAL_EXIT_CODES));
+        }
+        return Optional.of(id + " exited with code " + code + ": " + lastLogLine());
     }
 
     private String lastLogLine() {

@@ -34,7 +34,10 @@ public record BrokerProgram(List<String> command, List<String> flags, List<Strin
             throw new UserError(
                     "there is no " + script() + ". Stage 7 needs a clone of the repository.", ExitCodes.UNAVAILABLE);
         }
-        var launcher = Repository.root().resolve(IS_WINDOWS ? "jbang.cmd" : "jbang").toAbsolutePath().toString();
+        var launcher = Repository.root()
+                .resolve(IS_WINDOWS ? "jbang.cmd" : "jbang")
+                .toAbsolutePath()
+                .toString();
         var script = script().toAbsolutePath().toString();
         var builder = new ProcessBuilder(launcher, "build", script)
                 .redirectOutput(Redirect.DISCARD)
@@ -85,7 +88,8 @@ public record BrokerProgram(List<String> command, List<String> flags, List<Strin
             throw new ClusterException("cannot run " + builder.command().getFirst() + ": " + e.getMessage(), e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new ClusterException("interrupted while waiting for " + builder.command().getFirst(), e);
+            throw new ClusterException(
+                    "interrupted while waiting for " + builder.command().getFirst(), e);
         }
     }
 }

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 /** Brokers n0, n1, ... as processes on this machine. Closing the cluster kills them, and keeps their files. */
 public final class LocalCluster implements AutoCloseable {
@@ -21,6 +22,7 @@ public final class LocalCluster implements AutoCloseable {
     private final BrokerProgram program;
     private final Path directory;
     private final List<BrokerProcess> brokers = new CopyOnWriteArrayList<>();
+    private boolean isClosed;
 
     private LocalCluster(BrokerProgram program, Path directory) {
         this.program = program;
@@ -87,8 +89,16 @@ public final class LocalCluster implements AutoCloseable {
     }
 
     /** Starts a killed broker again, with its old ports and data. Does not wait for it. */
-    public void restart(BrokerProcess broker) {
+    public synchronized void restart(BrokerProcess broker) {
+        if (isClosed) {
+            throw new ClusterException("cannot restart " + broker.id() + ", because the cluster is closed");
+        }
         broker.start(seedsOf(broker));
+    }
+
+    /** Returns the flags with which {@code broker} can be restarted by hand. */
+    public List<String> flagsOf(BrokerProcess broker) {
+        return broker.flags(seedsOf(broker));
     }
 
     private List<Ports> seedsOf(BrokerProcess broker) {
@@ -125,7 +135,9 @@ public final class LocalCluster implements AutoCloseable {
             var partitions = client.status().partitionsOf(topic);
             return !partitions.isEmpty()
                     && partitions.stream()
-                            .allMatch(each -> each.leader() != null && each.replicas().size() >= replicas);
+                            .allMatch(each -> each.leader() != null
+                                    && !each.moving()
+                                    && each.replicas().size() >= replicas);
         });
     }
 
@@ -136,13 +148,33 @@ public final class LocalCluster implements AutoCloseable {
      * @throws ClusterException if a broker exits by itself, or after {@link #PATIENCE}
      */
     public void await(String goal, BooleanSupplier condition) {
+        poll(goal, () -> condition.getAsBoolean() ? Optional.of(goal) : Optional.empty());
+    }
+
+    /**
+     * Repeats {@code request} while it fails with a transient error, and returns its result.
+     *
+     * @throws ClusterException after any other error, and as {@link #await} does
+     */
+    public <T> T retry(String goal, Supplier<T> request) {
+        return poll(goal, () -> {
+            try {
+                return Optional.of(request.get());
+            } catch (RequestException e) {
+                throw e.isTransient() ? e : new ClusterException(e.getMessage(), e);
+            }
+        });
+    }
+
+    private <T> T poll(String goal, Supplier<Optional<T>> attempt) {
         long deadlineNanos = System.nanoTime() + PATIENCE.toNanos();
         var lastError = "";
         while (true) {
             requireNoExit();
             try {
-                if (condition.getAsBoolean()) {
-                    return;
+                var result = attempt.get();
+                if (result.isPresent()) {
+                    return result.get();
                 }
             } catch (RequestException e) {
                 lastError = "; the last error: " + e.getMessage();
@@ -155,18 +187,23 @@ public final class LocalCluster implements AutoCloseable {
         }
     }
 
-    /** @throws ClusterException if a broker has exited without having been killed */
-    public void requireNoExit() {
-        var exit = brokers.stream()
+    /** Describes a broker that has exited without having been killed, if there is one. */
+    public Optional<String> unexpectedExit() {
+        return brokers.stream()
                 .map(BrokerProcess::unexpectedExit)
                 .flatMap(Optional::stream)
                 .findFirst();
+    }
+
+    /** @throws ClusterException if a broker has exited without having been killed */
+    public void requireNoExit() {
+        var exit = unexpectedExit();
         if (exit.isPresent()) {
             throw new ClusterException(exit.get());
         }
     }
 
-    static void sleep(Duration duration) {
+    private static void sleep(Duration duration) {
         try {
             Thread.sleep(duration);
         } catch (InterruptedException e) {
@@ -176,7 +213,8 @@ public final class LocalCluster implements AutoCloseable {
     }
 
     @Override
-    public void close() {
+    public synchronized void close() {
+        isClosed = true;
         brokers.forEach(BrokerProcess::kill);
     }
 }

@@ -1,6 +1,7 @@
 package bench.broker;
 
 import java.io.IOException;
+import java.net.DatagramSocket;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.util.Collection;
@@ -12,7 +13,8 @@ import java.util.concurrent.ThreadLocalRandom;
 public record Ports(int http, int cluster) {
     public static final String LOOPBACK = "127.0.0.1";
 
-    private static final int RAFT_OFFSET = 1000;
+    /** Raft listens this far above the cluster port. */
+    public static final int RAFT_OFFSET = 1000;
 
     /**
      * Free ports come from below the ephemeral range. Otherwise an outgoing connection could take the port of a killed
@@ -44,14 +46,16 @@ public record Ports(int http, int cluster) {
         return List.of(http, cluster, raft());
     }
 
-    /** Returns those of the ports that cannot be bound. */
+    /** Returns those of the ports that cannot be bound. Gossip uses UDP, and the rest TCP. */
     public List<Integer> inUse() {
         return all().stream().filter(port -> !canBind(port)).toList();
     }
 
     private static boolean canBind(int port) {
-        try (var socket = new ServerSocket()) {
-            socket.bind(new InetSocketAddress(LOOPBACK, port));
+        var address = new InetSocketAddress(LOOPBACK, port);
+        try (var tcp = new ServerSocket();
+                var _ = new DatagramSocket(address)) {
+            tcp.bind(address);
             return true;
         } catch (IOException e) {
             return false;

@@ -37,6 +37,8 @@ import picocli.CommandLine.TypeConversionException;
             ProgressCommand.class,
             CheckCommand.class,
             JudgeCommand.class,
+            ClusterCommand.class,
+            DurabilityCommand.class,
             BinCommand.class,
             MaelstromCommand.class,
             BenchNodeCommand.class,

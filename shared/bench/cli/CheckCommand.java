@@ -2,6 +2,8 @@ package bench.cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import bench.broker.BrokerCheck;
+import bench.broker.BrokerProgram;
 import bench.check.Explainer;
 import bench.check.NodeCheck;
 import bench.check.SeedPlan;
@@ -45,6 +47,7 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
@@ -76,7 +79,8 @@ final class CheckCommand implements Callable<Integer> {
             paramLabel = "STAGE|FILE",
             description =
                     "A stage, such as 3c, or a .java file with a node. If a file's name does not start with its stage,"
-                            + " name the stage before it: 3a BroadcastNode.java. Default: all stages.")
+                            + " name the stage before it: 3a BroadcastNode.java. Default: stages 1 to 6c. Stage 7 runs"
+                            + " three real brokers.")
     private List<String> words = List.of();
 
     @Option(
@@ -84,7 +88,8 @@ final class CheckCommand implements Callable<Integer> {
             paramLabel = "N",
             description =
                     "Number of seeds to run, from 1 up. Skips seeds in which --nemesis partition would separate no"
-                            + " nodes. Default: up to 20, stopping at the first that fails; 1 with --processes.")
+                            + " nodes. Default: up to 20, stopping at the first that fails; 1 with --processes and for"
+                            + " stage 7.")
     private Integer seedCount;
 
     @Option(
@@ -152,9 +157,19 @@ final class CheckCommand implements Callable<Integer> {
     @Override
     public Integer call() throws SourceProblem {
         given = Arguments.givenIn(spec.commandLine().getParseResult());
+        if (isBroker()) {
+            var options = spec.commandLine().getParseResult().matchedOptions();
+            BrokerCheck.requireApplicable(
+                    words, options.stream().map(OptionSpec::longestName).toList());
+        }
         searching.require(processes, seedCount != null, seed != null, history != null);
         requireValidSeeds();
-        for (var target : targets()) jobs.add(warned(prepare(target)));
+        if (isBroker()) {
+            requireSingleRunForHistory(1);
+            jobs.add(BrokerCheck.of(BrokerProgram::build, given, strict));
+        } else {
+            for (var target : targets()) jobs.add(warned(prepare(target)));
+        }
         Target.requireMeaning(
                 given, jobs.stream().flatMap(job -> job.trials().stream()).toList());
         var nodes = jobs.stream().map(job -> job.target().nodeOr(program)).toList();
@@ -178,6 +193,10 @@ final class CheckCommand implements Callable<Integer> {
         }
         if (runs.stream().anyMatch(Result::failed)) return Bench.FAIL;
         return runs.stream().anyMatch(Result::showsNothing) ? Bench.VACUOUS : Bench.PASS;
+    }
+
+    private boolean isBroker() {
+        return words.contains(BrokerCheck.STAGE);
     }
 
     private static List<String> names(List<NodeCheck> jobs) {
@@ -211,7 +230,7 @@ final class CheckCommand implements Callable<Integer> {
         if (seedCount != null) {
             return seedCount;
         }
-        return seed != null || processes ? 1 : DEFAULT_SEEDS;
+        return seed != null || processes || isBroker() ? 1 : DEFAULT_SEEDS;
     }
 
     private List<Long> seeds(List<Trial> trials) {
@@ -238,9 +257,13 @@ final class CheckCommand implements Callable<Integer> {
         var all = words.isEmpty() ? Stage.ALL.stream().map(Stage::id).toList() : words;
         if (trace && processes) throw new UserError("--trace works only in the simulator. Remove --processes.");
         var targets = isProgramOnly() ? List.of(Target.of(program)) : Target.allNamed(all, given);
-        if (history != null && (targets.size() != 1 || numberOfSeeds() != 1))
-            throw new UserError("--history writes a single run. Name one stage and a --seed.");
+        requireSingleRunForHistory(targets.size());
         return targets;
+    }
+
+    private void requireSingleRunForHistory(int targetCount) {
+        if (history != null && (targetCount != 1 || numberOfSeeds() != 1))
+            throw new UserError("--history writes a single run. Name one stage and a --seed.");
     }
 
     /** Whether the options say by what the program is to be judged, as they do to Maelstrom. */

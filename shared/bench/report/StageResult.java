@@ -158,7 +158,7 @@ public record StageResult(
     public Messages msgsPerOp() {
         var first = runs.getFirst();
         double ops = sum(first.stream(), Stats::invocations);
-        if (ops == 0) return null;
+        if (ops == 0 || !hasMessageCounts()) return null;
         return new Messages(
                 sum(first.stream(), Stats::allMessages) / ops, sum(first.stream(), Stats::serverMessages) / ops);
     }
@@ -167,7 +167,14 @@ public record StageResult(
     @JsonProperty
     public Double busiestNodeMsgsPerOp() {
         double ops = sum(runs.getFirst().stream(), Stats::invocations);
-        return ops == 0 ? null : Double.valueOf(sum(runs.getFirst().stream(), Stats::busiestNodeMessages) / ops);
+        return ops == 0 || !hasMessageCounts()
+                ? null
+                : Double.valueOf(sum(runs.getFirst().stream(), Stats::busiestNodeMessages) / ops);
+    }
+
+    /** The judge cannot count the messages of servers that have their own network. */
+    private boolean hasMessageCounts() {
+        return sum(outcomes(), Stats::allMessages) > 0;
     }
 
     private static long sum(Stream<Outcome> outcomes, ToLongFunction<Stats> number) {

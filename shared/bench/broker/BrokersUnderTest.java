@@ -1,0 +1,71 @@
+package bench.broker;
+
+import bench.run.ExternalRun;
+import bench.run.ExternalRun.BlockingCalls;
+import java.time.Duration;
+import java.util.Optional;
+import node.Node;
+
+/** Presents a local cluster and its nemesis to the judge. */
+final class BrokersUnderTest implements ExternalRun.Servers {
+    private final LocalCluster cluster;
+    private final Nemesis nemesis;
+    private final Replies replies;
+    private volatile String failure;
+    private volatile Thread nemesisThread;
+
+    BrokersUnderTest(LocalCluster cluster, Nemesis nemesis, Replies replies) {
+        this.cluster = cluster;
+        this.nemesis = nemesis;
+        this.replies = replies;
+    }
+
+    @Override
+    public Node adapter(int index, BlockingCalls calls) {
+        return new KafkaAdapter(cluster.broker(index).client(), calls, replies);
+    }
+
+    @Override
+    public void injectFaults(Duration duration) {
+        nemesisThread = Thread.currentThread();
+        try {
+            nemesis.run(duration);
+        } catch (ClusterException e) {
+            failure = e.getMessage();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt(); // the run has ended early
+        }
+    }
+
+    /** Stops the nemesis, if the run has ended before its time limit. */
+    void stopFaults() {
+        if (nemesisThread != null) {
+            nemesisThread.interrupt();
+        }
+    }
+
+    /** The final reads have a time limit, so the elections have to be over before they start. */
+    @Override
+    public void recover() {
+        try {
+            nemesis.heal();
+            for (var broker : cluster.brokers()) {
+                replies.topics().forEach(topic -> awaitReadable(broker, topic));
+            }
+        } catch (ClusterException e) {
+            failure = e.getMessage();
+        }
+    }
+
+    private void awaitReadable(BrokerProcess broker, String topic) {
+        cluster.await(broker.id() + " can read topic " + topic, () -> {
+            broker.client().read(topic, 0, 0, 1);
+            return true;
+        });
+    }
+
+    @Override
+    public Optional<String> failure() {
+        return Optional.ofNullable(failure).or(cluster::unexpectedExit);
+    }
+}

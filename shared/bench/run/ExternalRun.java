@@ -1,0 +1,156 @@
+package bench.run;
+
+import bench.checker.Anomaly;
+import bench.history.History;
+import bench.history.Op;
+import bench.history.Operation;
+import bench.workload.Workload;
+import bench.world.Randomness;
+import bench.world.World;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import node.Loop;
+import node.Node;
+import node.RealTimeLoop;
+
+/**
+ * Runs a workload in real time against servers that have their own network and their own protocol. The clients, the
+ * generator and the checker are those of a {@link Simulation}. Each server is represented by an adapter, a node that
+ * translates the clients' requests.
+ */
+public final class ExternalRun<A> {
+    /** The servers under test, and their faults. */
+    public interface Servers {
+        /** Returns the node that stands for server number {@code index}. */
+        Node adapter(int index, BlockingCalls calls);
+
+        /** Injects faults until {@code duration} has passed. Runs on its own thread. */
+        void injectFaults(Duration duration);
+
+        /** Ends all faults, and waits until the servers are ready for the final reads. Runs on its own thread. */
+        void recover();
+
+        /** Returns what makes it pointless to go on, such as a server that has exited. Must return quickly. */
+        Optional<String> failure();
+    }
+
+    /** Lets a task of the event loop wait for blocking code, while the other tasks go on. */
+    public static final class BlockingCalls {
+        private final RealTimeLoop loop;
+
+        private BlockingCalls(RealTimeLoop loop) {
+            this.loop = loop;
+        }
+
+        /** Starts {@code call} on a new thread, and returns the promise of its result or exception. */
+        public <T> Loop.Await<T> start(Supplier<T> call) {
+            Loop.Await<T> promise = loop.await(this);
+            Thread.ofVirtual().start(() -> {
+                try {
+                    var result = call.get();
+                    loop.submit(List.of(() -> promise.complete(result)));
+                } catch (RuntimeException e) {
+                    loop.submit(List.of(() -> promise.fail(e)));
+                }
+            });
+            return promise;
+        }
+
+        private Loop.Await<Void> run(Runnable call) {
+            return start(() -> {
+                call.run();
+                return null;
+            });
+        }
+    }
+
+    private static final Duration WATCH_INTERVAL = Duration.ofMillis(200);
+
+    private final RealTimeLoop loop = new RealTimeLoop(() -> {});
+    private final BlockingCalls calls = new BlockingCalls(loop);
+    private final Servers servers;
+    private final Workload<A> workload;
+    private final Trial trial;
+    private final long seed;
+    private final World world;
+    private Crew<A> clients;
+
+    private ExternalRun(Servers servers, Workload<A> workload, Trial trial, long seed) {
+        this.servers = servers;
+        this.workload = workload;
+        this.trial = trial;
+        this.seed = seed;
+        this.world = new World(loop, trial.options(), new Randomness(seed));
+    }
+
+    /** Runs and judges one seed. The outcome counts no messages, because the judge cannot see them. */
+    public static <A> Outcome run(Servers servers, Workload<A> workload, Trial trial, long seed) {
+        return new ExternalRun<>(servers, workload, trial, seed).run();
+    }
+
+    /** Returns the outcome of a run whose servers did not even start. */
+    public static <A> Outcome failedToStart(String reason, Workload<A> workload, Trial trial, long seed) {
+        var history = new History<A>(List.of());
+        return outcome(seed, history, cutShort(reason, Judge.judge(history, workload, trial)));
+    }
+
+    private Outcome run() {
+        loop.submit(List.of(this::play, this::watch));
+        try {
+            loop.run();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException("interrupted while the servers were running", e);
+        }
+        var history = clients.history();
+        var opinion = Judge.judge(history, workload, trial);
+        return outcome(
+                seed,
+                history,
+                servers.failure().map(reason -> cutShort(reason, opinion)).orElse(opinion));
+    }
+
+    private void play() {
+        var ids = world.nodeIds();
+        for (int index = 0; index < ids.size(); index++) {
+            var adapter = servers.adapter(index, calls);
+            world.settle(ids.get(index), adapter);
+        }
+        clients = new Crew<>(world, workload, trial.options());
+        var timeLimit = trial.options().timeLimit();
+        var faults = calls.run(() -> servers.injectFaults(timeLimit));
+        clients.work(timeLimit);
+        faults.get();
+        calls.run(servers::recover).get();
+        if (servers.failure().isEmpty()) {
+            clients.finish();
+        }
+        loop.close();
+    }
+
+    private void watch() {
+        if (servers.failure().isPresent()) {
+            loop.close();
+        } else {
+            loop.after(WATCH_INTERVAL.toNanos(), this::watch);
+        }
+    }
+
+    /** Without the final reads, the checker would report every recent write as unseen. */
+    private static Judge.Opinion cutShort(String reason, Judge.Opinion opinion) {
+        return new Judge.Opinion(opinion.findings(), List.of(Anomaly.fails(Outcome.NODE_FAILURE, 1, reason)), null);
+    }
+
+    private static Outcome outcome(long seed, History<?> history, Judge.Opinion opinion) {
+        long invocations =
+                history.ops().stream().filter(op -> op.type() == Op.Type.INVOKE).count();
+        var successes = history.operations().stream().filter(Operation::isOk).toList();
+        long waitedNanos = successes.stream()
+                .mapToLong(operation -> operation.endNanos() - operation.startNanos())
+                .sum();
+        var stats = new Outcome.Stats(invocations, successes.size(), 0, 0, 0, waitedNanos);
+        return new Outcome(seed, history, opinion, stats, List.of());
+    }
+}
