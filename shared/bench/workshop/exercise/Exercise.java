@@ -36,11 +36,6 @@ public record Exercise(
         hints = List.copyOf(hints);
     }
 
-    /** The name of the learner's file. It begins with the stage, so {@code check FILE} knows how to judge it. */
-    public String fileName() {
-        return starter.getFileName().toString();
-    }
-
     /** Whether the starter is a complete node in which the learner must find a bug. */
     public boolean isFindTheBug() {
         return !id.equals(stage.id());

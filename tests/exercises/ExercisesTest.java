@@ -1,0 +1,74 @@
+package exercises;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+
+import bench.workshop.ExerciseSource;
+import bench.workshop.Setup;
+import bench.workshop.exercise.Catalog;
+import bench.workshop.exercise.Exercise;
+import bench.workshop.judge.Judgement;
+import bench.workshop.judge.StepwiseJudge;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Judges every exercise in a new workspace, exactly as {@code watch} does. */
+@Tag("long")
+final class ExercisesTest {
+    private static final Path ROOT = Path.of("");
+    private static final Catalog CATALOG = Catalog.read(ROOT);
+
+    @TempDir
+    private Path folder;
+
+    static List<String> ids() {
+        return CATALOG.ids();
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("ids")
+    void starterFailsForItsStatedReason(String id) {
+        Exercise exercise = exercise(id);
+
+        Judgement judgement = StepwiseJudge.judge(exercise, fileInNewWorkspace(exercise));
+
+        var failed = assertInstanceOf(Judgement.Failed.class, judgement, judgement::summary);
+        assertEquals(exercise.anomaly(), failed.anomaly(), judgement::summary);
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("ids")
+    void solutionPassesInTheStartersPlace(String id) throws IOException {
+        assertPasses(exercise(id), exercise(id));
+    }
+
+    /** The tasks of these exercises say that the previous stage's solution already passes. */
+    @ParameterizedTest(name = "{0} passes {1}")
+    @CsvSource({"3b, 3c", "3c, 3d", "3d, 3e", "5b, 5c", "6b, 6c"})
+    void previousSolutionPassesWhereTheTaskSaysSo(String previous, String id) throws IOException {
+        assertPasses(exercise(previous), exercise(id));
+    }
+
+    private void assertPasses(Exercise solved, Exercise judgedAs) throws IOException {
+        Path file = Files.writeString(fileInNewWorkspace(solved), ExerciseSource.solution(solved));
+
+        Judgement judgement = StepwiseJudge.judge(judgedAs, file);
+
+        assertInstanceOf(Judgement.Passed.class, judgement, judgement::summary);
+    }
+
+    private Path fileInNewWorkspace(Exercise exercise) {
+        return Setup.run(ROOT, folder).workspace().file(exercise);
+    }
+
+    private static Exercise exercise(String id) {
+        return CATALOG.find(id).orElseThrow();
+    }
+}
