@@ -37,6 +37,9 @@ public interface BrokerCore extends AutoCloseable {
     /** Returns this broker's view of the cluster, without contacting another broker. */
     BrokerStatus status();
 
+    /** Returns the {@code host:port} of each broker's Raft server as stored on disk. Valid right after a restart. */
+    List<String> knownRaftAddresses();
+
     @Override
     void close();
 }

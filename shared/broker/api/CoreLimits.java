@@ -14,7 +14,7 @@ public final class CoreLimits {
     /** The encoded size of one append: keys and values in UTF-8, plus 8 bytes per record. */
     public static final int MAX_APPEND_BYTES = 2 << 20;
 
-    /** A read stops at the first record that takes it past this size. */
+    /** A read stops at the first batch that takes it past this size. */
     public static final int MAX_READ_BYTES = 1 << 20;
 
     /** Producers that a partition remembers. It forgets the one that has been idle for longest. */
@@ -25,6 +25,9 @@ public final class CoreLimits {
 
     /** The smallest retention of a topic. */
     public static final long MIN_RETENTION_BYTES = 64 << 10;
+
+    /** A leader refuses appends while its disk has less free space than this. */
+    public static final long MIN_FREE_DISK_BYTES = 16 << 20;
 
     private CoreLimits() {}
 }

@@ -7,6 +7,12 @@ public record PartitionId(String topic, int partition) implements Comparable<Par
     private static final Comparator<PartitionId> ORDER =
             Comparator.comparing(PartitionId::topic).thenComparingInt(PartitionId::partition);
 
+    /** Parses the result of {@link #toString}. Jackson uses this pair for the keys of a JSON object. */
+    public static PartitionId valueOf(String text) {
+        int slash = text.lastIndexOf('/');
+        return new PartitionId(text.substring(0, slash), Integer.parseInt(text.substring(slash + 1)));
+    }
+
     @Override
     public int compareTo(PartitionId other) {
         return ORDER.compare(this, other);

@@ -1,0 +1,111 @@
+package broker.core;
+
+import broker.api.BrokerException;
+import broker.api.CoreLimits;
+import broker.api.FatalException;
+import broker.api.LiveMembers;
+import broker.metadata.Command;
+import broker.metadata.Command.Outcome;
+import broker.metadata.Peer;
+import broker.raft.RaftNode;
+import broker.storage.DataDirectory;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+
+/**
+ * How a broker becomes part of a cluster. There are three cases:
+ *
+ * <ul>
+ *   <li>An empty data directory and no seeds: start a new cluster.
+ *   <li>An empty data directory and seeds: wait, however long it takes, for a cluster to join. Giving up and starting
+ *       one would split the brokers into two clusters whenever the seed is down.
+ *   <li>A used data directory: resume. Raft knows the other brokers, so seeds and the order of restarts do not matter.
+ * </ul>
+ */
+final class Bootstrap {
+    private final Cluster cluster;
+    private final RaftNode raft;
+    private final DataDirectory directory;
+    private final LiveMembers members;
+    private volatile boolean isRegistered;
+
+    Bootstrap(Cluster cluster, RaftNode raft, DataDirectory directory, LiveMembers members) {
+        this.cluster = cluster;
+        this.raft = raft;
+        this.directory = directory;
+        this.members = members;
+    }
+
+    void startNewCluster() throws IOException {
+        UUID clusterId = UUID.randomUUID();
+        cluster.setId(clusterId);
+        raft.open(clusterId, List.of(cluster.self()));
+        while (!isRegistered && cluster.metadataGroup().orElseThrow().isOpen()) {
+            register();
+        }
+        if (!isRegistered) {
+            throw new IOException("the new metadata group has stopped");
+        }
+        directory.bindTo(clusterId);
+    }
+
+    /** Returns whether the cluster has confirmed, since this broker started, that the broker belongs to it. */
+    boolean isRegistered() {
+        return isRegistered;
+    }
+
+    /** Makes one attempt to join or to resume. */
+    void attempt() throws IOException {
+        if (cluster.id().isEmpty()) {
+            join();
+        }
+        if (cluster.id().isPresent()) {
+            register();
+        }
+    }
+
+    private void join() throws IOException {
+        for (LiveMembers.Member member : members.get()) {
+            if (member.clusterId().isEmpty()) {
+                continue;
+            }
+            UUID clusterId = UUID.fromString(member.clusterId().get());
+            Optional<Outcome> outcome =
+                    cluster.submitAt(member.raftAddress(), clusterId, new Command.Register(cluster.self()));
+            if (outcome.isPresent() && isAdmitted(outcome.get())) {
+                cluster.setId(clusterId);
+                raft.open(clusterId, List.of());
+                directory.bindTo(clusterId);
+                return;
+            }
+        }
+    }
+
+    private void register() throws FatalException {
+        try {
+            isRegistered = isAdmitted(cluster.submit(new Command.Register(cluster.self())));
+        } catch (BrokerException noMajorityYet) {
+            isRegistered = false;
+        }
+    }
+
+    private boolean isAdmitted(Outcome outcome) throws FatalException {
+        Peer self = cluster.self();
+        return switch (outcome) {
+            case DONE, UNCHANGED -> true;
+            case TRY_AGAIN -> false;
+            case CONFLICT ->
+                throw new FatalException("The cluster already has a broker with the node id " + self.nodeId()
+                        + " or the Raft address " + self.raftAddress() + ". To add a broker, choose an unused"
+                        + " --node-id and --cluster-port. To replace one, use both its node id and its address.");
+            case LIMIT_REACHED ->
+                throw new FatalException("The cluster already has " + CoreLimits.MAX_BROKERS
+                        + " brokers, which is the limit. To replace one, use its node id and its address.");
+            case RETIRED ->
+                throw new FatalException("Broker " + self.nodeId() + " has since joined with another data directory"
+                        + " than " + directory.root() + ". Use that --data-dir, or an empty one.");
+        };
+    }
+}

@@ -1,0 +1,170 @@
+package broker.core;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import broker.api.BrokerException;
+import broker.api.BrokerException.Kind;
+import broker.api.LiveMembers;
+import broker.api.PartitionId;
+import broker.metadata.ClusterMetadata;
+import broker.metadata.Command;
+import broker.metadata.Command.Outcome;
+import broker.metadata.Peer;
+import broker.raft.Deadline;
+import broker.raft.Group;
+import broker.raft.RaftNode;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeoutException;
+import org.apache.ratis.protocol.RaftClientReply;
+
+/** The cluster as this broker sees it: its Raft groups, its copy of the metadata, and a way to change the metadata. */
+final class Cluster {
+    /** How long a request waits for a leader and a majority. */
+    static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(5);
+
+    private final Peer self;
+    private final RaftNode raft;
+    private final LiveMembers members;
+    private final Map<PartitionId, Appender> appenders = new ConcurrentHashMap<>();
+    private volatile UUID id;
+
+    Cluster(Peer self, RaftNode raft, LiveMembers members) {
+        this.self = self;
+        this.raft = raft;
+        this.members = members;
+    }
+
+    Peer self() {
+        return self;
+    }
+
+    /** Returns the cluster's random id, which is also the id of its metadata group. */
+    Optional<UUID> id() {
+        return Optional.ofNullable(id);
+    }
+
+    void setId(UUID id) {
+        this.id = id;
+    }
+
+    /** Names a partition's group and directory. It is a hash, so no topic name reaches the file system. */
+    UUID groupId(PartitionId partition) {
+        if (partition.equals(ClusterMetadata.METADATA)) {
+            return id;
+        }
+        return UUID.nameUUIDFromBytes((id + "/" + partition).getBytes(UTF_8));
+    }
+
+    Optional<Group> group(PartitionId partition) {
+        return id().flatMap(_ -> raft.group(groupId(partition)));
+    }
+
+    Optional<Group> metadataGroup() {
+        return group(ClusterMetadata.METADATA);
+    }
+
+    Appender appender(PartitionId partition) {
+        return appenders.computeIfAbsent(partition, _ -> new Appender(partition, this));
+    }
+
+    /** Returns this broker's copy of the metadata, which can be behind. */
+    ClusterMetadata metadata() {
+        return metadataGroup()
+                .map(group -> ((MetadataStateMachine) group.stateMachine()).metadata())
+                .orElseGet(() -> new ClusterMetadata(ClusterMetadata.State.EMPTY));
+    }
+
+    /**
+     * Returns metadata with every change that was committed before the call. Asking the leader would not be enough:
+     * after a pause it may have been replaced without knowing. Committing an entry proves that it has not.
+     */
+    ClusterMetadata freshMetadata() throws BrokerException {
+        try {
+            submit(new Command.Barrier());
+        } catch (BrokerException e) {
+            throw noMajority();
+        }
+        return metadata();
+    }
+
+    /** Commits a command through the metadata group's leader, and waits until this broker has applied it too. */
+    Outcome submit(Command command) throws BrokerException {
+        byte[] entry = MetadataStateMachine.encode(command);
+        Deadline deadline = Deadline.after(REQUEST_TIMEOUT);
+        boolean wasSent = false;
+        while (!deadline.hasPassed()) {
+            Optional<Group> group = metadataGroup();
+            Optional<Peer> leader = group.flatMap(Group::leader);
+            if (leader.isPresent()) {
+                wasSent = true;
+                Optional<RaftClientReply> reply = success(
+                        leader.get().equals(self)
+                                ? group.get().propose(entry)
+                                : raft.proposeAt(leader.get().raftAddress(), id, entry),
+                        deadline);
+                var replica = (MetadataStateMachine) group.get().stateMachine();
+                if (reply.isPresent() && replica.awaitApplied(reply.get().getLogIndex(), deadline)) {
+                    return outcomeOf(reply.get());
+                }
+            }
+            deadline.pause();
+        }
+        if (wasSent) {
+            throw new BrokerException(
+                    Kind.OUTCOME_UNKNOWN, "A majority of the brokers did not confirm the change. A retry is safe.");
+        }
+        throw noMajority();
+    }
+
+    /** Sends a command to a broker of a cluster that this broker has not joined. Only the leader gives an outcome. */
+    Optional<Outcome> submitAt(String raftAddress, UUID clusterId, Command command) {
+        var reply = raft.proposeAt(raftAddress, clusterId, MetadataStateMachine.encode(command));
+        return success(reply, Deadline.after(REQUEST_TIMEOUT)).map(Cluster::outcomeOf);
+    }
+
+    private static Optional<RaftClientReply> success(CompletableFuture<RaftClientReply> reply, Deadline deadline) {
+        try {
+            return Optional.of(deadline.get(reply)).filter(RaftClientReply::isSuccess);
+        } catch (ExecutionException | TimeoutException e) {
+            return Optional.empty();
+        }
+    }
+
+    private static Outcome outcomeOf(RaftClientReply reply) {
+        return Outcome.valueOf(reply.getMessage().getContent().toStringUtf8());
+    }
+
+    private static BrokerException noMajority() {
+        return new BrokerException(
+                Kind.UNAVAILABLE, "This broker cannot reach a majority of the brokers. Retry, or try another broker.");
+    }
+
+    /** Maps the node id of each live broker of this cluster, this one included, to the bytes that it stores. */
+    Map<String, Long> liveLoad() {
+        var load = new HashMap<String, Long>();
+        for (LiveMembers.Member member : members.get()) {
+            if (member.clusterId().isEmpty() || member.clusterId().equals(id().map(UUID::toString))) {
+                load.put(member.nodeId(), member.storedBytes());
+            }
+        }
+        load.put(self.nodeId(), storedBytes());
+        return load;
+    }
+
+    long storedBytes() {
+        long bytes = 0;
+        for (UUID groupId : raft.groupIds()) {
+            if (raft.group(groupId).map(Group::stateMachine).orElse(null) instanceof PartitionStateMachine replica) {
+                bytes += replica.status().bytes();
+            }
+        }
+        return bytes;
+    }
+}

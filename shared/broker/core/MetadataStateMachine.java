@@ -1,0 +1,69 @@
+package broker.core;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import broker.metadata.ClusterMetadata;
+import broker.metadata.Command;
+import broker.metadata.Command.Outcome;
+import broker.raft.CheckpointedStateMachine;
+import broker.raft.Deadline;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import tools.jackson.databind.json.JsonMapper;
+
+/** This broker's replica of the {@link ClusterMetadata}. */
+final class MetadataStateMachine extends CheckpointedStateMachine<ClusterMetadata.State> {
+    private static final int ENTRIES_PER_CHECKPOINT = 1000;
+    private static final JsonMapper JSON = new JsonMapper();
+
+    private volatile ClusterMetadata metadata;
+    private int entriesSinceCheckpoint;
+
+    MetadataStateMachine(Listener listener) {
+        super(ClusterMetadata.State.class, listener);
+    }
+
+    static byte[] encode(Command command) {
+        return JSON.writeValueAsBytes(command);
+    }
+
+    @Override
+    protected void restore(Path directory, Optional<ClusterMetadata.State> state) {
+        metadata = new ClusterMetadata(state.orElse(ClusterMetadata.State.EMPTY));
+        entriesSinceCheckpoint = 0;
+    }
+
+    /** Replies with the name of the outcome. */
+    @Override
+    protected byte[] apply(ByteBuffer entry) throws IOException {
+        Command command = JSON.readValue(UTF_8.decode(entry).toString(), Command.class);
+        Outcome outcome = metadata.apply(command);
+        entriesSinceCheckpoint++;
+        if (entriesSinceCheckpoint >= ENTRIES_PER_CHECKPOINT) {
+            writeCheckpoint(metadata.state());
+            entriesSinceCheckpoint = 0;
+        }
+        if (outcome != Outcome.UNCHANGED && !(command instanceof Command.CommitOffsets)) {
+            listener().changed();
+        }
+        return outcome.name().getBytes(UTF_8);
+    }
+
+    @Override
+    protected List<Path> filesOf(ClusterMetadata.State state) {
+        return List.of();
+    }
+
+    ClusterMetadata metadata() {
+        return metadata;
+    }
+
+    /** Waits until this replica has applied the entry at {@code index}, and returns whether it has. */
+    synchronized boolean awaitApplied(long index, Deadline deadline) {
+        deadline.waitOn(this, () -> getLastAppliedTermIndex().getIndex() >= index);
+        return getLastAppliedTermIndex().getIndex() >= index;
+    }
+}

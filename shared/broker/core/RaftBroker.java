@@ -1,0 +1,266 @@
+package broker.core;
+
+import broker.api.BrokerConfig;
+import broker.api.BrokerCore;
+import broker.api.BrokerException;
+import broker.api.BrokerException.Kind;
+import broker.api.BrokerStatus;
+import broker.api.CoreLimits;
+import broker.api.FatalException;
+import broker.api.LiveMembers;
+import broker.api.LogRecord;
+import broker.api.PartitionId;
+import broker.api.ProducerSequence;
+import broker.api.ReadResult;
+import broker.api.TopicSettings;
+import broker.metadata.Assignment;
+import broker.metadata.ClusterMetadata;
+import broker.metadata.Command;
+import broker.metadata.Command.Outcome;
+import broker.metadata.Peer;
+import broker.metadata.Placement;
+import broker.raft.Deadline;
+import broker.raft.Group;
+import broker.storage.AppendEntry.Append;
+import broker.storage.Batch;
+import broker.storage.ProducerTable;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.UUID;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+
+/**
+ * The broker's core: start reading here.
+ *
+ * <p>The cluster has one Raft group for its metadata, in which every broker votes, and one Raft group per partition. An
+ * append goes through the partition's {@link Appender} into the Raft log, and from there into the {@link
+ * PartitionStateMachine} of each replica. Topics and committed offsets go through {@link Cluster#submit} into the
+ * {@link ClusterMetadata}. In the background, {@link Placement} decides where partitions belong, and the {@link
+ * Reconciler} of each broker moves them there.
+ */
+public final class RaftBroker implements BrokerCore {
+    private static final Duration FIRST_ELECTION_TIMEOUT = Duration.ofSeconds(3);
+
+    private final Lifecycle lifecycle;
+    private final Cluster cluster;
+    private final Lock placing = new ReentrantLock();
+
+    private RaftBroker(Lifecycle lifecycle) {
+        this.lifecycle = lifecycle;
+        this.cluster = lifecycle.cluster();
+    }
+
+    /**
+     * Starts a broker, without waiting for any other.
+     *
+     * @param onFatal called at most once, from any thread, if the broker cannot go on; it should end the process
+     */
+    public static BrokerCore start(BrokerConfig config, LiveMembers members, Consumer<FatalException> onFatal)
+            throws FatalException {
+        var lifecycle = new Lifecycle(config, members, onFatal);
+        lifecycle.start();
+        return new RaftBroker(lifecycle);
+    }
+
+    @Override
+    public boolean createTopic(String name, TopicSettings settings) throws BrokerException {
+        require(!name.equals(ClusterMetadata.METADATA.topic()), "The topic name " + name + " is reserved.");
+        requireRange("partitions", settings.partitions(), 1, CoreLimits.MAX_PARTITIONS);
+        requireRange("replicas", settings.replicas(), 1, CoreLimits.MAX_BROKERS);
+        requireRange("retention", settings.retentionBytes(), CoreLimits.MIN_RETENTION_BYTES, Long.MAX_VALUE);
+        cluster.freshMetadata();
+        Outcome outcome = placeAndCreate(name, settings);
+        require(
+                outcome != Outcome.LIMIT_REACHED,
+                "Topic " + name + " does not fit: a cluster holds at most " + CoreLimits.MAX_PARTITIONS
+                        + " partitions.");
+        if (outcome == Outcome.CONFLICT) {
+            TopicSettings existing = cluster.metadata().topic(name).orElseThrow();
+            throw new BrokerException(
+                    Kind.TOPIC_CONFLICT,
+                    "Topic " + name + " exists with other settings: " + existing.partitions() + " partitions, "
+                            + existing.replicas() + " replicas, a retention of " + existing.retentionBytes()
+                            + " bytes. They cannot be changed.");
+        }
+        Deadline.after(FIRST_ELECTION_TIMEOUT).poll(() -> IntStream.range(0, settings.partitions())
+                .allMatch(i -> cluster.metadata().assignment(new PartitionId(name, i)).leader() != null));
+        return outcome == Outcome.DONE;
+    }
+
+    /** Places one topic at a time, because concurrent plans would all choose the same brokers. */
+    private Outcome placeAndCreate(String name, TopicSettings settings) throws BrokerException {
+        placing.lock();
+        try {
+            var placement = new Placement(cluster.metadata().state(), cluster.liveLoad());
+            return cluster.submit(new Command.CreateTopic(name, settings, placement.placeTopic(settings)));
+        } finally {
+            placing.unlock();
+        }
+    }
+
+    @Override
+    public Optional<TopicSettings> topic(String name) throws BrokerException {
+        // A topic never changes, so only its absence can be out of date.
+        Optional<TopicSettings> known = cluster.metadata().topic(name);
+        return known.isPresent() ? known : cluster.freshMetadata().topic(name);
+    }
+
+    @Override
+    public long append(PartitionId partition, List<LogRecord> records, Optional<ProducerSequence> sequence)
+            throws BrokerException {
+        requireExists(partition);
+        Deadline deadline = Deadline.after(Cluster.REQUEST_TIMEOUT);
+        awaitLeadership(partition, deadline);
+        var append = new Append(sequence, Batch.of(records));
+        require(!records.isEmpty(), "An append needs at least one record.");
+        requireRange("size of an append", append.encodedSize(), 1, CoreLimits.MAX_APPEND_BYTES);
+        if (lifecycle.freeDiskBytes() < CoreLimits.MIN_FREE_DISK_BYTES) {
+            throw new BrokerException(
+                    Kind.DISK_FULL,
+                    "The disk of broker " + cluster.self().nodeId() + " is full. Free some space there, and retry.");
+        }
+        OptionalLong offset = cluster.appender(partition).append(append, deadline);
+        while (offset.isEmpty()) {
+            awaitLeadership(partition, deadline);
+            offset = cluster.appender(partition).append(append, deadline);
+        }
+        if (offset.getAsLong() == ProducerTable.CONFLICT) {
+            throw new BrokerException(
+                    Kind.SEQUENCE_CONFLICT,
+                    "Partition " + partition + " has seen this sequence number or a higher one from this producer, and"
+                            + " the records are not a retry of one of its last " + CoreLimits.REMEMBERED_APPENDS
+                            + " appends. Give new records a higher sequence number.");
+        }
+        return offset.getAsLong();
+    }
+
+    @Override
+    public ReadResult read(PartitionId partition, long offset, int maxRecords, Duration wait) throws BrokerException {
+        requireRange("offset", offset, 0, Long.MAX_VALUE);
+        requireRange("number of records", maxRecords, 1, Integer.MAX_VALUE);
+        requireExists(partition);
+        Deadline waitEnds = Deadline.after(wait);
+        Optional<ReadResult> result = Optional.empty();
+        while (result.isEmpty()) {
+            Group group = awaitLeadership(partition, Deadline.after(Cluster.REQUEST_TIMEOUT));
+            result = ((PartitionStateMachine) group.stateMachine()).read(offset, maxRecords, waitEnds);
+        }
+        return result.get();
+    }
+
+    /** Returns the group if this broker leads it, and throws if another does. During an election, it waits. */
+    private Group awaitLeadership(PartitionId partition, Deadline deadline) throws BrokerException {
+        while (!deadline.hasPassed()) {
+            Optional<Group> led = cluster.group(partition).filter(Group::isLeader);
+            if (led.isPresent()) {
+                return led.get();
+            }
+            Optional<String> leader = leaderOf(partition, cluster.metadata().assignment(partition));
+            if (leader.isPresent() && !leader.get().equals(cluster.self().nodeId())) {
+                throw BrokerException.notLeader(partition, leader.get());
+            }
+            deadline.pause();
+        }
+        throw new BrokerException(
+                Kind.UNAVAILABLE,
+                "Partition " + partition + " has no leader with a majority of its replicas. Retry, or start the"
+                        + " brokers that are down.");
+    }
+
+    /** A member of the group knows the leader first hand. Other brokers rely on the leader's report. */
+    private Optional<String> leaderOf(PartitionId partition, Assignment assignment) {
+        Optional<Group> member = cluster.group(partition)
+                .filter(group -> group.isOpen() && group.members().contains(cluster.self()));
+        if (member.isPresent() && assignment.replicas().contains(cluster.self())) {
+            return member.get().leader().map(Peer::nodeId);
+        }
+        return Optional.ofNullable(assignment.leader());
+    }
+
+    @Override
+    public void commitOffsets(String group, Map<PartitionId, Long> offsets) throws BrokerException {
+        for (var entry : offsets.entrySet()) {
+            requireExists(entry.getKey());
+            requireRange("offset", entry.getValue(), 0, Long.MAX_VALUE);
+        }
+        Outcome outcome = cluster.submit(new Command.CommitOffsets(group, offsets));
+        require(
+                outcome != Outcome.LIMIT_REACHED,
+                "A cluster holds at most " + CoreLimits.MAX_GROUPS + " consumer groups. Use an existing one.");
+    }
+
+    @Override
+    public Map<PartitionId, Long> committedOffsets(String group) throws BrokerException {
+        return cluster.freshMetadata().committedOffsets(group);
+    }
+
+    @Override
+    public BrokerStatus status() {
+        var partitions = new ArrayList<BrokerStatus.Partition>();
+        cluster.metadata().partitions().forEach((id, assignment) -> {
+            Optional<BrokerStatus.Replica> local =
+                    cluster.group(id).map(group -> ((PartitionStateMachine) group.stateMachine()).status());
+            partitions.add(new BrokerStatus.Partition(
+                    id, leaderOf(id, assignment), nodeIds(assignment.replicas()), assignment.moving(), local));
+        });
+        Peer self = cluster.self();
+        List<Peer> voters = voters();
+        Optional<String> controller = cluster.metadataGroup().flatMap(Group::leader).map(Peer::nodeId);
+        boolean isReady = lifecycle.isRegistered() && voters.contains(self) && controller.isPresent();
+        var member = new LiveMembers.Member(
+                self.nodeId(), self.raftAddress(), cluster.id().map(UUID::toString), cluster.storedBytes());
+        return new BrokerStatus(member, isReady, controller, nodeIds(voters), partitions);
+    }
+
+    @Override
+    public List<String> knownRaftAddresses() {
+        return voters().stream().map(Peer::raftAddress).toList();
+    }
+
+    private List<Peer> voters() {
+        return cluster.metadataGroup().map(Group::members).orElse(List.of()).stream()
+                .sorted(Comparator.comparing(Peer::nodeId))
+                .toList();
+    }
+
+    @Override
+    public void close() {
+        lifecycle.close();
+    }
+
+    private void requireExists(PartitionId partition) throws BrokerException {
+        int count = topic(partition.topic())
+                .orElseThrow(() -> new BrokerException(Kind.NOT_FOUND, "There is no topic " + partition.topic() + "."))
+                .partitions();
+        if (partition.partition() < 0 || partition.partition() >= count) {
+            throw new BrokerException(
+                    Kind.NOT_FOUND,
+                    "There is no partition " + partition + ". The topic's last partition is " + (count - 1) + ".");
+        }
+    }
+
+    private static void requireRange(String name, long value, long min, long max) throws BrokerException {
+        if (value < min || value > max) {
+            String bound = value < min ? "at least " + min : "at most " + max;
+            throw new BrokerException(Kind.INVALID, "The " + name + " must be " + bound + ", not " + value + ".");
+        }
+    }
+
+    private static void require(boolean condition, String message) throws BrokerException {
+        if (!condition) {
+            throw new BrokerException(Kind.INVALID, message);
+        }
+    }
+
+    private static List<String> nodeIds(List<Peer> peers) {
+        return peers.stream().map(Peer::nodeId).toList();
+    }
+}

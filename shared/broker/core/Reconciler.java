@@ -1,0 +1,138 @@
+package broker.core;
+
+import broker.api.BrokerException;
+import broker.api.PartitionId;
+import broker.metadata.Assignment;
+import broker.metadata.ClusterMetadata;
+import broker.metadata.Command;
+import broker.metadata.Peer;
+import broker.raft.Group;
+import broker.raft.RaftNode;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Makes this broker's Raft groups match their assignments. It keeps no state: each pass compares what should be with
+ * what is, and takes the next step. So a crash or a new leader in the middle of a move needs no special handling.
+ */
+final class Reconciler {
+    private static final Logger LOG = LoggerFactory.getLogger(Reconciler.class);
+
+    private final Cluster cluster;
+    private final RaftNode raft;
+    private final Peer self;
+
+    Reconciler(Cluster cluster, RaftNode raft) {
+        this.cluster = cluster;
+        this.raft = raft;
+        this.self = cluster.self();
+    }
+
+    /** Makes one pass, and returns true if nothing is left to do. */
+    boolean reconcile() throws IOException, BrokerException {
+        boolean isDone = lead(ClusterMetadata.METADATA);
+        if (cluster.metadata().partitions().entrySet().stream().anyMatch(this::isOutOfPlace)) {
+            // Metadata that is behind could make us delete a replica that we have been given again.
+            for (var partition : cluster.freshMetadata().partitions().entrySet()) {
+                if (isOutOfPlace(partition)) {
+                    openOrDelete(partition.getKey(), partition.getValue());
+                }
+            }
+        }
+        for (PartitionId partition : cluster.metadata().partitions().keySet()) {
+            isDone &= lead(partition);
+        }
+        return isDone;
+    }
+
+    private boolean isOutOfPlace(Map.Entry<PartitionId, Assignment> partition) {
+        Assignment assignment = partition.getValue();
+        Optional<Group> group = cluster.group(partition.getKey());
+        if (!assignment.holders().contains(self)) {
+            return group.isPresent();
+        }
+        if (group.isEmpty() || !group.get().isOpen()) {
+            return true;
+        }
+        // After a crash before the group's first election, Ratis has not stored the founders.
+        return group.get().members().isEmpty() && assignment.founders().contains(self);
+    }
+
+    private void openOrDelete(PartitionId partition, Assignment assignment) throws IOException {
+        if (assignment.holders().contains(self)) {
+            List<Peer> founders = assignment.founders().contains(self) ? assignment.founders() : List.of();
+            raft.open(cluster.groupId(partition), founders);
+        } else {
+            raft.delete(cluster.groupId(partition));
+            LOG.info("Deleted the replica of {}, which has moved to other brokers", partition);
+        }
+    }
+
+    /** Does the leader's share of the work, if this broker leads the group. Returns true if nothing is left to do. */
+    private boolean lead(PartitionId partition) throws BrokerException {
+        Optional<Group> local = cluster.group(partition).filter(Group::isOpen);
+        if (local.isEmpty() || !local.get().leader().equals(Optional.of(self))) {
+            return true;
+        }
+        Group group = local.get();
+        long term = group.term();
+        if (!group.isLeader()) {
+            return false; // Elected, but still applying the entries of earlier terms.
+        }
+        Assignment assignment = cluster.metadata().assignment(partition);
+        if (assignment.moving() && !move(partition, group)) {
+            return false;
+        }
+        if (partition.equals(ClusterMetadata.METADATA)) {
+            return true;
+        }
+        Peer preferred = assignment.replicas().getFirst();
+        if (!preferred.equals(self) && group.isCaughtUp(preferred)) {
+            boolean isTransferred = cluster.appender(partition).transferLeadership(group, preferred);
+            if (isTransferred) {
+                return true;
+            }
+        }
+        if (assignment.leaderTerm() < term) {
+            cluster.submit(new Command.ReportLeader(partition, self.nodeId(), term));
+        }
+        return true;
+    }
+
+    /** Takes one step of a move: add a replica, or else hand over the leadership, or else remove the old replicas. */
+    private boolean move(PartitionId partition, Group group) throws BrokerException {
+        // Read the members first. If another leader changes them while we pause here, our change is refused.
+        List<Peer> members = group.members();
+        Assignment assignment = cluster.freshMetadata().assignment(partition);
+        List<Peer> target = assignment.replicas();
+        Set<String> live = cluster.liveLoad().keySet();
+
+        List<Peer> missing = target.stream().filter(peer -> !members.contains(peer)).toList();
+        if (!missing.isEmpty()) {
+            Peer next = missing.stream().filter(peer -> live.contains(peer.nodeId())).findFirst()
+                    .orElse(missing.getFirst());
+            var grown = new ArrayList<>(members);
+            grown.add(next);
+            group.changeMembers(members, grown);
+            return false;
+        }
+        if (!target.contains(self)) {
+            Optional<Peer> successor = target.stream().filter(group::isCaughtUp).findFirst();
+            if (successor.isPresent()) {
+                cluster.appender(partition).transferLeadership(group, successor.get());
+            }
+            return false;
+        }
+        boolean isCommitted = group.changeMembers(members, target);
+        if (isCommitted) {
+            cluster.submit(new Command.Settle(partition, assignment.version()));
+        }
+        return isCommitted;
+    }
+}

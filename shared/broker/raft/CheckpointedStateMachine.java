@@ -1,0 +1,198 @@
+package broker.raft;
+
+import broker.storage.Checkpoint;
+import broker.storage.Disk;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.protocol.Message;
+import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.protocol.RaftGroupMemberId;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.raftlog.RaftLog;
+import org.apache.ratis.server.storage.FileInfo;
+import org.apache.ratis.server.storage.RaftStorage;
+import org.apache.ratis.statemachine.SnapshotInfo;
+import org.apache.ratis.statemachine.TransactionContext;
+import org.apache.ratis.statemachine.impl.BaseStateMachine;
+import org.apache.ratis.statemachine.impl.FileListSnapshotInfo;
+import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
+import org.apache.ratis.util.LifeCycle;
+
+/**
+ * What both kinds of state machine need from Ratis. A subclass applies entries, and now and then writes a checkpoint.
+ * The checkpoint and the files that it refers to form Raft's <i>snapshot</i>: Ratis purges its log up to there, and
+ * copies the files to a follower that needs entries from before the purge.
+ *
+ * @param <S> the state that a checkpoint stores
+ */
+public abstract class CheckpointedStateMachine<S> extends BaseStateMachine {
+    /** How a state machine calls back into the broker. Neither method may block. */
+    public interface Listener {
+        /** The leader, the members or the assignments have changed. */
+        void changed();
+
+        /** The storage has failed, so the broker must stop. */
+        void failed(Throwable cause);
+    }
+
+    private final Class<S> stateType;
+    private final Listener listener;
+    private Path directory;
+    private Group group;
+    private TermIndex applying;
+    private long purgedUpTo = RaftLog.INVALID_LOG_INDEX;
+    private volatile SnapshotInfo snapshot;
+    private volatile LifeCycle.State lifeCycleState = LifeCycle.State.RUNNING;
+
+    protected CheckpointedStateMachine(Class<S> stateType, Listener listener) {
+        this.stateType = stateType;
+        this.listener = listener;
+    }
+
+    /** Replaces the state with that of a checkpoint, or with the initial state. */
+    protected abstract void restore(Path directory, Optional<S> state) throws IOException;
+
+    /** Applies a committed entry and returns the reply. It must give the same result on every replica. */
+    protected abstract byte[] apply(ByteBuffer entry) throws IOException;
+
+    /** Returns the files that a checkpoint refers to. They must never change. */
+    protected abstract List<Path> filesOf(S state);
+
+    @Override
+    public synchronized void initialize(RaftServer server, RaftGroupId id, RaftStorage storage) throws IOException {
+        super.initialize(server, id, storage);
+        directory = storage.getStorageDir().getStateMachineDir().toPath();
+        group = new Group(server.getDivision(id));
+        load();
+    }
+
+    private void load() throws IOException {
+        Optional<Checkpoint<S>> checkpoint = Checkpoint.readLatest(directory, stateType);
+        restore(directory, checkpoint.map(Checkpoint::state));
+        if (checkpoint.isPresent()) {
+            publish(checkpoint.get());
+            setLastAppliedTermIndex(snapshot.getTermIndex());
+        }
+    }
+
+    @Override
+    public synchronized CompletableFuture<Message> applyTransaction(TransactionContext transaction) {
+        LogEntryProto entry = transaction.getLogEntry();
+        applying = TermIndex.valueOf(entry);
+        try {
+            byte[] reply = apply(entry.getStateMachineLogEntry().getLogData().asReadOnlyByteBuffer());
+            updateLastAppliedTermIndex(applying);
+            notifyAll();
+            return CompletableFuture.completedFuture(Message.valueOf(ByteString.copyFrom(reply)));
+        } catch (IOException | RuntimeException e) {
+            // Throwing stops the group. A failed future would let Ratis skip the entry on this replica only.
+            listener.failed(e);
+            throw new UncheckedIOException(new IOException(e));
+        }
+    }
+
+    /** Stores the state as of the entry that is being applied. Call it at the end of {@link #apply}. */
+    protected final void writeCheckpoint(S state) throws IOException {
+        var checkpoint = new Checkpoint<>(applying.getTerm(), applying.getIndex(), state);
+        checkpoint.write(directory);
+        publish(checkpoint);
+    }
+
+    private void publish(Checkpoint<S> checkpoint) {
+        var files = new ArrayList<FileInfo>();
+        files.add(new FileInfo(checkpoint.pathIn(directory), null));
+        filesOf(checkpoint.state()).forEach(file -> files.add(new FileInfo(file, null)));
+        snapshot = new FileListSnapshotInfo(files, checkpoint.term(), checkpoint.index());
+    }
+
+    @Override
+    public SnapshotInfo getLatestSnapshot() {
+        return snapshot;
+    }
+
+    /**
+     * Tells Ratis how far it may purge its log. A leader holds back for a follower that is catching up: otherwise the
+     * follower could need another snapshot by the time it has received the first.
+     */
+    @Override
+    public long takeSnapshot() {
+        SnapshotInfo latest = snapshot;
+        if (latest == null || latest.getIndex() == purgedUpTo || group.hasLiveFollowerBefore(latest.getIndex())) {
+            return RaftLog.INVALID_LOG_INDEX;
+        }
+        purgedUpTo = latest.getIndex();
+        return purgedUpTo;
+    }
+
+    /** Ratis is about to replace our directory with the leader's snapshot. Finish writing to it first. */
+    @Override
+    public void pause() {
+        Deadline.after(Duration.ofMinutes(1)).poll(group::hasAppliedAllCommitted);
+        synchronized (this) {
+            lifeCycleState = LifeCycle.State.PAUSED;
+        }
+    }
+
+    /** The leader's snapshot has arrived. Ratis has not forced it to disk, and has left a digest beside each file. */
+    @Override
+    public synchronized void reinitialize() throws IOException {
+        try {
+            for (Path file : Disk.list(directory)) {
+                if (file.toString().endsWith(".md5")) {
+                    Disk.deleteRecursively(file);
+                } else {
+                    Disk.force(file);
+                }
+            }
+            Disk.force(directory);
+            Disk.force(directory.getParent());
+            load();
+        } catch (IOException | RuntimeException e) {
+            listener.failed(e);
+            throw e;
+        }
+        lifeCycleState = LifeCycle.State.RUNNING;
+        notifyAll();
+        listener.changed();
+    }
+
+    @Override
+    public LifeCycle.State getLifeCycleState() {
+        return lifeCycleState;
+    }
+
+    @Override
+    public void notifyLogFailed(Throwable cause, LogEntryProto entry) {
+        listener.failed(cause);
+    }
+
+    @Override
+    public void notifyLeaderChanged(RaftGroupMemberId member, RaftPeerId leader) {
+        listener.changed();
+    }
+
+    @Override
+    public synchronized void close() throws IOException {
+        lifeCycleState = LifeCycle.State.CLOSED;
+        notifyAll();
+        listener.changed();
+    }
+
+    protected final Listener listener() {
+        return listener;
+    }
+
+    protected final Group group() {
+        return group;
+    }
+}

@@ -1,0 +1,157 @@
+package broker.raft;
+
+import broker.api.BrokerConfig;
+import broker.api.FatalException;
+import broker.metadata.Peer;
+import broker.storage.DataDirectory;
+import broker.storage.Disk;
+import java.io.Closeable;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import org.apache.ratis.client.RaftClientRpc;
+import org.apache.ratis.conf.Parameters;
+import org.apache.ratis.conf.RaftProperties;
+import org.apache.ratis.grpc.GrpcFactory;
+import org.apache.ratis.protocol.ClientId;
+import org.apache.ratis.protocol.GroupManagementRequest;
+import org.apache.ratis.protocol.Message;
+import org.apache.ratis.protocol.RaftClientReply;
+import org.apache.ratis.protocol.RaftClientRequest;
+import org.apache.ratis.protocol.RaftGroup;
+import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.rpc.CallId;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.statemachine.StateMachine;
+import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
+
+/** The broker's one Ratis server, which hosts all its Raft groups on one port. */
+public final class RaftNode implements Closeable {
+    /** Ratis drops a request as a duplicate if it has seen the same client id and call id. */
+    static final ClientId CLIENT = ClientId.randomId();
+
+    private final DataDirectory directory;
+    private final RaftServer server;
+    private final RaftClientRpc client;
+    private final Map<UUID, Group> groups = new ConcurrentHashMap<>();
+
+    public RaftNode(BrokerConfig config, Peer self, DataDirectory directory, Function<UUID, StateMachine> stateMachines)
+            throws IOException {
+        requireFreePort(config);
+        this.directory = directory;
+        RaftProperties properties = RatisSettings.of(config, directory.groups());
+        server = RaftServer.newBuilder()
+                .setServerId(Group.toRatis(self).getId())
+                .setProperties(properties)
+                .setStateMachineRegistry(id -> stateMachines.apply(id.getUuid()))
+                .build();
+        client = new GrpcFactory(new Parameters()).newRaftClientRpc(CLIENT, properties);
+    }
+
+    /** Ratis exits the JVM without a usable message if it cannot bind, so try first. */
+    private static void requireFreePort(BrokerConfig config) throws FatalException {
+        try (var socket = new ServerSocket()) {
+            socket.bind(new InetSocketAddress(config.host(), config.raftPort()));
+        } catch (IOException e) {
+            throw new FatalException(
+                    "Cannot listen for Raft on " + config.host() + ":" + config.raftPort() + " (" + e.getMessage()
+                            + "). Stop the program that uses the port, or choose another --cluster-port.",
+                    e);
+        }
+    }
+
+    /** Opens every group in the data directory, and starts to listen. */
+    public void start() throws IOException {
+        server.start();
+        for (RaftGroupId id : server.getGroupIds()) {
+            groups.put(id.getUuid(), new Group(server.getDivision(id)));
+        }
+    }
+
+    public Optional<Group> group(UUID id) {
+        return Optional.ofNullable(groups.get(id));
+    }
+
+    public Set<UUID> groupIds() {
+        return Set.copyOf(groups.keySet());
+    }
+
+    /**
+     * Creates a group, or reopens it with what it has on disk. The founders count only until the group's log has a
+     * configuration. Without founders, the member waits until a leader adds it.
+     */
+    public void open(UUID id, List<Peer> founders) throws IOException {
+        closeGroup(id);
+        RaftGroup group = RaftGroup.valueOf(RaftGroupId.valueOf(id), Group.toRatis(founders));
+        boolean isNew = !Files.exists(directory.group(id));
+        manage(GroupManagementRequest.newAdd(CLIENT, server.getId(), CallId.getAndIncrement(), group, isNew));
+        Disk.force(directory.group(id));
+        Disk.force(directory.groups());
+        groups.put(id, new Group(server.getDivision(group.getGroupId())));
+    }
+
+    public void delete(UUID id) throws IOException {
+        closeGroup(id);
+        directory.deleteGroup(id);
+    }
+
+    private void closeGroup(UUID id) throws IOException {
+        Group removed = groups.remove(id);
+        if (removed != null) {
+            manage(GroupManagementRequest.newRemove(
+                    CLIENT, server.getId(), CallId.getAndIncrement(), RaftGroupId.valueOf(id), false, false));
+        }
+    }
+
+    private void manage(GroupManagementRequest request) throws IOException {
+        RaftClientReply reply = server.groupManagement(request);
+        if (!reply.isSuccess()) {
+            throw reply.getException();
+        }
+    }
+
+    /** Proposes an entry at another broker. The reply is a success only if that broker leads the group. */
+    public CompletableFuture<RaftClientReply> proposeAt(String raftAddress, UUID group, byte[] entry) {
+        // The id only names the connection. The receiving server ignores it.
+        RaftPeer target = RaftPeer.newBuilder().setId(raftAddress).setAddress(raftAddress).build();
+        client.addRaftPeers(target);
+        return client.sendRequestAsyncUnordered(write(target.getId(), RaftGroupId.valueOf(group), entry))
+                .whenComplete((_, failure) -> {
+                    if (failure != null) {
+                        client.handleException(target.getId(), failure, true);
+                    }
+                });
+    }
+
+    static RaftClientRequest write(RaftPeerId server, RaftGroupId group, byte[] entry) {
+        return RaftClientRequest.newBuilder()
+                .setClientId(CLIENT)
+                .setCallId(CallId.getAndIncrement())
+                .setServerId(server)
+                .setGroupId(group)
+                .setType(RaftClientRequest.writeRequestType())
+                .setMessage(Message.valueOf(UnsafeByteOperations.unsafeWrap(entry)))
+                .build();
+    }
+
+    @Override
+    public void close() throws IOException {
+        try (server; client) {
+            // Ratis would close them in the background, after we have unlocked the data directory.
+            for (UUID id : groupIds()) {
+                closeGroup(id);
+            }
+        }
+    }
+}

@@ -1,0 +1,66 @@
+package broker.storage;
+
+import broker.api.CoreLimits;
+import broker.api.ProducerSequence;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.SequencedMap;
+
+/**
+ * The latest appends of each producer to one partition, which is how a retry is recognized. The table is part of the
+ * replicated state: every replica builds the same one, so it survives leader changes and restarts.
+ */
+public final class ProducerTable {
+    /** Stands in for an offset when a sequence number is too old to look up, or was used for other records. */
+    public static final long CONFLICT = -1;
+
+    /** One append that happened. The checksum tells a retry from a reused sequence number. */
+    public record Receipt(long sequence, int checksum, long offset) {}
+
+    /** A producer's latest appends, oldest first. */
+    public record Producer(String id, List<Receipt> receipts) {}
+
+    /** Ordered by last append, so that every replica forgets the same producer. */
+    private final SequencedMap<String, Producer> producers = new LinkedHashMap<>();
+
+    public ProducerTable(List<Producer> checkpointed) {
+        checkpointed.forEach(producer -> producers.put(producer.id(), producer));
+    }
+
+    /** Returns the original offset for a retry, {@link #CONFLICT}, or nothing for a new append. */
+    public OptionalLong lookUp(ProducerSequence sequence, Batch batch) {
+        List<Receipt> receipts = receiptsOf(sequence.producerId());
+        if (receipts.isEmpty() || sequence.sequence() > receipts.getLast().sequence()) {
+            return OptionalLong.empty();
+        }
+        for (Receipt receipt : receipts) {
+            if (receipt.sequence() == sequence.sequence() && receipt.checksum() == Disk.checksum(batch.bytes())) {
+                return OptionalLong.of(receipt.offset());
+            }
+        }
+        return OptionalLong.of(CONFLICT);
+    }
+
+    public void remember(ProducerSequence sequence, Batch batch, long offset) {
+        var receipts = new ArrayList<>(receiptsOf(sequence.producerId()));
+        receipts.add(new Receipt(sequence.sequence(), Disk.checksum(batch.bytes()), offset));
+        if (receipts.size() > CoreLimits.REMEMBERED_APPENDS) {
+            receipts.removeFirst();
+        }
+        producers.putLast(sequence.producerId(), new Producer(sequence.producerId(), receipts));
+        if (producers.size() > CoreLimits.MAX_PRODUCERS) {
+            producers.pollFirstEntry();
+        }
+    }
+
+    private List<Receipt> receiptsOf(String producerId) {
+        Producer producer = producers.get(producerId);
+        return producer == null ? List.of() : producer.receipts();
+    }
+
+    public List<Producer> producers() {
+        return List.copyOf(producers.values());
+    }
+}

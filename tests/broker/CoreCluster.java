@@ -1,0 +1,169 @@
+package broker;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import broker.api.BrokerConfig;
+import broker.api.BrokerCore;
+import broker.api.BrokerException;
+import broker.api.BrokerStatus;
+import broker.api.FatalException;
+import broker.api.LiveMembers;
+import broker.api.LogRecord;
+import broker.api.PartitionId;
+import broker.api.ProducerSequence;
+import broker.core.RaftBroker;
+import broker.raft.Deadline;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.BooleanSupplier;
+
+/** Broker cores in this JVM, with real Raft ports and disks, but without HTTP and with a perfect failure detector. */
+final class CoreCluster implements AutoCloseable {
+    private static final Duration PATIENCE = Duration.ofSeconds(90);
+
+    @FunctionalInterface
+    interface Request<T> {
+        T sendTo(BrokerCore broker) throws BrokerException;
+    }
+
+    final BlockingQueue<FatalException> fatalErrors = new LinkedBlockingQueue<>();
+    private final Path root;
+    private final Map<String, BrokerCore> running = new ConcurrentHashMap<>();
+    private final Map<String, Integer> ports = new ConcurrentHashMap<>();
+
+    CoreCluster(Path root) {
+        this.root = root;
+    }
+
+    /** Starts the brokers and waits until they are ready. Only n0 has no seeds. */
+    void start(String... nodeIds) throws FatalException {
+        for (String nodeId : nodeIds) {
+            launch(nodeId, config(nodeId));
+        }
+        for (String nodeId : nodeIds) {
+            await(nodeId + " is ready", () -> broker(nodeId).status().ready());
+        }
+    }
+
+    void launch(String name, BrokerConfig config) throws FatalException {
+        running.put(name, RaftBroker.start(config, this::liveMembers, fatalErrors::add));
+    }
+
+    BrokerConfig config(String nodeId) {
+        return config(nodeId, port(nodeId), directory(nodeId));
+    }
+
+    static BrokerConfig config(String nodeId, int port, Path directory) {
+        boolean hasSeeds = !nodeId.equals("n0");
+        return new BrokerConfig(
+                nodeId, "127.0.0.1", port, directory, hasSeeds, Duration.ofSeconds(1), Duration.ofSeconds(1));
+    }
+
+    int port(String nodeId) {
+        return ports.computeIfAbsent(nodeId, _ -> freePort());
+    }
+
+    /** Chooses below the range of outgoing connections, so that the port stays free while its broker is down. */
+    private static int freePort() {
+        IOException failure = null;
+        for (int attempt = 0; attempt < 100; attempt++) {
+            int port = ThreadLocalRandom.current().nextInt(10_000, 20_000);
+            try (var socket = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
+                return socket.getLocalPort();
+            } catch (IOException e) {
+                failure = e;
+            }
+        }
+        throw new UncheckedIOException(failure);
+    }
+
+    Path directory(String nodeId) {
+        return root.resolve(nodeId);
+    }
+
+    private List<LiveMembers.Member> liveMembers() {
+        return running.values().stream().map(broker -> broker.status().self()).toList();
+    }
+
+    void stop(String nodeId) {
+        running.remove(nodeId).close();
+    }
+
+    BrokerCore broker(String nodeId) {
+        return running.get(nodeId);
+    }
+
+    /** Sends an idempotent request to one broker after the other, until one serves it or refuses it for good. */
+    <T> T retry(Request<T> request) throws BrokerException {
+        Deadline deadline = Deadline.after(PATIENCE);
+        while (true) {
+            for (BrokerCore broker : running.values()) {
+                try {
+                    return request.sendTo(broker);
+                } catch (BrokerException e) {
+                    boolean isTemporary = switch (e.kind()) {
+                        case NOT_LEADER, UNAVAILABLE, OUTCOME_UNKNOWN -> true;
+                        default -> false;
+                    };
+                    if (!isTemporary || deadline.hasPassed()) {
+                        throw e;
+                    }
+                }
+            }
+            deadline.pause();
+        }
+    }
+
+    long append(PartitionId partition, String producer, long sequence, String value) throws BrokerException {
+        var id = Optional.of(new ProducerSequence(producer, sequence));
+        return retry(broker -> broker.append(partition, List.of(new LogRecord(null, value)), id));
+    }
+
+    List<String> valuesFrom(PartitionId partition, long offset) throws BrokerException {
+        var values = new ArrayList<String>();
+        while (true) {
+            long next = offset + values.size();
+            List<LogRecord> records = retry(broker -> broker.read(partition, next, 1000, Duration.ZERO)).records();
+            if (records.isEmpty()) {
+                return values;
+            }
+            records.forEach(record -> values.add(record.value()));
+        }
+    }
+
+    Optional<BrokerStatus.Partition> statusOf(PartitionId partition, String nodeId) {
+        return broker(nodeId).status().partitions().stream().filter(status -> status.id().equals(partition)).findAny();
+    }
+
+    void await(String description, BooleanSupplier condition) {
+        Deadline deadline = Deadline.after(PATIENCE);
+        boolean isTrue = condition.getAsBoolean();
+        while (!isTrue && !deadline.hasPassed() && fatalErrors.isEmpty()) {
+            deadline.pause();
+            isTrue = condition.getAsBoolean();
+        }
+        assertTrue(
+                isTrue,
+                () -> "Gave up waiting until " + description + ": " + fatalErrors + " "
+                        + running.values().stream().map(BrokerCore::status).toList());
+    }
+
+    @Override
+    public void close() {
+        List.copyOf(running.keySet()).forEach(this::stop);
+        assertEquals(List.of(), List.copyOf(fatalErrors));
+    }
+}

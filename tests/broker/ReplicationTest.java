@@ -1,0 +1,202 @@
+package broker;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import broker.api.BrokerException;
+import broker.api.BrokerException.Kind;
+import broker.api.BrokerStatus;
+import broker.api.FatalException;
+import broker.api.LogRecord;
+import broker.api.PartitionId;
+import broker.api.TopicSettings;
+import broker.storage.Disk;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
+
+/** Several broker cores together: failover, restarts, joining, moving replicas and catching up. */
+@Tag("long")
+@Isolated
+class ReplicationTest {
+    private static final PartitionId EVENTS = new PartitionId("events", 0);
+    private static final long MIB = 1 << 20;
+
+    @TempDir
+    Path root;
+
+    @Test
+    void recordsRetriesAndOffsetsSurviveFailoverAndARestartInAnotherOrder() throws Exception {
+        try (var cluster = new CoreCluster(root)) {
+            cluster.start("n0", "n1", "n2");
+            cluster.retry(broker -> broker.createTopic("events", TopicSettings.DEFAULT));
+            assertEquals(0, cluster.append(EVENTS, "p", 1, "a"));
+            for (long offset = 0; offset < 30; offset++) {
+                cluster.broker("n" + offset % 3).commitOffsets("g", Map.of(EVENTS, offset));
+                assertEquals(Map.of(EVENTS, offset), cluster.broker("n" + (offset + 1) % 3).committedOffsets("g"));
+            }
+
+            var remaining = new ArrayList<>(List.of("n0", "n1", "n2"));
+            String first = leaderOf(cluster, "n0");
+            cluster.stop(first);
+            remaining.remove(first);
+            assertEquals(0, cluster.append(EVENTS, "p", 1, "a"), "the new leader recognizes the retry");
+            assertEquals(1, cluster.append(EVENTS, "p", 2, "b"));
+
+            String last = leaderOf(cluster, remaining.getFirst());
+            remaining.remove(last);
+            cluster.stop(remaining.getFirst());
+            List<LogRecord> unconfirmed = List.of(new LogRecord(null, "c"));
+            var refusal = assertThrows(
+                    BrokerException.class, () -> cluster.broker(last).append(EVENTS, unconfirmed, Optional.empty()));
+            assertTrue(Set.of(Kind.OUTCOME_UNKNOWN, Kind.UNAVAILABLE).contains(refusal.kind()), refusal::getMessage);
+            assertThrows(BrokerException.class, () -> cluster.broker(last).committedOffsets("g"));
+            cluster.stop(last);
+
+            // The broker with the unconfirmed record stays down until the others have moved on without it.
+            cluster.start(remaining.getFirst(), first);
+            assertEquals(1, cluster.append(EVENTS, "p", 2, "b"), "the retry is recognized after a restart");
+            assertEquals(2, cluster.append(EVENTS, "p", 3, "d"));
+            cluster.start(last);
+            awaitEndOffset(cluster, last, 3);
+            assertEquals(List.of("a", "b", "d"), cluster.valuesFrom(EVENTS, 0));
+            assertEquals(Map.of(EVENTS, 29L), cluster.retry(broker -> broker.committedOffsets("g")));
+        }
+    }
+
+    @Test
+    void joiningBrokersReceiveReplicasAndLeadershipAndADeadOnesReplicasMove() throws Exception {
+        try (var cluster = new CoreCluster(root)) {
+            cluster.launch("n1", cluster.config("n1"));
+            assertEquals(Optional.empty(), cluster.broker("n1").status().self().clusterId());
+            cluster.stop("n1");
+
+            cluster.start("n0");
+            cluster.broker("n0").createTopic("events", new TopicSettings(4, 3, MIB));
+            for (int i = 0; i < 4; i++) {
+                cluster.append(new PartitionId("events", i), "p", 1, "value " + i);
+            }
+            cluster.start("n1", "n2", "n3");
+            for (String nodeId : List.of("n0", "n1", "n2", "n3")) {
+                cluster.await(nodeId + " holds three replicas and leads one", () -> {
+                    List<BrokerStatus.Partition> partitions = cluster.broker(nodeId).status().partitions();
+                    return partitions.stream().noneMatch(BrokerStatus.Partition::moving)
+                            && partitions.stream().filter(status -> status.local().isPresent()).count() == 3
+                            && partitions.stream().filter(status -> status.leader().equals(Optional.of(nodeId))).count()
+                                    == 1;
+                });
+            }
+
+            cluster.stop("n0");
+            cluster.await("no partition depends on n0", () -> cluster.broker("n1").status().partitions().stream()
+                    .allMatch(status -> !status.moving() && Set.copyOf(status.replicas()).equals(Set.of("n1", "n2", "n3"))));
+            for (int i = 0; i < 4; i++) {
+                var partition = new PartitionId("events", i);
+                assertEquals(0, cluster.append(partition, "p", 1, "value " + i));
+                assertEquals(List.of("value " + i), cluster.valuesFrom(partition, 0));
+            }
+
+            cluster.start("n0");
+            cluster.await("n0 leads again", () -> cluster.broker("n0").status().partitions().stream()
+                    .anyMatch(status -> !status.moving() && status.leader().equals(Optional.of("n0"))));
+        }
+    }
+
+    @Test
+    void aLaggingAndAReplacedBrokerCatchUpAfterTheRaftLogIsPurged() throws Exception {
+        try (var cluster = new CoreCluster(root)) {
+            cluster.start("n0", "n1", "n2");
+            cluster.retry(broker -> broker.createTopic("events", new TopicSettings(1, 3, 4 * MIB)));
+            assertEquals(0, cluster.append(EVENTS, "early", 1, "first"));
+            awaitEndOffset(cluster, "n2", 1);
+            cluster.stop("n2");
+
+            // A leader holds the purge back for a while, so keep writing until both have purged.
+            int count = 1;
+            while (count < 60 || hasFirstRaftLogFile(cluster, "n0") || hasFirstRaftLogFile(cluster, "n1")) {
+                assertEquals(count, cluster.append(EVENTS, "p", count, valueAt(count)));
+                count++;
+            }
+            cluster.start("n2");
+            awaitEndOffset(cluster, "n2", count);
+
+            cluster.stop("n1");
+            Disk.deleteRecursively(cluster.directory("n1"));
+            cluster.start("n1");
+            awaitEndOffset(cluster, "n1", count);
+            cluster.await("the move has settled", () -> !cluster.statusOf(EVENTS, "n1").orElseThrow().moving());
+
+            // Only the two brokers that received snapshots remain, and they start from what they stored.
+            Stream.of("n0", "n1", "n2").forEach(cluster::stop);
+            cluster.start("n1", "n2");
+            assertEquals(0, cluster.append(EVENTS, "early", 1, "first"), "the snapshot includes the producers");
+            var deleted = assertThrows(BrokerException.class, () -> cluster.valuesFrom(EVENTS, 0));
+            assertEquals(Kind.OFFSET_OUT_OF_RANGE, deleted.kind());
+            BrokerStatus.Replica replica = cluster.statusOf(EVENTS, leaderOf(cluster, "n1")).orElseThrow().local().orElseThrow();
+            assertTrue(replica.bytes() >= 4 * MIB && replica.bytes() < 7 * MIB, replica::toString);
+            List<String> values = cluster.valuesFrom(EVENTS, replica.startOffset());
+            assertEquals(count - replica.startOffset(), values.size());
+            for (int i = 0; i < values.size(); i++) {
+                assertEquals(valueAt(replica.startOffset() + i), values.get(i));
+            }
+        }
+    }
+
+    @Test
+    void aSecondBrokerWithTheSameNodeIdIsRefused() throws Exception {
+        try (var cluster = new CoreCluster(root)) {
+            cluster.start("n0", "n1");
+            cluster.launch("twin", CoreCluster.config("n1", cluster.port("twin"), cluster.directory("twin")));
+            FatalException refusal = cluster.fatalErrors.poll(90, TimeUnit.SECONDS);
+            assertNotNull(refusal);
+            assertTrue(refusal.getMessage().contains("already has a broker with the node id n1"), refusal::getMessage);
+            assertFalse(cluster.broker("twin").status().ready());
+            assertEquals(List.of("n0", "n1"), cluster.broker("n0").status().brokers());
+        }
+    }
+
+    private static String valueAt(long offset) {
+        return offset + "x".repeat(100_000);
+    }
+
+    private static String leaderOf(CoreCluster cluster, String observer) {
+        cluster.await("there is a leader", () -> cluster.statusOf(EVENTS, observer)
+                .flatMap(BrokerStatus.Partition::leader)
+                .filter(leader -> cluster.broker(leader) != null)
+                .isPresent());
+        return cluster.statusOf(EVENTS, observer).orElseThrow().leader().orElseThrow();
+    }
+
+    private static void awaitEndOffset(CoreCluster cluster, String nodeId, long endOffset) {
+        cluster.await(nodeId + " has " + endOffset + " records", () -> cluster.statusOf(EVENTS, nodeId)
+                .flatMap(BrokerStatus.Partition::local)
+                .filter(replica -> replica.endOffset() == endOffset)
+                .isPresent());
+    }
+
+    /** Returns whether the partition's Raft log still has a file that starts within its first ten entries. */
+    private static boolean hasFirstRaftLogFile(CoreCluster cluster, String nodeId) throws IOException {
+        String metadataGroup = cluster.broker(nodeId).status().self().clusterId().orElseThrow();
+        for (Path group : Disk.list(cluster.directory(nodeId).resolve("groups"))) {
+            if (!group.endsWith(metadataGroup) && Files.isDirectory(group)) {
+                return Disk.list(group.resolve("current")).stream()
+                        .anyMatch(file -> file.getFileName().toString().matches("log_(inprogress_\\d|\\d-\\d+)"));
+            }
+        }
+        throw new AssertionError(nodeId + " has no replica");
+    }
+}
