@@ -61,8 +61,8 @@ class CatalogTest {
 
     @Test
     void namesEveryStageAndEveryVerb() throws IOException {
-        var expected =
-                Stream.concat(VERBS.stream(), Stage.ALL.stream().map(Stage::id)).collect(Collectors.toSet());
+        var stages = Stream.concat(Stage.ALL.stream().map(Stage::id), Stream.of("7"));
+        var expected = Stream.concat(VERBS.stream(), stages).collect(Collectors.toSet());
         assertEquals(new TreeSet<>(expected), new TreeSet<>(names()));
     }
 

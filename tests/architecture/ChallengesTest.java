@@ -19,6 +19,7 @@ class ChallengesTest {
     static List<Path> challenges() throws IOException {
         try (Stream<Path> files = Files.list(Path.of("challenges"))) {
             return files.filter(file -> file.toString().endsWith(".java"))
+                    .filter(file -> !file.endsWith("7.java")) // the broker is a program, not a simulated node
                     .sorted()
                     .toList();
         }

@@ -280,7 +280,7 @@ class ArgumentsTest {
 
     @Test
     void aMistypedVerbGoesToTheBenchWhichKnowsTheRightOne() throws Exception {
-        for (var word : List.of("chekc", "7", "3C"))
+        for (var word : List.of("chekc", "8", "3C"))
             assertTrue(clone.jbang(word, "3c").out().endsWith(shown(word, "3c")));
     }
 }

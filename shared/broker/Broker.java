@@ -1,0 +1,128 @@
+package broker;
+
+import broker.api.BrokerCore;
+import broker.api.FatalException;
+import broker.core.RaftBroker;
+import broker.http.HttpServer;
+import broker.membership.Membership;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.net.BindException;
+import java.net.DatagramSocket;
+import java.net.InetSocketAddress;
+import java.nio.channels.ServerSocketChannel;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.UnaryOperator;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Starts and stops a broker's three parts: the {@link BrokerCore} stores and replicates records, the {@link Membership}
+ * knows which brokers are alive, and the {@link HttpServer} serves clients.
+ */
+public final class Broker {
+    private static final int EXIT_FAILED = 1;
+    private static final int CONNECTION_BACKLOG = 1024;
+    private static final Duration SHUTDOWN_TIMEOUT = Duration.ofSeconds(10);
+
+    private Broker() {}
+
+    public static void main(String[] args) {
+        run(args, UnaryOperator.identity());
+    }
+
+    /** Returns once the broker is ready. Tests use {@code decorate} to plant a bug between HTTP and the core. */
+    public static void run(String[] args, UnaryOperator<BrokerCore> decorate) {
+        Options options = Options.parseOrExit(args);
+        Logging.configure(options.verbose);
+        if (options.exitWithStdin) {
+            Thread.ofPlatform().name("stdin-watcher").daemon().start(Broker::exitWhenStdinCloses);
+        }
+        try {
+            start(options, decorate);
+        } catch (IOException e) {
+            fail(e);
+        } catch (RuntimeException e) {
+            // The libraries' threads would keep a half-started broker alive.
+            e.printStackTrace();
+            Runtime.getRuntime().halt(EXIT_FAILED);
+        }
+        System.out.println(options.nodeId + " is ready at " + options.url());
+    }
+
+    private static void start(Options options, UnaryOperator<BrokerCore> decorate) throws IOException {
+        // Bind first, so that a port in use leaves the data directory untouched.
+        ServerSocketChannel httpSocket = bindHttp(options);
+        DatagramSocket gossipSocket = bindGossip(options);
+
+        var membership = new Membership(gossipSocket, options.url(), options.profile);
+        BrokerCore core = decorate.apply(RaftBroker.start(options.coreConfig(), membership, Broker::fail));
+        membership.join(seeds(options, core), () -> core.status().self());
+        var http = new HttpServer(httpSocket, core, membership);
+
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(http, membership, core), "shutdown"));
+    }
+
+    /** A restarted broker also contacts the brokers that it remembers. The first of a cluster has no other seeds. */
+    private static List<String> seeds(Options options, BrokerCore core) {
+        var seeds = new ArrayList<>(options.otherSeeds());
+        for (String raftAddress : core.knownRaftAddresses()) {
+            String[] hostAndPort = raftAddress.split(":");
+            seeds.add(hostAndPort[0] + ":" + (Integer.parseInt(hostAndPort[1]) - Options.RAFT_PORT_OFFSET));
+        }
+        return seeds;
+    }
+
+    private static ServerSocketChannel bindHttp(Options options) throws IOException {
+        var address = new InetSocketAddress(options.address, options.port);
+        try {
+            return ServerSocketChannel.open().bind(address, CONNECTION_BACKLOG);
+        } catch (BindException e) {
+            throw cannotListen("HTTP", address, "--port", e);
+        }
+    }
+
+    private static DatagramSocket bindGossip(Options options) throws IOException {
+        var address = new InetSocketAddress(options.address, options.clusterPort);
+        try {
+            return new DatagramSocket(address);
+        } catch (BindException e) {
+            throw cannotListen("gossip", address, "--cluster-port", e);
+        }
+    }
+
+    private static FatalException cannotListen(String what, InetSocketAddress address, String flag, BindException e) {
+        return new FatalException(
+                "Cannot listen for %s on %s:%d: %s. Stop the program that uses this port, or choose another with %s."
+                        .formatted(what, address.getHostString(), address.getPort(), e.getMessage(), flag));
+    }
+
+    private static void stop(HttpServer http, Membership membership, BrokerCore core) {
+        // Everything acknowledged is already on disk, so it is safe to cut a slow shutdown short.
+        CompletableFuture.delayedExecutor(SHUTDOWN_TIMEOUT.toSeconds(), TimeUnit.SECONDS)
+                .execute(() -> Runtime.getRuntime().halt(EXIT_FAILED));
+        http.close();
+        core.close();
+        membership.close();
+        LoggerFactory.getLogger(Broker.class).info("Stopped.");
+    }
+
+    /** Halts without the shutdown hook, which could write to a disk that has just failed. */
+    private static void fail(IOException problem) {
+        System.err.println("error: " + problem.getMessage());
+        Runtime.getRuntime().halt(EXIT_FAILED);
+    }
+
+    /** The operating system closes a pipe when the process at its other end dies, even by SIGKILL. */
+    private static void exitWhenStdinCloses() {
+        try {
+            System.in.transferTo(OutputStream.nullOutputStream());
+        } catch (IOException e) {
+            System.err.println("Cannot read standard input: " + e.getMessage());
+        }
+        System.exit(0);
+    }
+}

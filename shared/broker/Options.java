@@ -1,0 +1,165 @@
+package broker;
+
+import broker.api.BrokerConfig;
+import broker.http.Limits;
+import broker.membership.Profile;
+import java.net.Inet4Address;
+import java.net.NetworkInterface;
+import java.net.SocketException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.TypeConversionException;
+
+/** The broker's command line. */
+@Command(
+        name = "./jbang 7",
+        description = "Runs a broker: a replicated log that is served over HTTP.",
+        sortOptions = false,
+        abbreviateSynopsis = true)
+final class Options {
+    static final int RAFT_PORT_OFFSET = 1000;
+
+    private static final int EXIT_USAGE = 64;
+    private static final int MAX_PORT = 65_535;
+    private static final Pattern HOST_AND_PORT = Pattern.compile("[A-Za-z0-9._-]+:([0-9]{1,5})");
+
+    @Option(names = "--node-id", paramLabel = "NAME", description = "A name unique in the cluster. Default: n0.")
+    String nodeId = "n0";
+
+    @Option(names = "--port", paramLabel = "N", description = "The HTTP port. Default: 8080.")
+    int port = 8080;
+
+    @Option(
+            names = "--cluster-port",
+            paramLabel = "N",
+            description = "The gossip port (UDP). Raft listens on this port + 1000. Default: 7946.")
+    int clusterPort = 7946;
+
+    @Option(names = "--address", paramLabel = "IP", description = "The address of all three ports. Default: 127.0.0.1.")
+    Inet4Address address = Inet4Address.ofLiteral("127.0.0.1");
+
+    @Option(names = "--data-dir", paramLabel = "DIR", description = "Where to keep the logs. Default: data/NAME.")
+    Path dataDirectory;
+
+    @Option(
+            names = "--seeds",
+            paramLabel = "HOST:PORT",
+            split = ",",
+            description = "The cluster ports of brokers to join. Without seeds, a new broker starts a new cluster.")
+    List<String> seeds = List.of();
+
+    @Option(
+            names = "--profile",
+            paramLabel = "chatty|calm",
+            description = "How often the background timers fire. Default: chatty.")
+    Profile profile = Profile.CHATTY;
+
+    @Option(names = "--allow-unauthenticated", description = "Permit an address other than loopback.")
+    boolean allowUnauthenticated;
+
+    @Option(names = "--exit-with-stdin", description = "Stop when standard input closes.")
+    boolean exitWithStdin;
+
+    @Option(names = "--verbose", description = "Also log what the libraries report.")
+    boolean verbose;
+
+    @Option(
+            names = {"-h", "--help"},
+            usageHelp = true,
+            description = "Show this help.")
+    boolean help;
+
+    static Options parseOrExit(String[] args) {
+        var options = new Options();
+        var commandLine = new CommandLine(options)
+                .setCaseInsensitiveEnumValuesAllowed(true)
+                .registerConverter(Inet4Address.class, Options::parseAddress);
+        try {
+            commandLine.parseArgs(args);
+            if (options.help) {
+                commandLine.usage(System.out);
+                System.exit(0);
+            }
+            options.validate();
+        } catch (ParameterException | IllegalArgumentException | SocketException e) {
+            System.err.println("error: " + e.getMessage());
+            System.err.println("`./jbang 7 --help` lists the flags.");
+            System.exit(EXIT_USAGE);
+        }
+        return options;
+    }
+
+    String url() {
+        return "http://" + address.getHostAddress() + ":" + port;
+    }
+
+    /** Leaves out this broker, so that every broker can be given the first one as its seed. */
+    List<String> otherSeeds() {
+        String self = address.getHostAddress() + ":" + clusterPort;
+        return seeds.stream()
+                .filter(seed -> !seed.replace("localhost:", "127.0.0.1:").equals(self))
+                .toList();
+    }
+
+    BrokerConfig coreConfig() {
+        return new BrokerConfig(
+                nodeId,
+                address.getHostAddress(),
+                clusterPort + RAFT_PORT_OFFSET,
+                dataDirectory == null ? Path.of("data", nodeId) : dataDirectory,
+                !otherSeeds().isEmpty(),
+                profile.rebalance(),
+                BrokerConfig.DEFAULT_ELECTION_TIMEOUT);
+    }
+
+    private void validate() throws SocketException {
+        require(Limits.isName(nodeId), "--node-id must be " + Limits.NAME_RULE + ".");
+        require(isPort(port), "--port must be between 1 and 65535.");
+        require(
+                isPort(clusterPort) && isPort(clusterPort + RAFT_PORT_OFFSET),
+                "--cluster-port must be between 1 and 64535, because Raft listens on this port + 1000.");
+        require(
+                port != clusterPort + RAFT_PORT_OFFSET,
+                "--port " + port + " is Raft's port (--cluster-port + 1000). Choose another.");
+        for (String seed : seeds) {
+            Matcher parts = HOST_AND_PORT.matcher(seed);
+            require(
+                    parts.matches() && isPort(Integer.parseInt(parts.group(1))),
+                    "--seeds takes HOST:PORT, such as 127.0.0.1:7946, but got '" + seed + "'.");
+        }
+        if (!address.isLoopbackAddress()) {
+            String ip = address.getHostAddress();
+            require(
+                    allowUnauthenticated,
+                    "The broker has no authentication: anyone who can reach " + ip
+                            + " could read and write every topic. Add --allow-unauthenticated to accept that.");
+            require(
+                    !address.isAnyLocalAddress() && NetworkInterface.getByInetAddress(address) != null,
+                    ip + " is not an address of this machine. Give --address one that other brokers can connect to.");
+        }
+    }
+
+    private static Inet4Address parseAddress(String text) {
+        try {
+            return Inet4Address.ofLiteral(text);
+        } catch (IllegalArgumentException e) {
+            throw new TypeConversionException("'" + text + "' is not an IPv4 address such as 127.0.0.1");
+        }
+    }
+
+    private static boolean isPort(int number) {
+        return number >= 1 && number <= MAX_PORT;
+    }
+
+    private static void require(boolean condition, String message) {
+        if (!condition) {
+            throw new IllegalArgumentException(message);
+        }
+    }
+}

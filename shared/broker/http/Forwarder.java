@@ -1,0 +1,113 @@
+package broker.http;
+
+import broker.api.BrokerException;
+import broker.api.PartitionId;
+import broker.http.Messages.AppendReply;
+import broker.http.Messages.AppendRequest;
+import broker.http.Messages.ReadReply;
+import broker.membership.Membership;
+import io.javalin.http.Context;
+import java.net.ConnectException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpConnectTimeoutException;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import tools.jackson.core.JacksonException;
+
+/**
+ * Passes an append or a read on to the partition's leader, over the same routes that clients use.
+ *
+ * <p>A request is forwarded at most once. Two brokers with stale views could otherwise pass it back and forth.
+ */
+final class Forwarder {
+    private static final String HEADER = "Broker-Forwarded";
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(2);
+
+    /** Longer than the leader itself waits for a majority, so that its more exact error arrives first. */
+    private static final Duration REPLY_TIMEOUT = Duration.ofSeconds(8);
+
+    private final Membership membership;
+    private final HttpClient client = HttpClient.newBuilder()
+            .version(HttpClient.Version.HTTP_1_1)
+            .proxy(HttpClient.Builder.NO_PROXY)
+            .connectTimeout(CONNECT_TIMEOUT)
+            .build();
+
+    Forwarder(Membership membership) {
+        this.membership = membership;
+    }
+
+    static boolean wasForwarded(Context context) {
+        return context.header(HEADER) != null;
+    }
+
+    /** Returns the leader that the core named when it refused a request, or throws if forwarding cannot help. */
+    static String leaderToTry(BrokerException refusal, boolean wasForwarded) {
+        if (wasForwarded || refusal.leader().isEmpty()) {
+            throw Problem.of(refusal);
+        }
+        return refusal.leader().get();
+    }
+
+    /** Returns the first offset. Every record must name the same partition. */
+    long append(String leader, String topic, AppendRequest append) {
+        HttpRequest request = request(leader, "/topics/" + topic + "/records")
+                .header("Content-Type", Json.CONTENT_TYPE)
+                .POST(BodyPublishers.ofByteArray(Json.MAPPER.writeValueAsBytes(append)))
+                .build();
+        return send(leader, request, REPLY_TIMEOUT, AppendReply.class)
+                .records()
+                .getFirst()
+                .offset();
+    }
+
+    ReadReply read(String leader, PartitionId id, long offset, int max, Duration wait) {
+        String path = "/topics/" + id.topic() + "/partitions/" + id.partition() + "/records";
+        String query = "?offset=" + offset + "&max=" + max + "&wait=" + wait.toMillis();
+        return send(leader, request(leader, path + query).build(), REPLY_TIMEOUT.plus(wait), ReadReply.class);
+    }
+
+    private HttpRequest.Builder request(String leader, String path) {
+        String url = membership
+                .urlOf(leader)
+                .orElseThrow(() -> Problem.unavailable("The address of the leader, " + leader + ", is not known yet."));
+        return HttpRequest.newBuilder(URI.create(url + path)).header(HEADER, "true");
+    }
+
+    private <T> T send(String leader, HttpRequest request, Duration timeout, Class<T> replyType) {
+        CompletableFuture<HttpResponse<byte[]>> pending = client.sendAsync(request, BodyHandlers.ofByteArray());
+        try {
+            HttpResponse<byte[]> response = pending.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
+            if (response.statusCode() != 200) {
+                throw new Problem(Json.MAPPER.readValue(response.body(), Problem.Document.class));
+            }
+            return Json.MAPPER.readValue(response.body(), replyType);
+        } catch (ExecutionException e) {
+            // Only a failure to connect proves that the leader never saw the request.
+            if (e.getCause() instanceof ConnectException || e.getCause() instanceof HttpConnectTimeoutException) {
+                throw Problem.unavailable("Cannot connect to the leader, " + leader + ". Retry later.");
+            }
+            throw noReply(leader, request);
+        } catch (TimeoutException | JacksonException e) {
+            throw noReply(leader, request);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw noReply(leader, request);
+        } finally {
+            pending.cancel(true);
+        }
+    }
+
+    private static Problem noReply(String leader, HttpRequest request) {
+        Problem problem = Problem.timeout("The leader, " + leader + ", did not reply.");
+        return request.method().equals("GET") ? problem : problem.thatMayHaveHappened();
+    }
+}

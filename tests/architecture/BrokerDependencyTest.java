@@ -1,0 +1,96 @@
+package architecture;
+
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+
+import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.importer.ClassFileImporter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** The broker and the judge share no code, and each of the broker's libraries stays in the packages that wrap it. */
+class BrokerDependencyTest {
+    /** A package of the broker, and what it may use beyond {@link #COMMON}. */
+    enum Part {
+        API("broker.api"),
+        STORAGE("broker.storage", "org.apache.ratis.."),
+        METADATA("broker.metadata", "broker.storage"),
+        RAFT("broker.raft", "broker.storage", "broker.metadata", "org.apache.ratis.."),
+        CORE("broker.core", "broker.raft", "broker.storage", "broker.metadata", "org.apache.ratis.."),
+        MEMBERSHIP("broker.membership", "io.scalecube..", "reactor..", "org.reactivestreams"),
+        HTTP(
+                "broker.http",
+                "broker.membership",
+                "io.javalin..",
+                "org.eclipse.jetty..",
+                "jakarta.servlet..",
+                "io.micrometer.."),
+        MAIN("broker", "broker.core", "broker.membership", "broker.http", "picocli");
+
+        private final String name;
+        private final List<String> mayUse;
+
+        Part(String name, String... mayUse) {
+            this.name = name;
+            this.mayUse = List.of(mayUse);
+        }
+    }
+
+    private static final List<String> COMMON =
+            List.of("broker.api", "java..", "org.slf4j", "tools.jackson..", "com.fasterxml.jackson.annotation");
+
+    private static final JavaClasses SHARED = new ClassFileImporter()
+            .importPackages("broker", "bench")
+            .that(DescribedPredicate.describe("are not test code", BrokerDependencyTest::isInShared));
+
+    private static boolean isInShared(JavaClass type) {
+        String file = type.getSourceCodeLocation().getSourceFileName();
+        return Files.exists(Path.of("shared", type.getPackageName().replace('.', '/'), file));
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aPackageUsesOnlyWhatItMay(Part part) {
+        var allowed = new ArrayList<>(COMMON);
+        allowed.add(part.name);
+        allowed.addAll(part.mayUse);
+        classes()
+                .that()
+                .resideInAPackage(part.name)
+                .should()
+                .onlyDependOnClassesThat()
+                .resideInAnyPackage(allowed.toArray(String[]::new))
+                .check(SHARED);
+    }
+
+    @Test
+    void everyPackageHasARule() {
+        String[] known = Stream.of(Part.values()).map(part -> part.name).toArray(String[]::new);
+        classes()
+                .that()
+                .resideInAPackage("broker..")
+                .should()
+                .resideInAnyPackage(known)
+                .check(SHARED);
+    }
+
+    /** Otherwise {@code ./jbang check} would have to download the broker's libraries. */
+    @Test
+    void theJudgeDoesNotUseTheBrokersCode() {
+        noClasses()
+                .that()
+                .resideInAPackage("bench..")
+                .should()
+                .dependOnClassesThat()
+                .resideInAPackage("broker..")
+                .check(SHARED);
+    }
+}

@@ -1,0 +1,119 @@
+package broker;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.net.DatagramSocket;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A broker starts, refuses to start, stops and recovers. */
+@Tag("long")
+class LifecycleTest {
+    @TempDir
+    Path folder;
+
+    private TestBroker broker;
+
+    @BeforeEach
+    void prepare() {
+        broker = new TestBroker(folder, "n0");
+    }
+
+    @AfterEach
+    void stop() {
+        broker.close();
+    }
+
+    private static void assertRefusesToStart(TestBroker broker, String... partsOfMessage) throws Exception {
+        assertEquals(1, broker.launch().awaitExit(), broker.stderr());
+        assertEquals("", broker.stdout());
+        String message = broker.stderr();
+        assertEquals(1, message.lines().count(), message);
+        for (String part : partsOfMessage) {
+            assertTrue(message.contains(part), message);
+        }
+    }
+
+    @Test
+    void whatWasAcknowledgedSurvivesSigkill() throws Exception {
+        String append = """
+                {"producer": "p1", "sequence": 0, "records": [{"key": "a", "value": "hello"}]}""";
+        String position = """
+                {"records": [{"partition": 0, "offset": 0}]}""";
+        String offsets = """
+                {"offsets": [{"topic": "t", "partition": 0, "offset": 1}]}""";
+        broker.launch().awaitHealthy();
+        broker.post("/topics/t/records", append).assertIs(position);
+        broker.put("/groups/g/offsets", offsets).assertIs(offsets);
+        broker.kill();
+
+        broker.launch().awaitHealthy();
+        broker.post("/topics/t/records", append).assertIs(position);
+        broker.get("/topics/t/partitions/0/records").assertIs("""
+                {"records": [{"offset": 0, "key": "a", "value": "hello"}], "nextOffset": 1, "endOffset": 1}""");
+        broker.get("/groups/g/offsets").assertIs(offsets);
+
+        // This is what the broker sees when its parent dies.
+        broker.process().getOutputStream().close();
+        assertEquals(0, broker.awaitExit(), broker.stderr());
+        assertTrue(broker.stderr().strip().endsWith("Stopped."), broker.stderr());
+        assertFalse(broker.stderr().contains("Exception"), broker.stderr());
+    }
+
+    @Test
+    void aPortInUseIsNamedWithItsFlag() throws Exception {
+        try (var _ = new ServerSocket(broker.port, 1, TestBroker.LOOPBACK)) {
+            assertRefusesToStart(broker, "127.0.0.1:" + broker.port, "--port");
+        }
+        try (var _ = new DatagramSocket(broker.clusterPort, TestBroker.LOOPBACK)) {
+            assertRefusesToStart(broker, "127.0.0.1:" + broker.clusterPort, "--cluster-port");
+        }
+        assertFalse(Files.exists(broker.dataDirectory));
+        try (var raft = new ServerSocket(broker.clusterPort + 1000, 1, TestBroker.LOOPBACK)) {
+            assertRefusesToStart(broker, String.valueOf(raft.getLocalPort()), "--cluster-port");
+        }
+    }
+
+    @Test
+    void aLockedOrDamagedDataDirectoryIsNamed() throws Exception {
+        broker.launch().awaitHealthy();
+        try (var second = new TestBroker(folder, "n0")) {
+            assertRefusesToStart(second, broker.dataDirectory.toString());
+        }
+        assertEquals(200, broker.get("/health").status());
+        broker.kill();
+
+        try (Stream<Path> entries = Files.list(broker.dataDirectory)) {
+            List<Path> files = entries.filter(Files::isRegularFile).toList();
+            for (Path file : files) {
+                Files.writeString(file, "damaged");
+            }
+        }
+        assertRefusesToStart(broker, broker.dataDirectory.toString());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "--address=0.0.0.0, --allow-unauthenticated",
+        "--address=loopback, not an IPv4 address",
+        "--seeds=127.0.0.1, HOST:PORT",
+        "--profile=loud, CALM"
+    })
+    void aWrongFlagIsExplained(String flag, String explanation) throws Exception {
+        assertEquals(64, broker.launch(flag).awaitExit());
+        assertTrue(broker.stderr().contains(explanation), broker.stderr());
+        assertFalse(Files.exists(broker.dataDirectory));
+    }
+}
