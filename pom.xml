@@ -45,6 +45,16 @@
             <artifactId>progressbar</artifactId>
             <version>0.10.2</version>
         </dependency>
+        <dependency>
+            <groupId>org.jline</groupId>
+            <artifactId>jline-terminal</artifactId>
+            <version>4.6.0</version>
+        </dependency>
+        <dependency>
+            <groupId>org.jline</groupId>
+            <artifactId>jline-terminal-ffm</artifactId>
+            <version>4.6.0</version>
+        </dependency>
 
         <!-- The broker's membership, HTTP server, metrics and log -->
         <dependency>

@@ -4,6 +4,8 @@
 //DEPS tools.jackson.dataformat:jackson-dataformat-toml:3.3.0
 //DEPS info.picocli:picocli:4.7.7
 //DEPS me.tongfei:progressbar:0.10.2
+//DEPS org.jline:jline-terminal:4.6.0
+//DEPS org.jline:jline-terminal-ffm:4.6.0
 //DEPS org.apache.commons:commons-compress:1.28.0
 //SOURCES ../node/*.java
 //SOURCES ../kv/*.java
@@ -13,6 +15,8 @@
 //RUNTIME_OPTIONS -XX:-UseG1GC -XX:-UseSerialGC -XX:-UseShenandoahGC -XX:-UseZGC -XX:+UseParallelGC
 // Where the memory is all but full, collecting takes all the time, and a signal would wait for minutes:
 //RUNTIME_OPTIONS -XX:GCHeapFreeLimit=10
+// JLine controls the terminal through the foreign function API:
+//RUNTIME_OPTIONS --enable-native-access=ALL-UNNAMED
 //MAIN bench.cli.Bench
 //TRAINING check 1 --seeds 2
 

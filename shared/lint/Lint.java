@@ -16,6 +16,7 @@
 //DEPS org.jetbrains.kotlin:kotlin-stdlib:2.2.20
 //DEPS org.asciidoctor:asciidoctorj:3.0.1
 //DEPS org.jetbrains.lets-plot:lets-plot-kotlin-jvm:4.5.0
+//DEPS org.jline:jline-terminal:4.6.0
 //DEPS org.jsoup:jsoup:1.24.1
 //DEPS org.slf4j:slf4j-nop:2.0.18
 //DEPS tools.jackson.core:jackson-databind:3.3.0

@@ -24,6 +24,7 @@ class CatalogTest {
             "bench-judge",
             "bench-node",
             "bench-stage",
+            "bench-watch",
             "bin",
             "book",
             "check",
@@ -43,7 +44,8 @@ class CatalogTest {
             "task",
             "test",
             "test-book",
-            "test-long");
+            "test-long",
+            "watch");
 
     private static JsonNode aliases() throws IOException {
         return Json.MAPPER

@@ -191,6 +191,16 @@ class DependencyTest {
                 "bench.world.faults",
                 "bench.checker",
                 "node"),
+        WATCH(
+                "bench.workshop.watch",
+                "bench.workshop",
+                "bench.workshop.exercise",
+                "bench.workshop.judge",
+                "bench.report",
+                "bench.score",
+                "bench.run",
+                "bench.source",
+                "bench.support"),
         VERBS("bench.cli", "bench..", "node"),
         FORMAT("format");
 
@@ -260,7 +270,8 @@ class DependencyTest {
     void onlyWhatAPersonSeesUsesOtherLibraries() {
         var others = new TreeMap<String, List<String>>();
         for (var type : OURS) {
-            if (List.of("bench.cli", "bench.report", "bench.launch", "format").contains(type.getPackageName()))
+            if (List.of("bench.cli", "bench.report", "bench.launch", "bench.workshop.watch", "format")
+                    .contains(type.getPackageName()))
                 continue;
             for (var dependency : type.getDirectDependenciesFromSelf()) {
                 var target = dependency.getTargetClass().getBaseComponentType();

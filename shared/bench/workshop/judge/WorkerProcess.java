@@ -3,23 +3,17 @@ package bench.workshop.judge;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import bench.process.Children;
+import bench.process.JvmCommand;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.lang.management.ManagementFactory;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import tools.jackson.core.JacksonException;
 
 /** A running {@link JudgeWorker}, as its parent sees it. */
 final class WorkerProcess {
-    /** The options of this JVM that the worker needs too. Others, such as a debugger's, would not work twice. */
-    private static final Pattern INHERITED_OPTION = Pattern.compile(
-            "-Xm[xs].*|-Xlog:.*|-XX:(AOTCache|SharedArchiveFile)=.*|-XX:.*GC.*|--enable-native-access=.*|-Dbench\\..*");
-
     /** Enough for every stage, and small enough that a leaking node fills it soon and does not make the machine swap. */
     private static final long DEFAULT_MAX_HEAP_BYTES = 2L << 30;
 
@@ -46,19 +40,8 @@ final class WorkerProcess {
     }
 
     private static List<String> command() {
-        var command = new ArrayList<String>();
-        command.add(Children.java().toString());
-        List<String> inherited = ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
-                .filter(INHERITED_OPTION.asMatchPredicate())
-                .toList();
-        command.addAll(inherited);
-        if (inherited.stream().noneMatch(option -> option.startsWith("-Xm"))) {
-            long maxHeapBytes =
-                    Math.min(DEFAULT_MAX_HEAP_BYTES, Runtime.getRuntime().maxMemory());
-            command.add("-Xmx" + (maxHeapBytes >> 20) + "m");
-        }
-        command.addAll(List.of("-cp", System.getProperty("java.class.path"), JudgeWorker.class.getName()));
-        return command;
+        long maxHeapBytes = Math.min(DEFAULT_MAX_HEAP_BYTES, Runtime.getRuntime().maxMemory());
+        return JvmCommand.likeThisOne(JudgeWorker.class, List.of("-Xmx" + (maxHeapBytes >> 20) + "m"));
     }
 
     private void readReplies(Listener listener) {
@@ -74,7 +57,9 @@ final class WorkerProcess {
         } catch (IOException | JacksonException e) {
             // The worker was killed, perhaps in the middle of a line.
         } finally {
-            listener.onExit(this);
+            if (!Children.areEnding()) { // Ctrl-C ends this process and the worker together.
+                listener.onExit(this);
+            }
         }
     }
 

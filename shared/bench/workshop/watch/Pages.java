@@ -1,0 +1,82 @@
+package bench.workshop.watch;
+
+import bench.workshop.ExerciseSource;
+import bench.workshop.Status;
+import bench.workshop.exercise.Exercise;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The texts that the learner can ask for. */
+final class Pages {
+    private Pages() {}
+
+    static List<Line> task(Exercise exercise, Path file) {
+        var lines = new ArrayList<Line>();
+        lines.add(Line.heading("Your task"));
+        lines.addAll(Line.allOf(exercise.task()));
+        lines.add(Line.BLANK);
+        lines.add(Line.aside("Edit " + file + ". Every save is judged."));
+        return lines;
+    }
+
+    static List<Line> spoilerWarning() {
+        return List.of(Line.aside("Press " + Action.EXPLAIN.key() + " for the explanation. It may give the bug away."));
+    }
+
+    static List<Line> anomalyHint(String anomaly, String hint) {
+        return section("About \"" + anomaly + "\"", hint);
+    }
+
+    /** @param number counts from 1 */
+    static List<Line> hint(Exercise exercise, int number) {
+        List<String> hints = exercise.hints();
+        return section("Hint " + number + " of " + hints.size(), hints.get(number - 1));
+    }
+
+    static Line afterHints(Exercise exercise, int shown) {
+        return Line.aside(
+                shown < exercise.hints().size()
+                        ? "Press " + Action.HINT.key() + " again for the next hint."
+                        : "That was the last hint. The chapter has more: " + VerdictPage.chapter(exercise));
+    }
+
+    static List<Line> log(List<String> log) {
+        if (log.isEmpty()) {
+            return List.of(
+                    Line.heading("The log is empty"),
+                    Line.plain("Call log(\"...\") in a handler, and the first lines of a run appear here."));
+        }
+        var lines = new ArrayList<Line>();
+        lines.add(Line.heading("The first lines that the nodes logged in the run"));
+        log.forEach(entry -> lines.add(Line.plain(entry)));
+        return lines;
+    }
+
+    static List<Line> solution(Exercise exercise) {
+        return section("The reference solution", ExerciseSource.solution(exercise));
+    }
+
+    static Screen.Choice choice(Exercise exercise, Status status) {
+        String state = switch (status) {
+            case NOT_STARTED -> "";
+            case STARTED -> "started";
+            case PASSED -> "passed";
+            case CHANGED -> "edited since it passed";
+            case MISSING -> "file is missing";
+        };
+        boolean hasPassed = status == Status.PASSED;
+        String text = "%s %-8s %-42s %s"
+                .formatted(hasPassed ? "✓" : " ", exercise.id(), exercise.title(), state)
+                .stripTrailing();
+        return new Screen.Choice(exercise.id(), hasPassed ? Line.success(text) : Line.plain(text));
+    }
+
+    private static List<Line> section(String heading, String text) {
+        var lines = new ArrayList<Line>();
+        lines.add(Line.heading(heading));
+        lines.addAll(Line.allOf(text));
+        lines.add(Line.BLANK);
+        return lines;
+    }
+}

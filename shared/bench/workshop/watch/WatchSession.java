@@ -1,0 +1,302 @@
+package bench.workshop.watch;
+
+import bench.source.NodeSource;
+import bench.support.UserError;
+import bench.workshop.CarryForward;
+import bench.workshop.Fingerprint;
+import bench.workshop.Status;
+import bench.workshop.Workspace;
+import bench.workshop.exercise.Exercise;
+import bench.workshop.judge.JudgeEvent;
+import bench.workshop.judge.Judgement;
+import bench.workshop.judge.Submission;
+import bench.workshop.judge.WarmJudge;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.Reader;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * The workshop's loop: shows the current exercise, judges it on every save, and obeys the learner's keys. One thread
+ * does all of this, and the threads that read keys and the judge's events only queue tasks for it.
+ */
+public final class WatchSession {
+    private final Workspace workspace;
+    private final WarmJudge judge;
+    private final Screen screen;
+    private final BlockingQueue<Runnable> tasks = new LinkedBlockingQueue<>();
+
+    private Exercise exercise;
+    private SaveWatcher watcher;
+    private Attempt attempt;
+    private Checklist checklist = Checklist.START;
+    private boolean areHintsInView;
+    private boolean isExplanationAwaited;
+    private boolean hasQuit;
+
+    WatchSession(Workspace workspace, WarmJudge judge, Screen screen) {
+        this.workspace = workspace;
+        this.judge = judge;
+        this.screen = screen;
+    }
+
+    /** Returns a session that takes over the terminal, or nothing if there is no terminal. */
+    public static Optional<WatchSession> onTerminal(Workspace workspace, WarmJudge judge) {
+        return TerminalScreen.open().map(screen -> new WatchSession(workspace, judge, screen));
+    }
+
+    /** Returns a session that prints plain lines, and reads a command per line. */
+    public static WatchSession plain(Workspace workspace, WarmJudge judge, Reader in, PrintWriter out) {
+        return new WatchSession(workspace, judge, new PlainScreen(in, out));
+    }
+
+    /** Returns when the learner quits. */
+    public void run() throws InterruptedException {
+        try (screen) {
+            screen.start(new Input(), tasks::add);
+            open(workspace.current());
+            long nextPollNanos = System.nanoTime();
+            while (!hasQuit) {
+                Runnable task = tasks.poll(nextPollNanos - System.nanoTime(), TimeUnit.NANOSECONDS);
+                if (task != null) {
+                    perform(task);
+                }
+                if (System.nanoTime() - nextPollNanos >= 0) {
+                    perform(this::judgeIfSaved);
+                    nextPollNanos = System.nanoTime() + SaveWatcher.POLL_INTERVAL.toNanos();
+                }
+            }
+        }
+    }
+
+    /** A problem such as a full disk is shown, and the session goes on so that the learner can fix it. */
+    private void perform(Runnable task) {
+        try {
+            task.run();
+        } catch (UserError e) {
+            screen.showResult();
+            screen.appendResult(List.of(Line.BLANK, Line.failure(e.getMessage())));
+        }
+    }
+
+    private void open(Exercise opened) {
+        exercise = opened;
+        watcher = new SaveWatcher(workspace.file(exercise));
+        showHeader();
+        var introduction = new ArrayList<Line>();
+        if (workspace.status(exercise) != Status.PASSED) {
+            introduction.addAll(Pages.task(exercise, workspace.file(exercise)));
+            introduction.add(Line.BLANK);
+        }
+        judgeFile(introduction);
+        new CarryForward(workspace).source(exercise).ifPresent(this::offerToCarryForward);
+    }
+
+    private void offerToCarryForward(Exercise previous) {
+        screen.ask("Begin with your code from " + previous.id() + " instead of the starter?", isWanted -> {
+            if (isWanted) {
+                new CarryForward(workspace).apply(exercise);
+                open(exercise);
+            }
+        });
+    }
+
+    private void switchTo(Exercise chosen) {
+        open(chosen);
+        workspace.select(chosen);
+    }
+
+    private void showHeader() {
+        List<Exercise> exercises = workspace.catalog().exercises();
+        long passed = exercises.stream()
+                .filter(each -> workspace.status(each) == Status.PASSED)
+                .count();
+        String title = "Exercise " + exercise.id() + ": " + exercise.title();
+        screen.showHeader(new Screen.Header(title, workspace.file(exercise).toString(), (int) passed, exercises.size()));
+    }
+
+    private void judgeIfSaved() {
+        if (watcher.poll()) {
+            judgeFile(List.of());
+        }
+    }
+
+    private void judgeFile(List<Line> introduction) {
+        areHintsInView = false;
+        isExplanationAwaited = false;
+        showChecklist(Checklist.START);
+        screen.beginResult(introduction);
+        try {
+            NodeSource source = workspace.read(exercise);
+            watcher.follow(source);
+            var submitted = new Attempt(exercise, Fingerprint.of(source));
+            attempt = submitted;
+            judge.submit(Submission.of(exercise, source), true, event -> tasks.add(() -> onEvent(submitted, event)));
+        } catch (IOException e) {
+            judge.cancel();
+            attempt = new Attempt(exercise, "");
+            boolean isMissing = workspace.status(exercise) == Status.MISSING;
+            String remedy = isMissing ? "\nTo get the starter back, run: " + workspace.launcher() + " start" : "";
+            onJudgement(new Judgement.NotRunnable(UserError.reason(e) + remedy));
+        }
+    }
+
+    private void onEvent(Attempt subject, JudgeEvent event) {
+        if (subject != attempt) {
+            return; // The event was queued before a newer save.
+        }
+        switch (event) {
+            case JudgeEvent.Progressed progress -> showChecklist(checklist.after(progress));
+            case JudgeEvent.Judged(Judgement judgement) -> onJudgement(judgement);
+            case JudgeEvent.Explained(List<String> lines) -> onExplanation(lines);
+            case JudgeEvent.Finished _ -> {
+                // The verdict and the explanation have said everything.
+            }
+        }
+    }
+
+    private void onJudgement(Judgement judgement) {
+        screen.appendResult(VerdictPage.of(exercise, judgement));
+        showChecklist(checklist.with(
+                switch (judgement) {
+                    case Judgement.Passed _ -> Checklist.State.PASSED;
+                    case Judgement.Failed _ -> Checklist.State.EXPLAINING;
+                    default -> Checklist.State.FAILED;
+                }));
+        attempt.conclude(judgement, workspace);
+        if (judgement instanceof Judgement.Passed) {
+            workspace.select(exercise); // Otherwise other verbs would move on before the learner does.
+            screen.appendResult(List.of(Line.success(whatComesNext())));
+        }
+        showHeader();
+    }
+
+    private String whatComesNext() {
+        return workspace
+                .nextAfter(exercise)
+                .map(next -> "Press " + Action.NEXT.key() + " for exercise " + next.id() + " (" + next.title() + ").")
+                .orElse("You have passed every exercise. Well done!");
+    }
+
+    private void onExplanation(List<String> lines) {
+        attempt.explain(lines);
+        screen.appendResult(List.of(Line.BLANK));
+        screen.appendResult(exercise.isFindTheBug() ? Pages.spoilerWarning() : attempt.explanation());
+        showChecklist(checklist.with(Checklist.State.FAILED));
+        if (isExplanationAwaited) {
+            showExplanation();
+        }
+    }
+
+    private void showChecklist(Checklist updated) {
+        checklist = updated;
+        screen.showChecklist(checklist);
+    }
+
+    private void showExplanation() {
+        if (!attempt.explanation().isEmpty()) {
+            screen.showPage(attempt.explanation(), 0);
+        } else if (attempt.failure().isPresent()) {
+            isExplanationAwaited = true;
+            showNotice("The judge is shrinking the failed run. Its explanation will appear here.");
+        } else {
+            showNotice("There is no failed run to explain.");
+        }
+    }
+
+    private void showLog() {
+        attempt.judgement()
+                .ifPresentOrElse(
+                        judgement -> screen.showPage(Pages.log(judgement.log()), 0),
+                        () -> showNotice("The log is not ready until the verdict is."));
+    }
+
+    /** Coming back to the hints reveals no new one. Asking again while they are in view does. */
+    private void showHints(boolean wereInView) {
+        int known = workspace.progress().of(exercise.id()).hintsShown();
+        int shown = known == 0 || wereInView ? workspace.revealHint(exercise) : known;
+        var lines = new ArrayList<Line>();
+        attempt.failure().map(Judgement.Failed::anomaly).ifPresent(anomaly -> workspace
+                .catalog()
+                .hintFor(anomaly)
+                .ifPresent(hint -> lines.addAll(Pages.anomalyHint(anomaly, hint))));
+        int newest = 0;
+        for (int number = 1; number <= Math.min(shown, exercise.hints().size()); number++) {
+            newest = lines.size();
+            lines.addAll(Pages.hint(exercise, number));
+        }
+        lines.add(Pages.afterHints(exercise, shown));
+        screen.showPage(lines, wereInView ? newest : 0);
+        areHintsInView = true;
+    }
+
+    private void offerSolution() {
+        screen.ask("Show the solution? You will learn more if you try the hints first.", isWanted -> {
+            if (isWanted) {
+                screen.showPage(Pages.solution(exercise), 0);
+                workspace.recordSolutionSeen(exercise);
+            }
+        });
+    }
+
+    private void goToNext() {
+        Optional<Exercise> next = workspace.nextAfter(exercise);
+        if (next.isEmpty()) {
+            showNotice("You have passed every other exercise.");
+        } else if (workspace.status(exercise) == Status.PASSED) {
+            switchTo(next.get());
+        } else {
+            screen.ask("Exercise " + exercise.id() + " has not passed yet. Skip it for now?", isWanted -> {
+                if (isWanted) {
+                    switchTo(next.get());
+                }
+            });
+        }
+    }
+
+    private void showList() {
+        List<Screen.Choice> choices = workspace.catalog().exercises().stream()
+                .map(each -> Pages.choice(each, workspace.status(each)))
+                .toList();
+        screen.showList(choices, workspace.catalog().ids().indexOf(exercise.id()));
+    }
+
+    private void showNotice(String text) {
+        screen.showPage(List.of(Line.plain(text)), 0);
+    }
+
+    private final class Input implements Screen.Listener {
+        @Override
+        public void onAction(Action action) {
+            boolean wereHintsInView = areHintsInView;
+            areHintsInView = false;
+            isExplanationAwaited = false;
+            switch (action) {
+                case RESULT -> screen.showResult();
+                case TASK -> screen.showPage(Pages.task(exercise, workspace.file(exercise)), 0);
+                case HINT -> showHints(wereHintsInView);
+                case EXPLAIN -> showExplanation();
+                case LOG -> showLog();
+                case NEXT -> goToNext();
+                case LIST -> showList();
+                case SOLUTION -> offerSolution();
+                case QUIT -> hasQuit = true;
+            }
+        }
+
+        @Override
+        public void onOpen(String id) {
+            workspace
+                    .catalog()
+                    .find(id)
+                    .ifPresentOrElse(
+                            WatchSession.this::switchTo,
+                            () -> showNotice("There is no exercise \"" + id + "\". Type list to see them all."));
+        }
+    }
+}

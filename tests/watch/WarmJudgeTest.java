@@ -1,0 +1,159 @@
+package bench.workshop.judge;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.List;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.Timeout;
+
+/** All tests share one judge, so each also shows that it works after whatever the previous node did. */
+@Tag("long")
+@Timeout(value = 3, unit = TimeUnit.MINUTES)
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class WarmJudgeTest {
+    /** Spins inside the JDK, where the judge's guard cannot stop it. */
+    private static final String UNSTOPPABLE =
+            EchoNodes.doing("java.util.stream.LongStream.range(0, Long.MAX_VALUE).sum();");
+
+    private final WarmJudge judge = new WarmJudge();
+
+    @AfterAll
+    void closingEndsTheWorker() {
+        ProcessHandle worker = worker();
+        judge.close();
+        assertFalse(worker.isAlive());
+    }
+
+    private ProcessHandle worker() {
+        return ProcessHandle.of(judge.workerPid().orElseThrow()).orElseThrow();
+    }
+
+    private BlockingQueue<JudgeEvent> submit(Submission submission) {
+        var events = new LinkedBlockingQueue<JudgeEvent>();
+        judge.submit(submission, true, events::add);
+        return events;
+    }
+
+    private static JudgeEvent await(BlockingQueue<JudgeEvent> events, Predicate<JudgeEvent> isWanted)
+            throws InterruptedException {
+        JudgeEvent event = events.take();
+        while (!isWanted.test(event)) {
+            event = events.take();
+        }
+        return event;
+    }
+
+    private static void awaitOfficialRun(BlockingQueue<JudgeEvent> events) throws InterruptedException {
+        await(events, event -> event instanceof JudgeEvent.Progressed step && step.step() == Step.OFFICIAL_RUN);
+    }
+
+    private Judgement judgeToTheEnd(String text) throws InterruptedException {
+        BlockingQueue<JudgeEvent> events = submit(EchoNodes.submission(text));
+        var judged = (JudgeEvent.Judged) await(events, JudgeEvent.Judged.class::isInstance);
+        await(events, JudgeEvent.Finished.class::isInstance);
+        return judged.judgement();
+    }
+
+    @Test
+    void ordinaryMistakesKeepTheWorkerWarm() throws InterruptedException {
+        assertInstanceOf(Judgement.NotRunnable.class, judgeToTheEnd(EchoNodes.BROKEN));
+        ProcessHandle worker = worker();
+
+        BlockingQueue<JudgeEvent> events = submit(EchoNodes.submission(EchoNodes.WRONG));
+        await(events, JudgeEvent.Judged.class::isInstance);
+        var explained = assertInstanceOf(JudgeEvent.Explained.class, events.take());
+
+        assertTrue(explained.lines().stream().anyMatch(line -> line.startsWith("Why: ")), explained::toString);
+        assertInstanceOf(Judgement.Passed.class, judgeToTheEnd(EchoNodes.CORRECT));
+        assertEquals(worker, worker());
+    }
+
+    @Test
+    void newSubmissionCancelsARunWithoutLosingTheWorker() throws InterruptedException {
+        judgeToTheEnd(EchoNodes.CORRECT);
+        // An hour of simulated time has a short run that would take minutes.
+        List<String> endless = List.of("--rate", "10000", "--time-limit", "3600");
+        BlockingQueue<JudgeEvent> cancelled = submit(new Submission("1", endless, "Stage1.java", EchoNodes.CORRECT));
+        await(cancelled, event -> event instanceof JudgeEvent.Progressed step && step.step() == Step.SHORT_RUN);
+        ProcessHandle worker = worker();
+
+        assertInstanceOf(Judgement.Failed.class, judgeToTheEnd(EchoNodes.WRONG));
+
+        assertEquals(List.of(), List.copyOf(cancelled));
+        assertEquals(worker, worker());
+    }
+
+    @Test
+    void newSubmissionEndsAWorkerThatCannotBeCancelled() throws InterruptedException {
+        judgeToTheEnd(EchoNodes.CORRECT);
+        BlockingQueue<JudgeEvent> stuck = submit(EchoNodes.submission(UNSTOPPABLE));
+        awaitOfficialRun(stuck);
+        ProcessHandle worker = worker();
+        awaitMoreCpuTime(worker);
+
+        assertInstanceOf(Judgement.Passed.class, judgeToTheEnd(EchoNodes.CORRECT));
+
+        assertFalse(worker.isAlive());
+    }
+
+    /** Starting a run takes far less, so by then the node is spinning. */
+    private static void awaitMoreCpuTime(ProcessHandle process) {
+        var enough = process.info().totalCpuDuration().orElseThrow().plusSeconds(1);
+        while (process.info().totalCpuDuration().orElseThrow().compareTo(enough) < 0) {
+            Thread.yield();
+        }
+    }
+
+    @Test
+    void endlessLoopFailsAndLeavesNoCoreSpinning() throws InterruptedException {
+        BlockingQueue<JudgeEvent> events =
+                submit(EchoNodes.submission(EchoNodes.doing("while (request != null) {}")));
+        awaitOfficialRun(events);
+        ProcessHandle worker = worker();
+
+        var judged = (JudgeEvent.Judged) await(events, JudgeEvent.Judged.class::isInstance);
+        await(events, JudgeEvent.Finished.class::isInstance);
+
+        assertTrue(judged.judgement().summary().contains("infinite loop"), judged::toString);
+        assertFalse(worker.isAlive());
+    }
+
+    @Test
+    void nodeThatEndsTheJvmGetsAVerdict() throws InterruptedException {
+        String exit = "System.class.getMethod(\"exit\", int.class).invoke(null, 0);";
+
+        Judgement judgement = judgeToTheEnd(EchoNodes.doing(exit));
+
+        assertInstanceOf(Judgement.Aborted.class, judgement);
+        assertTrue(judgement.summary().contains("exited"), judgement::toString);
+    }
+
+    @Test
+    void nodeThatFillsTheMemoryFails() throws InterruptedException {
+        String leak = "var all = new java.util.ArrayList<long[]>(); while (all.add(new long[1 << 24])) {}";
+
+        Judgement judgement = judgeToTheEnd(EchoNodes.doing(leak));
+
+        assertTrue(judgement.summary().matches("node failure.*(OutOfMemory|memory is full).*"), judgement::toString);
+    }
+
+    @Test
+    void floodedLogIsCut() throws InterruptedException {
+        String flood = "for (int i = 0; i < 100; i++) { System.err.println(\"x\".repeat(1_000)); }";
+
+        List<String> log = judgeToTheEnd(EchoNodes.doing(flood)).log();
+
+        assertEquals(200, log.size());
+        assertTrue(log.getFirst().contains("(shortened)"));
+    }
+}
