@@ -51,6 +51,7 @@ public final class Course {
                     List.of(
                             page("index", "Introduction"),
                             page("setup", "Setup"),
+                            page("workshop", "The workshop"),
                             page("reading-a-run", "Reading a run"))),
             new Part(
                     "Echo",
@@ -146,6 +147,7 @@ public final class Course {
             new Part(
                     "Reference",
                     List.of(
+                            page("teaching", "Teaching a class"),
                             page("commands", "Commands"),
                             page("broker", "The broker"),
                             page("results", "Result formats"),
