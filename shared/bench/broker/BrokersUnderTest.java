@@ -21,8 +21,8 @@ final class BrokersUnderTest implements ExternalRun.Servers {
     }
 
     @Override
-    public Node adapter(int index, BlockingCalls calls) {
-        return new KafkaAdapter(cluster.broker(index).client(), calls, replies);
+    public Node adapter(String id, BlockingCalls calls) {
+        return new KafkaAdapter(cluster.broker(id).orElseThrow(), calls, replies);
     }
 
     @Override

@@ -50,14 +50,15 @@ final class KafkaAdapter extends Node {
     private final BlockingCalls calls;
     private final Replies replies;
 
-    KafkaAdapter(BrokerClient broker, BlockingCalls calls, Replies replies) {
-        this.broker = broker.withTimeout(TIMEOUT);
+    KafkaAdapter(BrokerProcess broker, BlockingCalls calls, Replies replies) {
+        this.broker = broker.client().withTimeout(TIMEOUT);
         this.calls = calls;
         this.replies = replies;
         on(Send.class, this::append);
         on(Poll.class, this::poll);
         on(CommitOffsets.class, this::commit);
         on(ListCommittedOffsets.class, this::listCommitted);
+        initialise(broker.id(), List.of(broker.id()));
     }
 
     private SendOk append(Send send) {

@@ -76,6 +76,10 @@ public final class LocalCluster implements AutoCloseable {
         return brokers.get(index);
     }
 
+    public Optional<BrokerProcess> broker(String id) {
+        return brokers.stream().filter(broker -> broker.id().equals(id)).findFirst();
+    }
+
     /** Starts one more broker on free ports. Does not wait for it. */
     public BrokerProcess add() {
         return add(Ports.free(brokers.stream().map(BrokerProcess::ports).toList()));

@@ -82,7 +82,7 @@ final class Nemesis {
                             .filter(partition -> partition.topic().equals(topic))
                             .findFirst())
                     .map(Api.Partition::leader)
-                    .flatMap(this::brokerNamed);
+                    .flatMap(cluster::broker);
             if (leader.isPresent() && hasTimeLeft()) {
                 return leader;
             }
@@ -97,12 +97,6 @@ final class Nemesis {
             replies.failed(e);
             return List.of();
         }
-    }
-
-    private Optional<BrokerProcess> brokerNamed(String id) {
-        return cluster.brokers().stream()
-                .filter(broker -> broker.id().equals(id))
-                .findFirst();
     }
 
     private void kill(BrokerProcess broker) {

@@ -23,8 +23,8 @@ import node.RealTimeLoop;
 public final class ExternalRun<A> {
     /** The servers under test, and their faults. */
     public interface Servers {
-        /** Returns the node that stands for server number {@code index}. */
-        Node adapter(int index, BlockingCalls calls);
+        /** Returns the node that stands for the server {@code id}. It gets no {@code init} message. */
+        Node adapter(String id, BlockingCalls calls);
 
         /** Injects faults until {@code duration} has passed. Runs on its own thread. */
         void injectFaults(Duration duration);
@@ -113,10 +113,8 @@ public final class ExternalRun<A> {
     }
 
     private void play() {
-        var ids = world.nodeIds();
-        for (int index = 0; index < ids.size(); index++) {
-            var adapter = servers.adapter(index, calls);
-            world.settle(ids.get(index), adapter);
+        for (var id : world.nodeIds()) {
+            world.settle(id, servers.adapter(id, calls));
         }
         clients = new Crew<>(world, workload, trial.options());
         var timeLimit = trial.options().timeLimit();
