@@ -10,6 +10,7 @@ import broker.raft.Deadline;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import tools.jackson.databind.json.JsonMapper;
@@ -17,6 +18,7 @@ import tools.jackson.databind.json.JsonMapper;
 /** This broker's replica of the {@link ClusterMetadata}. */
 final class MetadataStateMachine extends CheckpointedStateMachine<ClusterMetadata.State> {
     private static final int ENTRIES_PER_CHECKPOINT = 1000;
+    private static final Duration REQUEST_INTERVAL = Duration.ofMillis(50);
     private static final JsonMapper JSON = new JsonMapper();
 
     private volatile ClusterMetadata metadata;
@@ -62,8 +64,17 @@ final class MetadataStateMachine extends CheckpointedStateMachine<ClusterMetadat
     }
 
     /** Waits until this replica has applied the entry at {@code index}, and returns whether it has. */
-    synchronized boolean awaitApplied(long index, Deadline deadline) {
-        deadline.waitOn(this, () -> getLastAppliedTermIndex().getIndex() >= index);
+    boolean awaitApplied(long index, Deadline deadline) {
+        while (!hasApplied(index) && !deadline.hasPassed()) {
+            group().requestCommitIndex();
+            synchronized (this) {
+                Deadline.after(REQUEST_INTERVAL).waitOn(this, () -> hasApplied(index));
+            }
+        }
+        return hasApplied(index);
+    }
+
+    private boolean hasApplied(long index) {
         return getLastAppliedTermIndex().getIndex() >= index;
     }
 }

@@ -11,6 +11,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
 import org.apache.ratis.proto.RaftProtos.ServerRpcProto;
 import org.apache.ratis.protocol.RaftClientReply;
+import org.apache.ratis.protocol.RaftClientRequest;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
@@ -70,8 +71,20 @@ public final class Group {
 
     /** Proposes an entry. The future completes once a majority has it on disk and this broker has applied it. */
     public CompletableFuture<RaftClientReply> propose(byte[] entry) {
+        return submit(RaftNode.write(division.getId(), id(), entry));
+    }
+
+    /**
+     * Asks the leader to send its commit index now, instead of with the next entry or heartbeat. Ratis has no call for
+     * this, but it is a side effect of a linearizable read on a follower.
+     */
+    public void requestCommitIndex() {
+        submit(RaftNode.request(division.getId(), id(), RaftClientRequest.readRequestType(), new byte[0]));
+    }
+
+    private CompletableFuture<RaftClientReply> submit(RaftClientRequest request) {
         try {
-            return division.getRaftServer().submitClientRequestAsync(RaftNode.write(division.getId(), id(), entry));
+            return division.getRaftServer().submitClientRequestAsync(request);
         } catch (IOException e) {
             return CompletableFuture.failedFuture(e);
         }

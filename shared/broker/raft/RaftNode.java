@@ -135,13 +135,17 @@ public final class RaftNode implements Closeable {
     }
 
     static RaftClientRequest write(RaftPeerId server, RaftGroupId group, byte[] entry) {
+        return request(server, group, RaftClientRequest.writeRequestType(), entry);
+    }
+
+    static RaftClientRequest request(RaftPeerId server, RaftGroupId group, RaftClientRequest.Type type, byte[] body) {
         return RaftClientRequest.newBuilder()
                 .setClientId(CLIENT)
                 .setCallId(CallId.getAndIncrement())
                 .setServerId(server)
                 .setGroupId(group)
-                .setType(RaftClientRequest.writeRequestType())
-                .setMessage(Message.valueOf(UnsafeByteOperations.unsafeWrap(entry)))
+                .setType(type)
+                .setMessage(Message.valueOf(UnsafeByteOperations.unsafeWrap(body)))
                 .build();
     }
 

@@ -45,6 +45,7 @@ final class RatisSettings {
         // Writes. Send entries at once, and do not spend a second fsync on recording each new commit index.
         Log.Appender.setWaitTimeMin(properties, TimeDuration.ZERO);
         Log.setLogMetadataEnabled(properties, false);
+        RaftServerConfigKeys.Read.setOption(properties, RaftServerConfigKeys.Read.Option.LINEARIZABLE);
         Log.Appender.setRetryPolicy(properties, "10ms,5, 500ms,1000000000");
 
         // Memory. Every group has its own buffers and its own cache of log entries.

@@ -1,0 +1,177 @@
+package broker;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import broker.api.BrokerException;
+import broker.api.BrokerStatus;
+import broker.api.CoreLimits;
+import broker.api.FatalException;
+import broker.api.LogRecord;
+import broker.storage.Batch;
+import broker.storage.Disk;
+import broker.storage.PartitionLog;
+import broker.storage.PartitionLog.Segment;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The segment files of one replica: reading, retention, crashes and damage. */
+class PartitionLogTest {
+    private static final long KEEP_ALL = Long.MAX_VALUE;
+
+    @TempDir
+    Path directory;
+
+    private List<Segment> checkpoint = List.of();
+
+    @Test
+    void everyRangeReadsBackAcrossBatchesAndSegmentsAndAfterARestart() throws Exception {
+        var random = new Random(1);
+        var expected = new ArrayList<LogRecord>();
+        try (var log = open()) {
+            for (int i = 1; i <= 120; i++) {
+                var records = new ArrayList<LogRecord>();
+                for (int count = 1 + random.nextInt(5); count > 0; count--) {
+                    records.add(new LogRecord(random.nextBoolean() ? null : "ключ" + i, "é".repeat(random.nextInt(400))));
+                }
+                assertEquals(expected.size(), log.append(Batch.of(records)));
+                expected.addAll(records);
+                if (i % 20 == 0) {
+                    seal(log, KEEP_ALL);
+                }
+                assertRandomRead(log, expected, random);
+            }
+        }
+        try (var log = open()) {
+            for (int i = 0; i < 100; i++) {
+                assertRandomRead(log, expected, random);
+            }
+            assertEquals(List.of(), log.read(expected.size(), 10).records());
+            assertEquals(List.of(), log.read(Long.MAX_VALUE, Integer.MAX_VALUE).records());
+        }
+    }
+
+    private static void assertRandomRead(PartitionLog log, List<LogRecord> expected, Random random) throws Exception {
+        int offset = random.nextInt(expected.size());
+        int max = 1 + random.nextInt(100);
+        assertEquals(expected.subList(offset, Math.min(expected.size(), offset + max)), log.read(offset, max).records());
+    }
+
+    @Test
+    void aReadStopsAtTheSizeLimit() throws Exception {
+        try (var log = open()) {
+            for (int i = 0; i < 3; i++) {
+                log.append(batch("x".repeat(CoreLimits.MAX_READ_BYTES / 2)));
+            }
+            assertEquals(2, log.read(0, 100).records().size());
+        }
+    }
+
+    @Test
+    void retentionDeletesWholeSegmentsButKeepsAtLeastItsSize() throws Exception {
+        try (var log = open()) {
+            for (int i = 0; i < 5; i++) {
+                log.append(batch("x".repeat(972))); // 1000 bytes with the frame
+                seal(log, 2500);
+            }
+            assertEquals(new BrokerStatus.Replica(2, 5, 3000), log.status());
+            assertEquals(4, Disk.list(directory).size(), "three sealed segments and the active one");
+            var refusal = assertThrows(BrokerException.class, () -> log.read(1, 1));
+            assertEquals("Retention has deleted offset 1. The oldest offset is now 2.", refusal.getMessage());
+        }
+    }
+
+    @Test
+    void aTornActiveSegmentIsDiscardedForTheRaftLogToRebuild() throws Exception {
+        try (var log = open()) {
+            log.append(batch("sealed"));
+            seal(log, KEEP_ALL);
+            log.append(batch("torn"));
+        }
+        Path active = Disk.list(directory).getLast();
+        Files.write(active, Arrays.copyOf(Files.readAllBytes(active), 11));
+        try (var log = open()) {
+            assertEquals(1, log.append(batch("replayed")));
+            assertEquals(List.of(record("sealed"), record("replayed")), log.read(0, 10).records());
+        }
+    }
+
+    @Test
+    void aFailedCheckpointDeletesNothing() throws Exception {
+        try (var log = open()) {
+            log.append(batch("old"));
+            seal(log, 1);
+            log.append(batch("new"));
+            assertThrows(IOException.class, () -> log.seal(1, _ -> {
+                throw new IOException("No space left on device");
+            }));
+        }
+        try (var log = open()) {
+            assertEquals(List.of(record("old")), log.read(0, 10).records());
+        }
+    }
+
+    @Test
+    void everyChangedOrMissingByteOfASealedSegmentIsReported() throws Exception {
+        try (var log = open()) {
+            log.append(batch("a"));
+            log.append(batch("b"));
+            seal(log, KEEP_ALL);
+        }
+        Path sealed = Disk.list(directory).getFirst();
+        byte[] original = Files.readAllBytes(sealed);
+        for (int i = 0; i < original.length; i++) {
+            byte[] changed = original.clone();
+            changed[i] ^= 0x40;
+            Files.write(sealed, changed);
+            assertDamaged(sealed);
+            Files.write(sealed, Arrays.copyOf(original, i));
+            assertDamaged(sealed);
+        }
+        Files.delete(sealed);
+        assertDamaged(sealed);
+    }
+
+    @Test
+    void aLostCheckpointIsReportedAndDeletesNothing() throws Exception {
+        try (var log = open()) {
+            log.append(batch("a"));
+            seal(log, KEEP_ALL);
+        }
+        List<Path> files = Disk.list(directory);
+        checkpoint = List.of();
+        assertDamaged(files.getLast());
+        assertEquals(files, Disk.list(directory));
+    }
+
+    private void assertDamaged(Path file) {
+        String message = assertThrows(FatalException.class, this::open).getMessage();
+        assertTrue(message.startsWith("The data directory is damaged: " + file), message);
+    }
+
+    private PartitionLog open() throws IOException {
+        return new PartitionLog(directory, checkpoint);
+    }
+
+    private void seal(PartitionLog log, long retentionBytes) throws IOException {
+        log.seal(retentionBytes, segments -> {
+            checkpoint = segments;
+        });
+    }
+
+    private static Batch batch(String value) {
+        return Batch.of(List.of(record(value)));
+    }
+
+    private static LogRecord record(String value) {
+        return new LogRecord(null, value);
+    }
+}

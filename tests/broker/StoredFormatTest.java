@@ -1,0 +1,103 @@
+package broker;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import broker.api.FatalException;
+import broker.api.LogRecord;
+import broker.api.PartitionId;
+import broker.api.ProducerSequence;
+import broker.api.TopicSettings;
+import broker.metadata.ClusterMetadata;
+import broker.metadata.Command;
+import broker.storage.AppendEntry;
+import broker.storage.AppendEntry.Append;
+import broker.storage.Batch;
+import broker.storage.Checkpoint;
+import broker.storage.Disk;
+import broker.storage.PartitionLog;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.json.JsonMapper;
+
+/** The bytes of format version 1. If one of these tests fails, existing data directories can no longer be read. */
+class StoredFormatTest {
+    private static final Batch BATCH = Batch.of(List.of(new LogRecord("k", "é"), new LogRecord(null, "")));
+    private static final String BATCH_HEX = "00000002" + "000000016b" + "00000002c3a9" + "ffffffff" + "00000000";
+
+    @TempDir
+    Path directory;
+
+    @Test
+    void aPartitionsRaftEntry() {
+        var entry = new AppendEntry(
+                65536,
+                List.of(new Append(Optional.of(new ProducerSequence("p", 7)), BATCH), new Append(Optional.empty(), BATCH)));
+        String stored = "0000000000010000"
+                + ("0000000170" + "0000000000000007" + "00000017" + BATCH_HEX)
+                + ("ffffffff" + "0000000000000000" + "00000017" + BATCH_HEX);
+        assertEquals(stored, HexFormat.of().formatHex(entry.encode()));
+        assertEquals(entry, AppendEntry.decode(ByteBuffer.wrap(HexFormat.of().parseHex(stored))));
+    }
+
+    @Test
+    void aSegment() throws IOException {
+        try (var log = new PartitionLog(directory, List.of())) {
+            log.append(BATCH);
+        }
+        byte[] stored = Files.readAllBytes(directory.resolve("00000000000000000000.segment"));
+        assertEquals("0000001f" + "019e3eb6" + "0000000000000000" + BATCH_HEX, HexFormat.of().formatHex(stored));
+    }
+
+    @Test
+    void theMetadatasRaftEntriesAndCheckpoint() throws IOException {
+        String peer = "{\"nodeId\":\"n0\",\"directoryId\":\"d\",\"raftAddress\":\"h:1\"}";
+        String entries = """
+                {"type":"register","peer":PEER}
+                {"type":"createTopic","name":"t","settings":{"partitions":1,"replicas":3,"retentionBytes":9},\
+                "replicas":[[PEER]]}
+                {"type":"move","partition":{"topic":"t","partition":0},"version":0,"replicas":[PEER]}
+                {"type":"settle","partition":{"topic":"t","partition":0},"version":1}
+                {"type":"reportLeader","partition":{"topic":"t","partition":0},"nodeId":"n0","term":4}
+                {"type":"commitOffsets","group":"g","offsets":{"t/0":5}}
+                {"type":"barrier"}
+                """.replace("PEER", peer);
+        String checkpoint = """
+                {"term":2,"index":7,"state":{"brokers":{"version":1,"replicas":[PEER],"leaving":[],"founders":[],\
+                "moving":true,"leader":null,"leaderTerm":0},"retired":[],\
+                "topics":{"t":{"partitions":1,"replicas":3,"retentionBytes":9}},\
+                "partitions":{"t/0":{"version":1,"replicas":[PEER],"leaving":[],"founders":[],\
+                "moving":false,"leader":"n0","leaderTerm":4}},"offsets":{"g":{"t/0":5}}}}""".replace("PEER", peer);
+
+        var json = new JsonMapper();
+        var metadata = new ClusterMetadata(ClusterMetadata.State.EMPTY);
+        entries.lines().forEach(entry -> metadata.apply(json.readValue(entry, Command.class)));
+        new Checkpoint<>(2, 7, metadata.state()).write(directory);
+        Path file = directory.resolve("00000000000000000007.checkpoint");
+        assertEquals(checkpoint, Files.readAllLines(file).getLast());
+
+        ClusterMetadata.State restored = Checkpoint.readLatest(directory, ClusterMetadata.State.class).orElseThrow().state();
+        assertEquals(metadata.state(), restored);
+        assertEquals(Map.of("t", new TopicSettings(1, 3, 9)), restored.topics());
+        assertEquals(Map.of("g", Map.of(new PartitionId("t", 0), 5L)), restored.offsets());
+    }
+
+    @Test
+    void aCheckpointReplacesTheOlderOneAndHasAChecksum() throws IOException {
+        new Checkpoint<>(1, 9, "old").write(directory);
+        new Checkpoint<>(1, 10, "new").write(directory);
+        Path file = directory.resolve("00000000000000000010.checkpoint");
+        assertEquals(List.of(file), Disk.list(directory));
+        assertEquals("99a8c69b\n{\"term\":1,\"index\":10,\"state\":\"new\"}", Files.readString(file));
+        Files.writeString(file, Files.readString(file).replace("new", "now"));
+        assertThrows(FatalException.class, () -> Checkpoint.readLatest(directory, String.class));
+    }
+}
