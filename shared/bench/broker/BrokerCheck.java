@@ -38,6 +38,9 @@ public final class BrokerCheck {
 
     private static final int MIN_WRITES_PER_KEY = 16;
 
+    /** The brokers are killed long before the optimising compiler would repay its CPU time. */
+    private static final String FAST_COMPILER_ONLY = "-XX:TieredStopAtLevel=1";
+
     private BrokerCheck() {}
 
     /**
@@ -75,7 +78,7 @@ public final class BrokerCheck {
         int writesPerKey = Math.max(MIN_WRITES_PER_KEY, (int) (expectedSends / KEY_CHANGES));
         var target = target(RUN + " --max-writes-per-key " + writesPerKey);
         Trial official = target.trials(given).getFirst();
-        var built = program.get();
+        var built = program.get().withJvmOptions(FAST_COMPILER_ONLY);
         return NodeCheck.realTime(
                 target,
                 List.of(isStrict ? official.strict() : official),

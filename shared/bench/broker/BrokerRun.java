@@ -56,6 +56,7 @@ final class BrokerRun {
             var random = new Randomness(seed).stream("nemesis");
             var nemesis = new Nemesis(cluster, replies, options.nemesisInterval(), random);
             var brokers = new BrokersUnderTest(cluster, nemesis, replies);
+            brokers.warmUp();
             try {
                 var outcome = withFaults(ExternalRun.run(brokers, workload, trial, seed), nemesis);
                 return replies.unexpectedErrors()

@@ -1,13 +1,19 @@
 package bench.broker;
 
+import bench.broker.Api.Append;
+import bench.broker.Api.CommittedOffset;
+import bench.broker.Api.NewRecord;
 import bench.run.ExternalRun;
 import bench.run.ExternalRun.BlockingCalls;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import node.Node;
 
 /** Presents a local cluster and its nemesis to the judge. */
 final class BrokersUnderTest implements ExternalRun.Servers {
+    private static final String WARM_UP = "warm-up";
+
     private final LocalCluster cluster;
     private final Nemesis nemesis;
     private final Replies replies;
@@ -18,6 +24,24 @@ final class BrokersUnderTest implements ExternalRun.Servers {
         this.cluster = cluster;
         this.nemesis = nemesis;
         this.replies = replies;
+    }
+
+    /**
+     * Sends each kind of request through each broker, outside the history. A new JVM takes seconds over its first
+     * requests, and on a busy machine that would use up a short run.
+     */
+    void warmUp() {
+        var append = new Append(List.of(NewRecord.to(0, "")), null, null);
+        var offsets = List.of(new CommittedOffset(WARM_UP, 0, 0));
+        for (var broker : cluster.brokers()) {
+            var client = broker.client();
+            cluster.retry(broker.id() + " serves requests", () -> {
+                client.append(WARM_UP, append);
+                client.commit(WARM_UP, offsets);
+                client.committedOffsets(WARM_UP);
+                return client.read(WARM_UP, 0, 0, 1);
+            });
+        }
     }
 
     @Override
