@@ -89,6 +89,15 @@ class ProgressFileTest {
     }
 
     @ParameterizedTest
+    @ValueSource(strings = {"Gone.java", "/dev/zero", "a\0b.java"})
+    void aHelperThatCannotBeReadOnlyInvalidatesThePass(String helper) throws IOException {
+        Workspaces.recordPass(workspace, "1");
+        Workspaces.write(workspace, "1", "//SOURCES " + helper + "\nclass Stage1 {}");
+
+        assertEquals(Status.CHANGED, workspace.status(exercise("1")));
+    }
+
+    @ParameterizedTest
     @ValueSource(
             strings = {
                 "",

@@ -75,10 +75,9 @@ final class StartCommand implements Callable<Integer> {
     }
 
     private void printChanges(Setup.Result result) {
-        print("Your workspace is in " + result.workspace().name() + ". Your work was kept.");
+        print("Found your workspace in " + absolute(result.workspace().folder()) + ". Your work was kept.");
         if (result.isReconnected()) {
-            print("It now uses the course in "
-                    + Repository.root().toAbsolutePath().normalize() + ".");
+            print("It now uses the course in " + absolute(Repository.root()) + ".");
         }
         if (!result.created().isEmpty()) {
             print("Restored " + listed(result.created()) + ".");
@@ -102,6 +101,10 @@ final class StartCommand implements Callable<Integer> {
         print("Then edit " + workspace.folder().relativize(workspace.file(exercise)) + " (exercise " + exercise.id()
                 + ": " + exercise.title() + ").");
         print("For completion and javadoc, open the folder's pom.xml in your IDE.");
+    }
+
+    private static Path absolute(Path path) {
+        return path.toAbsolutePath().normalize();
     }
 
     private static String listed(List<Path> files) {

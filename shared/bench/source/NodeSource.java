@@ -9,6 +9,7 @@ import java.lang.reflect.Modifier;
 import java.nio.charset.MalformedInputException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -33,6 +34,8 @@ public record NodeSource(Path file, String text) {
     private static final String KNOWS_NOTHING_YET = "\n"
             + "    id(), nodes(), peers(), random() and now() are not available in a constructor. Use them in"
             + " whenInitialised(), every() or a handler.";
+
+    private static final long MAX_COMPANION_BYTES = 16 << 20;
 
     /** @throws SourceProblem where there is no such file */
     public static NodeSource read(Path file) throws SourceProblem {
@@ -98,7 +101,16 @@ public record NodeSource(Path file, String text) {
 
     private Path sibling(String pattern) throws SourceProblem {
         if (pattern.contains("*")) throw new SourceProblem("the judge does not expand wildcards; name each file");
-        return file.resolveSibling(pattern);
+        try {
+            var sibling = file.resolveSibling(pattern);
+            boolean isSpecial = Files.exists(sibling) && !Files.isRegularFile(sibling) && !Files.isDirectory(sibling);
+            if (isSpecial || sibling.toFile().length() > MAX_COMPANION_BYTES) {
+                throw new SourceProblem("a source must be a regular file of at most 16 MB");
+            }
+            return sibling;
+        } catch (InvalidPathException e) {
+            throw new SourceProblem("this is not a valid path");
+        }
     }
 
     /**

@@ -10,9 +10,9 @@ import java.util.Optional;
 
 /** Prints progress for a terminal. Every cell is escaped, because folder names and reasons come from learners. */
 public final class ProgressTable {
-    private static final String LEGEND =
-            "+ passed   s passed, solution seen   x failed   o started   ~ changed since it passed   . not started"
-                    + "   ? missing";
+    private static final String LEGEND = """
+        + passed    s passed, solution seen    ~ changed since it passed
+        o started   x failed when verified     . not started    ? missing""";
 
     private final PrintWriter out;
 
