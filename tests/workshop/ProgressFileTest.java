@@ -70,7 +70,7 @@ class ProgressFileTest {
         assertEquals(Status.CHANGED, workspace.status(exercise("1")));
         assertEquals(exercise("1"), workspace.current());
 
-        Workspaces.write(workspace, "1", "\uFEFF" + solution.replace("\n", "\r\n"));
+        Workspaces.write(workspace, "1", "\uFEFF" + solution.strip().replace("\n", "\r\n"));
         assertEquals(Status.PASSED, workspace.status(exercise("1")));
 
         workspace.recordFailure(exercise("1"), Optional.of("mismatch"));

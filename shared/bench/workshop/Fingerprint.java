@@ -13,8 +13,8 @@ public final class Fingerprint {
     private Fingerprint() {}
 
     /**
-     * Hashes a source and the helper files that it names in {@code //SOURCES}. Paths, line endings and a byte order
-     * mark do not affect the result, so a pass survives a copy to another machine.
+     * Hashes a source and the helper files that it names in {@code //SOURCES}. Paths, line endings, a byte order
+     * mark and blank lines at the end do not affect the result, so a pass survives a copy to another machine.
      */
     public static String of(NodeSource source) {
         var digest = sha256();
@@ -26,7 +26,7 @@ public final class Fingerprint {
     }
 
     private static void add(MessageDigest digest, NodeSource source) {
-        digest.update(TextFiles.normalized(source.text()).getBytes(StandardCharsets.UTF_8));
+        digest.update(TextFiles.normalized(source.text()).stripTrailing().getBytes(StandardCharsets.UTF_8));
         digest.update((byte) 0);
     }
 
