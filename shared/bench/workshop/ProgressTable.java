@@ -12,7 +12,8 @@ import java.util.Optional;
 public final class ProgressTable {
     private static final String LEGEND = """
         + passed    s passed, solution seen    ~ changed since it passed
-        o started   x failed when verified     . not started    ? missing""";
+        o started   x failed when verified     . not started    ? missing\
+        """;
 
     private final PrintWriter out;
 
