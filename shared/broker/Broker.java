@@ -61,6 +61,9 @@ public final class Broker {
         var membership = new Membership(gossipSocket, options.url(), options.profile);
         BrokerCore core = decorate.apply(RaftBroker.start(options.coreConfig(), membership, Broker::fail));
         membership.join(seeds(options, core), () -> core.status().self());
+        if (!options.otherSeeds().isEmpty() && core.knownRaftAddresses().isEmpty()) {
+            LoggerFactory.getLogger(Broker.class).info("Looking for a cluster to join at {}.", options.otherSeeds());
+        }
         var http = new HttpServer(httpSocket, core, membership);
 
         Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(http, membership, core), "shutdown"));

@@ -33,9 +33,18 @@ class ForwardingTest {
                 awaitMembers(broker, "n0", "n1", "n2");
             }
 
-            n0.await("the topic", () -> n0.put("/topics/t", "{\"partitions\": 2}").status() == 200);
+            n0.await(
+                    "the topic",
+                    () -> n0.put("/topics/t", "{\"partitions\": 2}").status() == 200);
             for (int i = 0; i < brokers.size(); i++) {
                 appendAndRead(brokers.get(i), i);
+            }
+
+            // The leader's refusal reaches the client unchanged, whichever broker the client asked.
+            String reused = """
+                    {"producer": "p", "sequence": 2, "records": [{"partition": 0, "value": "other"}]}""";
+            for (TestBroker broker : brokers) {
+                retry(broker, () -> broker.post("/topics/t/records", reused)).assertRefused(409, "conflict", "t/0");
             }
 
             n0.kill();
@@ -60,11 +69,13 @@ class ForwardingTest {
     /** Appends one record to each partition, and expects both at {@code offset}. */
     private static void appendAndRead(TestBroker broker, int offset) throws Exception {
         String append = """
-                {"producer": "p", "sequence": %d,
-                 "records": [{"partition": 1, "value": "%s"}, {"partition": 0, "value": "%2$s"}]}""".formatted(offset, broker.nodeId);
+            {"producer": "p", "sequence": %d,
+             "records": [{"partition": 1, "value": "%s"}, {"partition": 0, "value": "%2$s"}]}\
+            """.formatted(offset, broker.nodeId);
         Reply appended = retry(broker, () -> broker.post("/topics/t/records", append));
         appended.assertIs("""
-                {"records": [{"partition": 1, "offset": %d}, {"partition": 0, "offset": %1$d}]}""".formatted(offset));
+            {"records": [{"partition": 1, "offset": %d}, {"partition": 0, "offset": %1$d}]}\
+            """.formatted(offset));
         for (int partition = 0; partition < 2; partition++) {
             String path = "/topics/t/partitions/" + partition + "/records?offset=" + offset;
             Reply read = retry(broker, () -> broker.get(path));

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assumptions.abort;
 import broker.TestBroker.Reply;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.net.Socket;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -31,7 +32,8 @@ import tools.jackson.databind.JsonNode;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class HttpContractTest {
     private static final String HELLO = """
-            {"records": [{"key": "a", "value": "hello"}]}""";
+        {"records": [{"key": "a", "value": "hello"}]}\
+        """;
 
     private TestBroker broker;
 
@@ -48,7 +50,8 @@ class HttpContractTest {
     }
 
     private static String append(int records, String value) {
-        return "{\"records\": [" + String.join(",", Collections.nCopies(records, "{\"value\": \"" + value + "\"}")) + "]}";
+        return "{\"records\": [" + String.join(",", Collections.nCopies(records, "{\"value\": \"" + value + "\"}"))
+                + "]}";
     }
 
     private void awaitRequestsInFlight(int count) throws Exception {
@@ -58,31 +61,41 @@ class HttpContractTest {
 
     @Test
     void printsOneLineWhenReady() throws IOException {
-        assertEquals("n0 is ready at http://127.0.0.1:" + broker.port, broker.stdout().strip());
+        assertEquals(
+                "n0 is ready at http://127.0.0.1:" + broker.port,
+                broker.stdout().strip());
         broker.get("/health").assertIs("""
-                {"status": "up", "node": "n0"}""");
+            {"status": "up", "node": "n0"}\
+            """);
     }
 
     @Test
     void theFirstAppendCreatesTheTopic() throws Exception {
         broker.post("/topics/first/records", """
-                \uFEFF{"records": [{"key": "a", "value": "h\u00e9 \uD83D\uDE00 \\" \\n"}, {"value": ""}]}""").assertIs("""
-                {"records": [{"partition": 0, "offset": 0}, {"partition": 0, "offset": 1}]}""");
+            \uFEFF{"records": [{"key": "a", "value": "h\u00e9 \uD83D\uDE00 \\" \\n"}, {"value": ""}]}\
+            """).assertIs("""
+                {"records": [{"partition": 0, "offset": 0}, {"partition": 0, "offset": 1}]}\
+                """);
         broker.get("/topics/first/partitions/0/records?offset=&max=&wait=").assertIs("""
-                {"records": [{"offset": 0, "key": "a", "value": "h\u00e9 \uD83D\uDE00 \\" \\n"}, {"offset": 1, "value": ""}],
-                 "nextOffset": 2, "endOffset": 2}""");
+            {"records": [{"offset": 0, "key": "a", "value": "h\u00e9 \uD83D\uDE00 \\" \\n"},
+                         {"offset": 1, "value": ""}],
+             "nextOffset": 2, "endOffset": 2}\
+            """);
         broker.get("/topics/first/partitions/0/records?offset=1&max=1").assertIs("""
-                {"records": [{"offset": 1, "value": ""}], "nextOffset": 2, "endOffset": 2}""");
+            {"records": [{"offset": 1, "value": ""}], "nextOffset": 2, "endOffset": 2}\
+            """);
 
         String partition = """
-                {"topic":"first","partition":0,"leader":"n0","replicas":["n0"],"moving":false}""";
+            {"topic":"first","partition":0,"leader":"n0","replicas":["n0"],"moving":false}\
+            """;
         broker.await(partition, () -> broker.get("/cluster/status").body().contains(partition));
     }
 
     @Test
     void creatingATopicAgainNeedsTheSameSettings() {
         String created = """
-                {"name": "twice", "partitions": 2, "replicas": 3, "retentionBytes": 1073741824}""";
+            {"name": "twice", "partitions": 2, "replicas": 3, "retentionBytes": 1073741824}\
+            """;
         broker.put("/topics/twice", "{\"partitions\": 2}").assertIs(created);
         broker.put("/topics/twice", "{\"partitions\": 2}").assertIs(created);
         broker.put("/topics/twice", "").assertRefused(409, "conflict", "twice");
@@ -93,9 +106,10 @@ class HttpContractTest {
     void aRetryAcrossPartitionsReturnsTheSameOffsets() {
         broker.put("/topics/retry", "{\"partitions\": 3}");
         String request = """
-                {"producer": "p1", "sequence": 7, "records": [
-                  {"key": "a", "value": "1"}, {"partition": 2, "value": "2"}, {"key": "a", "value": "3"},
-                  {"value": "4"}]}""";
+            {"producer": "p1", "sequence": 7, "records": [
+              {"key": "a", "value": "1"}, {"partition": 2, "value": "2"}, {"key": "a", "value": "3"},
+              {"value": "4"}]}\
+            """;
         Reply first = broker.post("/topics/retry/records", request);
         JsonNode records = first.json().get("records");
         assertEquals(records.get(0).get("partition"), records.get(2).get("partition"));
@@ -110,10 +124,12 @@ class HttpContractTest {
     void anAppendThatFailsInOnePartitionMayHaveHappened() {
         broker.put("/topics/partly", "{\"partitions\": 2}");
         broker.post("/topics/partly/records", """
-                {"producer": "p1", "sequence": 7, "records": [{"partition": 0, "value": "new"}]}""");
+            {"producer": "p1", "sequence": 7, "records": [{"partition": 0, "value": "new"}]}\
+            """);
         Reply reply = broker.post("/topics/partly/records", """
-                {"producer": "p1", "sequence": 6,
-                 "records": [{"partition": 0, "value": "old"}, {"partition": 1, "value": "old"}]}""");
+            {"producer": "p1", "sequence": 6,
+             "records": [{"partition": 0, "value": "old"}, {"partition": 1, "value": "old"}]}\
+            """);
         assertEquals(409, reply.status(), reply.body());
         assertTrue(reply.json().get("mayHaveHappened").booleanValue());
     }
@@ -121,7 +137,8 @@ class HttpContractTest {
     @Test
     void committedOffsetsOnlyMoveForwards() {
         String five = """
-                {"offsets": [{"topic": "empty", "partition": 0, "offset": 5}]}""";
+            {"offsets": [{"topic": "empty", "partition": 0, "offset": 5}]}\
+            """;
         broker.get("/groups/g/offsets").assertIs("{\"offsets\": []}");
         broker.put("/groups/g/offsets", five).assertIs(five);
         broker.put("/groups/g/offsets", five.replace('5', '3')).assertIs(five);
@@ -133,7 +150,8 @@ class HttpContractTest {
     @Test
     void aLongPollEndsEmptyAfterItsWait() {
         broker.get("/topics/empty/partitions/0/records?wait=50").assertIs("""
-                {"records": [], "nextOffset": 0, "endOffset": 0}""");
+            {"records": [], "nextOffset": 0, "endOffset": 0}\
+            """);
     }
 
     @Test
@@ -155,10 +173,30 @@ class HttpContractTest {
             slow.getOutputStream().write(HELLO.getBytes(StandardCharsets.UTF_8));
             for (CompletableFuture<Reply> poll : polls) {
                 poll.join().assertIs("""
-                        {"records": [{"offset": 0, "key": "a", "value": "hello"}], "nextOffset": 1, "endOffset": 1}""");
+                    {"records": [{"offset": 0, "key": "a", "value": "hello"}], "nextOffset": 1, "endOffset": 1}\
+                    """);
             }
         }
         awaitRequestsInFlight(0);
+    }
+
+    @Test
+    void tooManyLargeBodiesAreRefusedUntilTheirClientsDisconnect() throws Exception {
+        var clients = new ArrayList<Socket>();
+        try {
+            for (int i = 0; i < 32; i++) {
+                clients.add(broker.startSlowPost("/topics/large/records", " ".repeat(1 << 20)));
+            }
+            awaitRequestsInFlight(32);
+            broker.await("429", () -> broker.put("/topics/empty", "{}").status() != 200);
+            broker.post("/topics/large/records", HELLO).assertRefused(429, "too-many-requests", "33554432 bytes");
+        } finally {
+            for (Socket client : clients) {
+                client.close();
+            }
+        }
+        awaitRequestsInFlight(0);
+        assertEquals(200, broker.post("/topics/large/records", HELLO).status());
     }
 
     @Test
@@ -166,7 +204,10 @@ class HttpContractTest {
         broker.put("/topics/short", "{\"retentionBytes\": 65536}");
         String path = "/topics/short/partitions/0/records?max=1&offset=";
         for (int i = 0; i < 10; i++) {
-            assertEquals(200, broker.post("/topics/short/records", append(4, "x".repeat(100_000))).status());
+            assertEquals(
+                    200,
+                    broker.post("/topics/short/records", append(4, "x".repeat(100_000)))
+                            .status());
         }
         broker.await("retention", () -> broker.get(path + 0).status() != 200);
         Reply expired = broker.get(path + 0);
@@ -176,29 +217,39 @@ class HttpContractTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-            {"records": [                                   | line 1, column 14
-            null                                            | 'body' is missing
-            []                                              | 'body' must be one JSON object
-            {"records": [{"value": "a"}]} {}                | 'body' must be one JSON object
-            {}                                              | 'records' is missing
-            {"records": []}                                 | 'records' is empty
-            {"records": {}}                                 | 'body.records' must be an array
-            {"records": [null]}                             | 'records[0].value' is missing
-            {"records": [{"value": 1}]}                     | 'body.records[0].value' must be a string
-            {"records": [{"value": "a", "partition": 0.5}]} | 'body.records[0].partition' must be an integer
-            {"records": [{"value": "a", "value": "b"}]}     | Duplicate
-            {"records": [{"value": "\\ud800"}]}             | surrogate
-            {"records": [{"value": "a"}], "produser": "p"}  | 'body.produser' is not a known field
-            {"records": [{"value": "a"}], "producer": "p"}  | 'sequence' is missing
-            {"records": [{"value": "a"}], "sequence": 1}    | 'producer' is missing
-            """)
+        {"records": [                                   | line 1, column 14
+        null                                            | 'body' is missing
+        []                                              | 'body' must be one JSON object
+        {"records": [{"value": "a"}]} {}                | 'body' must be one JSON object
+        {}                                              | 'records' is missing
+        {"records": []}                                 | 'records' is empty
+        {"records": {}}                                 | 'body.records' must be an array
+        {"records": [null]}                             | 'records[0].value' is missing
+        {"records": [{"value": 1}]}                     | 'body.records[0].value' must be a string
+        {"records": [{"value": "a", "partition": 0.5}]} | 'body.records[0].partition' must be an integer
+        {"records": [{"value": "a", "value": "b"}]}     | Duplicate
+        {"records": [{"value": "\\ud800"}]}             | surrogate
+        {"records": [{"value": "a"}], "produser": "p"}  | 'body.produser' is not a known field
+        {"records": [{"value": "a"}], "producer": "p"}  | 'sequence' is missing
+        {"records": [{"value": "a"}], "sequence": 1}    | 'producer' is missing
+        """)
     void aBadAppendIsExplainedAndCreatesNoTopic(String body, String explanation) {
         broker.post("/topics/never/records", body).assertRefused(400, "bad-request", explanation);
         broker.get("/topics/never/partitions/0/records").assertRefused(404, "not-found", "never");
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"offset=-1", "offset=x", "ofset=1", "offset=1&offset=2", "offset=99999999999999999999", "max=0", "max=10001", "wait=30001"})
+    @ValueSource(
+            strings = {
+                "offset=-1",
+                "offset=x",
+                "ofset=1",
+                "offset=1&offset=2",
+                "offset=99999999999999999999",
+                "max=0",
+                "max=10001",
+                "wait=30001"
+            })
     void aBadParameterIsNamed(String query) {
         broker.get("/topics/empty/partitions/0/records?" + query)
                 .assertRefused(400, "bad-request", query.split("=")[0]);
@@ -214,7 +265,8 @@ class HttpContractTest {
     @Test
     void theLimitsOnSizeAreExact() throws IOException {
         String path = "/topics/" + "t".repeat(100) + "/records";
-        assertEquals(200, broker.post(path, append(1, "\u00e9".repeat(128 << 10))).status());
+        assertEquals(
+                200, broker.post(path, append(1, "\u00e9".repeat(128 << 10))).status());
         broker.post(path, append(1, "\u00e9".repeat(128 << 10) + "x")).assertRefused(413, "too-large", "262144");
         assertEquals(200, broker.post(path, append(10_000, "x")).status());
         broker.post(path, append(10_001, "x")).assertRefused(413, "too-large", "10000");
@@ -252,7 +304,8 @@ class HttpContractTest {
         broker.post("/health", "{}").assertRefused(405, "method-not-allowed", "GET");
         broker.get("/topics/empty/partitions/1/records").assertRefused(404, "not-found", "empty");
         broker.post("/topics/empty/records", """
-                {"records": [{"value": "a"}, {"partition": 1, "value": "b"}]}""").assertRefused(404, "not-found", "partition 1");
+            {"records": [{"value": "a"}, {"partition": 1, "value": "b"}]}\
+            """).assertRefused(404, "not-found", "partition" + " 1");
     }
 
     @Test
@@ -265,7 +318,8 @@ class HttpContractTest {
         assertFalse(metrics.contains("my-topic") || metrics.contains("nothing"), "a path became a label");
 
         var promtool = new ProcessBuilder("promtool", "check", "metrics")
-                .redirectInput(Files.writeString(folder.resolve("metrics"), metrics).toFile())
+                .redirectInput(
+                        Files.writeString(folder.resolve("metrics"), metrics).toFile())
                 .redirectErrorStream(true);
         Process process;
         try {

@@ -49,11 +49,14 @@ class LifecycleTest {
     @Test
     void whatWasAcknowledgedSurvivesSigkill() throws Exception {
         String append = """
-                {"producer": "p1", "sequence": 0, "records": [{"key": "a", "value": "hello"}]}""";
+            {"producer": "p1", "sequence": 0, "records": [{"key": "a", "value": "hello"}]}\
+            """;
         String position = """
-                {"records": [{"partition": 0, "offset": 0}]}""";
+            {"records": [{"partition": 0, "offset": 0}]}\
+            """;
         String offsets = """
-                {"offsets": [{"topic": "t", "partition": 0, "offset": 1}]}""";
+            {"offsets": [{"topic": "t", "partition": 0, "offset": 1}]}\
+            """;
         broker.launch().awaitHealthy();
         broker.post("/topics/t/records", append).assertIs(position);
         broker.put("/groups/g/offsets", offsets).assertIs(offsets);
@@ -62,7 +65,8 @@ class LifecycleTest {
         broker.launch().awaitHealthy();
         broker.post("/topics/t/records", append).assertIs(position);
         broker.get("/topics/t/partitions/0/records").assertIs("""
-                {"records": [{"offset": 0, "key": "a", "value": "hello"}], "nextOffset": 1, "endOffset": 1}""");
+            {"records": [{"offset": 0, "key": "a", "value": "hello"}], "nextOffset": 1, "endOffset": 1}\
+            """);
         broker.get("/groups/g/offsets").assertIs(offsets);
 
         // This is what the broker sees when its parent dies.

@@ -64,7 +64,8 @@ class MembershipTest {
     @Test
     void aMessageCanCarryOnlyScaleCubesOwnClasses() {
         byte[] message = """
-                {"headers": {"sender": "n1"}, "data": {"@class": "java.util.HashMap"}}""".getBytes(StandardCharsets.UTF_8);
+            {"headers": {"sender": "n1"}, "data": {"@class": "java.util.HashMap"}}\
+            """.getBytes(StandardCharsets.UTF_8);
         assertThrows(InvalidTypeIdException.class, () -> JsonCodec.decode(message));
     }
 }

@@ -192,7 +192,9 @@ final class TestBroker implements AutoCloseable {
     }
 
     private Reply send(String method, String path, String json) {
-        return send(request(path).header("Content-Type", "application/json").method(method, BodyPublishers.ofString(json)))
+        return send(request(path)
+                        .header("Content-Type", "application/json")
+                        .method(method, BodyPublishers.ofString(json)))
                 .join();
     }
 

@@ -36,9 +36,9 @@ final class Appender {
 
     AppendReply append(String topic, AppendRequest request, boolean wasForwarded) {
         validate(request);
-        List<NewRecord> records = assignPartitions(request, findOrCreate(topic, request).partitions());
-        Map<Integer, List<NewRecord>> batches =
-                records.stream().collect(Collectors.groupingBy(NewRecord::partition));
+        List<NewRecord> records =
+                assignPartitions(request, findOrCreate(topic, request).partitions());
+        Map<Integer, List<NewRecord>> batches = records.stream().collect(Collectors.groupingBy(NewRecord::partition));
 
         var outcomes = new TreeMap<Integer, Future<Long>>();
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
@@ -136,8 +136,8 @@ final class Appender {
         for (NewRecord record : request.records()) {
             Integer partition = record.partition();
             if (partition != null && (partition < 0 || partition >= partitions)) {
-                throw Problem.notFound(
-                        "Topic " + topic + " has no partition " + partition + ". Its last is " + (partitions - 1) + ".");
+                throw Problem.notFound("Topic " + topic + " has no partition " + partition + ". Its last is "
+                        + (partitions - 1) + ".");
             }
         }
     }
@@ -159,7 +159,8 @@ final class Appender {
             if (record == null || record.value() == null) {
                 throw Problem.badRequest("'records[" + i + "].value' is missing.");
             }
-            int bytes = Limits.utf8Length(record.value()) + (record.key() == null ? 0 : Limits.utf8Length(record.key()));
+            int bytes =
+                    Limits.utf8Length(record.value()) + (record.key() == null ? 0 : Limits.utf8Length(record.key()));
             if (bytes > Limits.MAX_RECORD_BYTES) {
                 throw Problem.tooLarge(
                         "'records[" + i + "]' has " + bytes + " bytes. The limit is " + Limits.MAX_RECORD_BYTES + ".");

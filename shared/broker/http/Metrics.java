@@ -29,10 +29,16 @@ final class Metrics {
             .register(registry);
 
     Metrics(BrokerCore core, Membership membership, Guards guards) {
-        gauge("broker.members", "Live brokers, including this one", () -> membership.peers().size());
+        gauge(
+                "broker.members",
+                "Live brokers, including this one",
+                () -> membership.peers().size());
         gauge("broker.replicas", "Partitions that this broker has a replica of", () -> replicas(core.status()));
         gauge("broker.leaders", "Partitions that this broker leads", () -> leaders(core.status()));
-        gauge("broker.stored.bytes", "The size of this broker's records", () -> core.status().self().storedBytes());
+        gauge(
+                "broker.stored.bytes",
+                "The size of this broker's records",
+                () -> core.status().self().storedBytes());
         gauge("broker.requests.in.flight", "Requests that are being served", guards::requestsInFlight);
         FunctionCounter.builder("broker.gossip.sent.bytes", membership, Membership::sentBytes)
                 .description("UDP payload that the membership protocol has sent")

@@ -179,7 +179,8 @@ final class Routes {
     private static void checkReadParameters(Context context) {
         context.queryParamMap().forEach((parameter, values) -> {
             if (!READ_PARAMETERS.contains(parameter)) {
-                throw Problem.badRequest("'" + parameter + "' is not a parameter. Choose from " + READ_PARAMETERS + ".");
+                throw Problem.badRequest(
+                        "'" + parameter + "' is not a parameter. Choose from " + READ_PARAMETERS + ".");
             }
             if (values.size() != 1) {
                 throw Problem.badRequest("'" + parameter + "' must have one integer as its value.");

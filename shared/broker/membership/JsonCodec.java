@@ -21,7 +21,8 @@ final class JsonCodec implements MetadataCodec {
             + "(PingData|SyncData|MembershipRecord|GossipRequest|GetMetadataRequest|GetMetadataResponse)");
 
     private static final JsonMapper MESSAGES = JsonMapper.builder()
-            .changeDefaultVisibility(visibility -> visibility.with(Visibility.NONE).withFieldVisibility(Visibility.ANY))
+            .changeDefaultVisibility(
+                    visibility -> visibility.with(Visibility.NONE).withFieldVisibility(Visibility.ANY))
             .polymorphicTypeValidator(BasicPolymorphicTypeValidator.builder()
                     .allowIfSubType(PAYLOADS)
                     .build())
