@@ -42,7 +42,8 @@ class ForwardingTest {
 
             // The leader's refusal reaches the client unchanged, whichever broker the client asked.
             String reused = """
-                    {"producer": "p", "sequence": 2, "records": [{"partition": 0, "value": "other"}]}""";
+                {"producer": "p", "sequence": 2, "records": [{"partition": 0, "value": "other"}]}\
+                """;
             for (TestBroker broker : brokers) {
                 retry(broker, () -> broker.post("/topics/t/records", reused)).assertRefused(409, "conflict", "t/0");
             }
