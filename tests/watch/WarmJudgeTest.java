@@ -140,7 +140,7 @@ class WarmJudgeTest {
 
     @Test
     void nodeThatFillsTheMemoryFails() throws InterruptedException {
-        String leak = "var all = new java.util.ArrayList<long[]>(); while (all.add(new long[1 << 24])) {}";
+        String leak = "var all = new java.util.ArrayList<long[]>(); while (all.add(new long[1 << 30])) {}";
 
         Judgement judgement = judgeToTheEnd(EchoNodes.doing(leak));
 

@@ -55,7 +55,7 @@ class WatchTest {
             terminal.await("Exercise 1: Echo", "Your task", "Failed the official run: mismatch", "q quit", " 0/");
 
             Files.writeString(file, EchoNodes.BROKEN);
-            terminal.await("cannot find symbol", "✗ compile");
+            terminal.await("method eco()", "✗ compile");
 
             Files.writeString(file, EchoNodes.WRONG);
             terminal.await("but received", "\"wrong\"", "Why: ");

@@ -19,8 +19,10 @@ import org.jline.utils.AttributedStyle;
 final class Layout {
     private static final int HEADER_ROWS = 2;
     private static final int PROGRESS_BAR_COLUMNS = 20;
-    private static final String RULE = "─";
     private static final String GAP = "  ";
+
+    /** JLine would send the thin line in the VT100 character set, which some terminals show as letters. */
+    private static final String RULE = "━";
 
     private static final AttributedStyle SUCCESS = BOLD.foreground(GREEN);
     private static final AttributedStyle FAILURE = BOLD.foreground(RED);

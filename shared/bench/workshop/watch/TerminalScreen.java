@@ -49,8 +49,6 @@ final class TerminalScreen implements Screen {
         if (System.console() == null || !System.console().isTerminal()) {
             return Optional.empty();
         }
-        // Draw lines as UTF-8. Some terminals, such as PuTTY, show the VT100 character set as letters.
-        System.setProperty(TerminalBuilder.PROP_DISABLE_ALTERNATE_CHARSET, "true");
         try {
             Terminal terminal = TerminalBuilder.builder()
                     .system(true)
