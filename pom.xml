@@ -82,11 +82,6 @@
             <artifactId>slf4j-simple</artifactId>
             <version>2.0.18</version>
         </dependency>
-        <dependency>
-            <groupId>org.jetbrains.kotlin</groupId>
-            <artifactId>kotlin-stdlib</artifactId>
-            <version>2.2.20</version>
-        </dependency>
 
         <!-- The broker's replication -->
         <dependency>

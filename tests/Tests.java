@@ -17,8 +17,6 @@
 //DEPS io.javalin:javalin:7.3.0
 //DEPS io.micrometer:micrometer-registry-prometheus:1.18.0
 //DEPS org.slf4j:slf4j-simple:2.0.18
-// Javalin needs a newer Kotlin library than the one that Lets-Plot brings:
-//DEPS org.jetbrains.kotlin:kotlin-stdlib:2.2.20
 //DEPS org.asciidoctor:asciidoctorj:3.0.1
 //DEPS org.jsoup:jsoup:1.24.1
 //DEPS org.jetbrains.lets-plot:lets-plot-kotlin-jvm:4.5.0

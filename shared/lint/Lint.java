@@ -13,7 +13,6 @@
 //DEPS io.projectreactor:reactor-core:3.7.8
 //DEPS io.javalin:javalin:7.3.0
 //DEPS io.micrometer:micrometer-registry-prometheus:1.18.0
-//DEPS org.jetbrains.kotlin:kotlin-stdlib:2.2.20
 //DEPS org.asciidoctor:asciidoctorj:3.0.1
 //DEPS org.jetbrains.lets-plot:lets-plot-kotlin-jvm:4.5.0
 //DEPS org.jline:jline-terminal:4.6.0
