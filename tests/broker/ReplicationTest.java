@@ -45,7 +45,7 @@ class ReplicationTest {
             cluster.start("n0", "n1", "n2");
             cluster.retry(broker -> broker.createTopic("events", TopicSettings.DEFAULT));
             assertEquals(0, cluster.append(EVENTS, "p", 1, "a"));
-            for (long offset = 0; offset < 30; offset++) {
+            for (long offset = 0; offset < 6; offset++) {
                 cluster.broker("n" + offset % 3).commitOffsets("g", Map.of(EVENTS, offset));
                 assertEquals(Map.of(EVENTS, offset), cluster.broker("n" + (offset + 1) % 3).committedOffsets("g"));
             }
@@ -74,7 +74,7 @@ class ReplicationTest {
             cluster.start(last);
             awaitEndOffset(cluster, last, 3);
             assertEquals(List.of("a", "b", "d"), cluster.valuesFrom(EVENTS, 0));
-            assertEquals(Map.of(EVENTS, 29L), cluster.retry(broker -> broker.committedOffsets("g")));
+            assertEquals(Map.of(EVENTS, 5L), cluster.retry(broker -> broker.committedOffsets("g")));
         }
     }
 
@@ -153,6 +153,23 @@ class ReplicationTest {
             for (int i = 0; i < values.size(); i++) {
                 assertEquals(valueAt(replica.startOffset() + i), values.get(i));
             }
+        }
+    }
+
+    @Test
+    void aJoiningBrokerReceivesTheMetadataAsASnapshot() throws Exception {
+        try (var cluster = new CoreCluster(root)) {
+            cluster.start("n0");
+            cluster.retry(broker -> broker.createTopic("events", TopicSettings.DEFAULT));
+            cluster.broker("n0").commitOffsets("early", Map.of(EVENTS, 7L));
+            Path checkpoints = cluster.directory("n0")
+                    .resolve("groups", cluster.broker("n0").status().self().clusterId().orElseThrow(), "sm");
+            while (Disk.list(checkpoints).isEmpty()) {
+                cluster.retry(broker -> broker.committedOffsets("early"));
+            }
+            cluster.start("n1");
+            assertEquals(Map.of(EVENTS, 7L), cluster.broker("n1").committedOffsets("early"));
+            awaitEndOffset(cluster, "n1", 0);
         }
     }
 

@@ -58,6 +58,7 @@ final class BackgroundLoop {
         while (!isStopped) {
             boolean isDone = false;
             try {
+                reconciler.reopenMetadataGroupIfClosed();
                 if (!bootstrap.isRegistered()) {
                     bootstrap.attempt();
                 }

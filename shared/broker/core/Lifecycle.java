@@ -77,8 +77,8 @@ final class Lifecycle implements CheckpointedStateMachine.Listener {
         return bootstrap.isRegistered();
     }
 
-    long freeDiskBytes() {
-        return directory.root().toFile().getUsableSpace();
+    boolean isDiskFull() {
+        return Disk.isFull(directory.root());
     }
 
     @Override

@@ -97,7 +97,10 @@ public final class RaftBroker implements BrokerCore {
 
     /** Places one topic at a time, because concurrent plans would all choose the same brokers. */
     private Outcome placeAndCreate(String name, TopicSettings settings) throws BrokerException {
-        placing.lock();
+        boolean isLocked = Deadline.after(Cluster.REQUEST_TIMEOUT).tryLock(placing);
+        if (!isLocked) {
+            throw new BrokerException(Kind.UNAVAILABLE, "This broker is busy creating other topics. Retry.");
+        }
         try {
             var placement = new Placement(cluster.metadata().state(), cluster.liveLoad());
             return cluster.submit(new Command.CreateTopic(name, settings, placement.placeTopic(settings)));
@@ -122,7 +125,7 @@ public final class RaftBroker implements BrokerCore {
         var append = new Append(sequence, Batch.of(records));
         require(!records.isEmpty(), "An append needs at least one record.");
         requireRange("size of an append", append.encodedSize(), 1, CoreLimits.MAX_APPEND_BYTES);
-        if (lifecycle.freeDiskBytes() < CoreLimits.MIN_FREE_DISK_BYTES) {
+        if (lifecycle.isDiskFull()) {
             throw new BrokerException(
                     Kind.DISK_FULL,
                     "The disk of broker " + cluster.self().nodeId() + " is full. Free some space there, and retry.");

@@ -34,6 +34,13 @@ final class Reconciler {
         this.self = cluster.self();
     }
 
+    /** Ratis closes a new member that starts an election before its log says that it is a member. */
+    void reopenMetadataGroupIfClosed() throws IOException {
+        if (cluster.metadataGroup().filter(group -> !group.isOpen()).isPresent()) {
+            raft.open(cluster.groupId(ClusterMetadata.METADATA), List.of());
+        }
+    }
+
     /** Makes one pass, and returns true if nothing is left to do. */
     boolean reconcile() throws IOException, BrokerException {
         boolean isDone = lead(ClusterMetadata.METADATA);
@@ -86,53 +93,55 @@ final class Reconciler {
             return false; // Elected, but still applying the entries of earlier terms.
         }
         Assignment assignment = cluster.metadata().assignment(partition);
-        if (assignment.moving() && !move(partition, group)) {
-            return false;
-        }
-        if (partition.equals(ClusterMetadata.METADATA)) {
-            return true;
-        }
-        Peer preferred = assignment.replicas().getFirst();
-        if (!preferred.equals(self) && group.isCaughtUp(preferred)) {
-            boolean isTransferred = cluster.appender(partition).transferLeadership(group, preferred);
+        if (!assignment.moving() && !partition.equals(ClusterMetadata.METADATA)) {
+            boolean isTransferred = handOver(partition, group, assignment.replicas().subList(0, 1));
             if (isTransferred) {
                 return true;
             }
         }
         if (assignment.leaderTerm() < term) {
             cluster.submit(new Command.ReportLeader(partition, self.nodeId(), term));
+            LOG.info("Leading {} in term {}", partition, term);
         }
-        return true;
+        if (assignment.moving()) {
+            move(partition, group);
+        }
+        return !assignment.moving();
+    }
+
+    /** Gives the leadership to the first other candidate that is up to date, and returns whether that worked. */
+    private boolean handOver(PartitionId partition, Group group, List<Peer> candidates) {
+        Optional<Peer> successor = candidates.stream().filter(group::isCaughtUp).findFirst();
+        return successor.isPresent() && cluster.appender(partition).transferLeadership(group, successor.get());
     }
 
     /** Takes one step of a move: add a replica, or else hand over the leadership, or else remove the old replicas. */
-    private boolean move(PartitionId partition, Group group) throws BrokerException {
+    private void move(PartitionId partition, Group group) throws BrokerException {
         // Read the members first. If another leader changes them while we pause here, our change is refused.
         List<Peer> members = group.members();
-        Assignment assignment = cluster.freshMetadata().assignment(partition);
-        List<Peer> target = assignment.replicas();
         Set<String> live = cluster.liveLoad().keySet();
+        List<Peer> awaited = missing(cluster.metadata().assignment(partition), members);
+        if (!awaited.isEmpty() && awaited.stream().map(Peer::nodeId).noneMatch(live::contains)) {
+            return; // The new replicas are down. Wait for them, or for the controller to choose others.
+        }
 
-        List<Peer> missing = target.stream().filter(peer -> !members.contains(peer)).toList();
+        Assignment assignment = cluster.freshMetadata().assignment(partition);
+        List<Peer> missing = missing(assignment, members);
         if (!missing.isEmpty()) {
-            Peer next = missing.stream().filter(peer -> live.contains(peer.nodeId())).findFirst()
-                    .orElse(missing.getFirst());
             var grown = new ArrayList<>(members);
-            grown.add(next);
+            missing.stream().filter(peer -> live.contains(peer.nodeId())).findFirst().ifPresent(grown::add);
             group.changeMembers(members, grown);
-            return false;
-        }
-        if (!target.contains(self)) {
-            Optional<Peer> successor = target.stream().filter(group::isCaughtUp).findFirst();
-            if (successor.isPresent()) {
-                cluster.appender(partition).transferLeadership(group, successor.get());
+        } else if (!assignment.replicas().contains(self)) {
+            handOver(partition, group, assignment.replicas());
+        } else {
+            boolean isCommitted = group.changeMembers(members, assignment.replicas());
+            if (isCommitted) {
+                cluster.submit(new Command.Settle(partition, assignment.version()));
             }
-            return false;
         }
-        boolean isCommitted = group.changeMembers(members, target);
-        if (isCommitted) {
-            cluster.submit(new Command.Settle(partition, assignment.version()));
-        }
-        return isCommitted;
+    }
+
+    private static List<Peer> missing(Assignment assignment, List<Peer> members) {
+        return assignment.replicas().stream().filter(peer -> !members.contains(peer)).toList();
     }
 }

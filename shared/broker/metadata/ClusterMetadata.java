@@ -146,8 +146,9 @@ public final class ClusterMetadata {
         return Optional.ofNullable(topics.get(name));
     }
 
+    /** Returns a partition's assignment, which has no replicas if the partition is unknown. */
     public synchronized Assignment assignment(PartitionId partition) {
-        return assignments.get(partition);
+        return assignments.getOrDefault(partition, Assignment.of(List.of()));
     }
 
     /** Returns the assignments of all topics' partitions, without that of the metadata group. */

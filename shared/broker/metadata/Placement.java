@@ -8,7 +8,6 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -84,9 +83,9 @@ public final class Placement {
             return replicas;
         }
         Peer busiest = Collections.max(replicas, byLoad());
-        Optional<Peer> idlest = spares.stream().findFirst();
-        if (idlest.isPresent() && replicas(busiest) - replicas(idlest.get()) >= IMBALANCE) {
-            replicas.set(replicas.indexOf(busiest), idlest.get());
+        boolean isRepaired = !replicas.equals(assignment.replicas());
+        if (!isRepaired && !spares.isEmpty() && replicas(busiest) - replicas(spares.getFirst()) >= IMBALANCE) {
+            replicas.set(replicas.indexOf(busiest), spares.getFirst());
         }
         Peer candidate = Collections.min(replicas, Comparator.comparing(this::leaderships));
         if (leaderships(replicas.getFirst()) - leaderships(candidate) >= IMBALANCE) {

@@ -134,9 +134,12 @@ public abstract class CheckpointedStateMachine<S> extends BaseStateMachine {
         return purgedUpTo;
     }
 
-    /** Ratis is about to replace our directory with the leader's snapshot. Finish writing to it first. */
+    /** Called for each chunk of the leader's snapshot, which will replace our directory. Finish writing to it first. */
     @Override
     public void pause() {
+        if (Disk.isFull(directory)) {
+            listener.failed(Disk.noSpaceLeft()); // Ratis would retry forever, and tell nobody.
+        }
         Deadline.after(Duration.ofMinutes(1)).poll(group::hasAppliedAllCommitted);
         synchronized (this) {
             lifeCycleState = LifeCycle.State.PAUSED;
@@ -154,6 +157,7 @@ public abstract class CheckpointedStateMachine<S> extends BaseStateMachine {
                     Disk.force(file);
                 }
             }
+            Disk.deleteRecursively(directory.resolveSibling("tmp")); // transfers that broke off
             Disk.force(directory);
             Disk.force(directory.getParent());
             load();

@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executors;
 import java.util.function.Function;
 import org.apache.ratis.client.RaftClientRpc;
 import org.apache.ratis.conf.Parameters;
@@ -151,10 +152,13 @@ public final class RaftNode implements Closeable {
 
     @Override
     public void close() throws IOException {
-        try (server; client) {
-            // Ratis would close them in the background, after we have unlocked the data directory.
+        // Ratis would close the groups after we have unlocked the data directory. Each takes up to a second.
+        try (server; client; var threads = Executors.newCachedThreadPool()) {
             for (UUID id : groupIds()) {
-                closeGroup(id);
+                threads.submit(() -> {
+                    closeGroup(id);
+                    return id;
+                });
             }
         }
     }

@@ -33,7 +33,7 @@ final class RatisSettings {
         Rpc.setTimeoutMin(properties, time(timeout));
         Rpc.setTimeoutMax(properties, time(timeout.multipliedBy(2)));
         Rpc.setFirstElectionTimeoutMin(properties, time(timeout.dividedBy(8)));
-        Rpc.setFirstElectionTimeoutMax(properties, time(timeout.dividedBy(2)));
+        Rpc.setFirstElectionTimeoutMax(properties, time(timeout));
         RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(properties, time(timeout.multipliedBy(2)));
         // Ratis would shut down after a pause of a minute, such as a laptop's sleep.
         RaftServerConfigKeys.setCloseThreshold(properties, time(Duration.ofDays(365)));
@@ -45,8 +45,10 @@ final class RatisSettings {
         // Writes. Send entries at once, and do not spend a second fsync on recording each new commit index.
         Log.Appender.setWaitTimeMin(properties, TimeDuration.ZERO);
         Log.setLogMetadataEnabled(properties, false);
-        RaftServerConfigKeys.Read.setOption(properties, RaftServerConfigKeys.Read.Option.LINEARIZABLE);
         Log.Appender.setRetryPolicy(properties, "10ms,5, 500ms,1000000000");
+
+        // Only Group.requestCommitIndex reads through Ratis.
+        RaftServerConfigKeys.Read.setOption(properties, RaftServerConfigKeys.Read.Option.LINEARIZABLE);
 
         // Memory. Every group has its own buffers and its own cache of log entries.
         Log.Appender.setBufferByteLimit(properties, SizeInBytes.valueOf(MAX_ENTRY_BYTES));

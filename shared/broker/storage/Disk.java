@@ -1,5 +1,6 @@
 package broker.storage;
 
+import broker.api.CoreLimits;
 import broker.api.FatalException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -17,7 +18,18 @@ import org.apache.ratis.util.FileUtils;
 public final class Disk {
     private static final boolean CAN_FORCE_DIRECTORIES = !System.getProperty("os.name").startsWith("Windows");
 
+    private static final String NO_SPACE = "No space left";
+
     private Disk() {}
+
+    /** Returns whether the disk is too full for more records. The rest is kept for elections and metadata. */
+    public static boolean isFull(Path directory) {
+        return directory.toFile().getUsableSpace() < CoreLimits.MIN_FREE_DISK_BYTES;
+    }
+
+    public static IOException noSpaceLeft() {
+        return new IOException(NO_SPACE);
+    }
 
     /** Writes a file so that a crash leaves either all of the new content or none of it. */
     static void writeAtomically(Path file, byte[] content) throws IOException {
@@ -76,7 +88,7 @@ public final class Disk {
             if (cause instanceof FatalException explained) {
                 return explained;
             }
-            if (String.valueOf(cause.getMessage()).contains("No space left")) {
+            if (String.valueOf(cause.getMessage()).contains(NO_SPACE)) {
                 return new FatalException(
                         "The disk that holds " + directory + " is full. Nothing acknowledged is lost."
                                 + " Free some space and start the broker again.",
