@@ -54,9 +54,8 @@ public final class Distribution implements Closeable {
     public Path build(Consumer<String> progress) throws IOException, InterruptedException, SourceProblem {
         Path archive = work.resolve(NAME + ".zip");
         try (var zip = new Zip(archive, NAME)) {
-            addTrackedFiles(zip);
+            addCourse(zip);
             addJudge(zip);
-            addCatalog(zip);
             zip.add("README.txt", READ_ME);
             progress.accept("Building the book. This is the slow step.");
             addBook(zip);
@@ -64,10 +63,13 @@ public final class Distribution implements Closeable {
         return archive;
     }
 
-    private void addTrackedFiles(Zip zip) throws IOException, InterruptedException {
+    private void addCourse(Zip zip) throws IOException, InterruptedException {
+        OfflineCatalog catalog = OfflineCatalog.of(root);
+        zip.add(OfflineCatalog.FILE, catalog.text());
+        zip.add("lib/omitted", lines(catalog.omitted()));
         for (TrackedFile file : TrackedFile.in(root)) {
-            if (file.name().equals(OfflineCatalog.FILE)) {
-                continue; // The archive gets a shorter catalog.
+            if (file.name().equals(OfflineCatalog.FILE) || catalog.omittedScripts().contains(file.name())) {
+                continue;
             }
             byte[] content = Files.readAllBytes(root.resolve(file.name()));
             if (file.executable()) {
@@ -89,12 +91,6 @@ public final class Distribution implements Closeable {
         var arguments = new ArrayList<>(NodeJar.runtimeOptions(script));
         arguments.addAll(script.directives("MAIN"));
         zip.add("lib/judge.args", lines(arguments));
-    }
-
-    private void addCatalog(Zip zip) throws IOException {
-        OfflineCatalog catalog = OfflineCatalog.of(root);
-        zip.add(OfflineCatalog.FILE, catalog.text());
-        zip.add("lib/omitted", lines(catalog.omitted()));
     }
 
     private static String lines(List<String> lines) {

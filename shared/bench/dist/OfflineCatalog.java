@@ -6,8 +6,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import node.Json;
 import tools.jackson.databind.JsonNode;
@@ -18,23 +20,30 @@ import tools.jackson.databind.JsonNode;
  *
  * @param text the catalog file
  * @param omitted the aliases that were left out, so that the launcher can say so
+ * @param omittedScripts the scripts that cannot run offline
  */
-record OfflineCatalog(String text, List<String> omitted) {
+record OfflineCatalog(String text, List<String> omitted, Set<String> omittedScripts) {
     static final String FILE = "jbang-catalog.json";
     static final String JUDGE_SCRIPT = "shared/bench/Bench.java";
+
+    /** Verbs of the judge that start one of the omitted scripts. */
+    private static final Set<String> NEED_A_CLONE = Set.of("dist", "cluster", "durability");
 
     static OfflineCatalog of(Path root) throws IOException {
         String complete = Files.readString(root.resolve(FILE));
         var omitted = new ArrayList<String>();
+        var omittedScripts = new HashSet<String>();
         for (Map.Entry<String, JsonNode> alias :
                 Json.MAPPER.readTree(complete).get("aliases").properties()) {
             String script = alias.getValue().get("script-ref").asString();
-            boolean worksOffline = script.equals(JUDGE_SCRIPT) || isPlainNode(root.resolve(script));
-            if (!worksOffline || alias.getKey().equals("dist")) {
+            if (!script.equals(JUDGE_SCRIPT) && !isPlainNode(root.resolve(script))) {
+                omittedScripts.add(script);
+            }
+            if (omittedScripts.contains(script) || NEED_A_CLONE.contains(alias.getKey())) {
                 omitted.add(alias.getKey());
             }
         }
-        return new OfflineCatalog(without(omitted, complete), omitted);
+        return new OfflineCatalog(without(omitted, complete), omitted, omittedScripts);
     }
 
     /** Whether the script is a node that the judge can compile with the kernel and Jackson alone. */
