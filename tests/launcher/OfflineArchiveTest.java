@@ -167,7 +167,7 @@ class OfflineArchiveTest {
     void aLearnerSolvesTheFirstExercise() throws Exception {
         assertTrue(succeeds("task", "1").contains("echo"));
         assertFalse(succeeds("hint", "1").isBlank());
-        Path exercise = course.resolve("workshop/Stage1.java");
+        Path exercise = course.resolve("workshop/src/Stage1.java");
         Files.writeString(exercise, succeeds("solution", "1"));
         assertEchoes(exercise);
 

@@ -8,8 +8,10 @@ import bench.support.ExitCodes;
 import bench.support.UserError;
 import java.io.Closeable;
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -43,15 +45,24 @@ public final class Distribution implements Closeable {
 
     private final Path root;
     private final Path work;
+    private final FileChannel lockFile;
 
-    /** Prepares a work folder below {@code build} in the clone at {@code root}. {@link #close} deletes it. */
+    /** Prepares to build from the clone at {@code root}, in {@code build/dist}. {@link #close} deletes that folder. */
     public Distribution(Path root) throws IOException {
         this.root = root;
-        this.work = Files.createTempDirectory(root.resolve("build"), "dist-");
+        this.work = root.resolve("build/dist");
+        Path locks = Files.createDirectories(root.resolve("build/locks"));
+        this.lockFile = FileChannel.open(locks.resolve("dist"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
     }
 
     /** Returns the archive, a file in the work folder. */
     public Path build(Consumer<String> progress) throws IOException, InterruptedException, SourceProblem {
+        if (lockFile.tryLock() == null) {
+            progress.accept("Waiting for another dist in this clone.");
+            lockFile.lock();
+        }
+        deleteWork(); // An interrupted run may have left it.
+        Files.createDirectories(work);
         Path archive = work.resolve(NAME + ".zip");
         try (var zip = new Zip(archive, NAME)) {
             addCourse(zip);
@@ -68,7 +79,8 @@ public final class Distribution implements Closeable {
         zip.add(OfflineCatalog.FILE, catalog.text());
         zip.add("lib/omitted", lines(catalog.omitted()));
         for (TrackedFile file : TrackedFile.in(root)) {
-            if (file.name().equals(OfflineCatalog.FILE) || catalog.omittedScripts().contains(file.name())) {
+            if (file.name().equals(OfflineCatalog.FILE)
+                    || catalog.omittedScripts().contains(file.name())) {
                 continue;
             }
             byte[] content = Files.readAllBytes(root.resolve(file.name()));
@@ -117,6 +129,15 @@ public final class Distribution implements Closeable {
 
     @Override
     public void close() throws IOException {
+        try (lockFile) {
+            deleteWork();
+        }
+    }
+
+    private void deleteWork() throws IOException {
+        if (Files.notExists(work)) {
+            return;
+        }
         try (Stream<Path> files = Files.walk(work)) {
             for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
                 Files.delete(file);

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  * @param executable whether git records it as executable, which the file system cannot tell on Windows
  */
 record TrackedFile(String name, boolean executable) {
-    /** The files in the top folder, and the course's own folders. A learner's folder stays out even if it is tracked. */
+    /** The top folder's files, and the course's own folders. A learner's folder stays out even if it is tracked. */
     private static final Pattern OF_THE_COURSE =
             Pattern.compile("[^./][^/]*|(\\.jbang|challenges|config|docs|shared|tests)/.*");
 

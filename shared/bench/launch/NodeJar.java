@@ -18,8 +18,8 @@ import java.util.stream.Stream;
 
 /**
  * Does JBang's job for one node: compiles the file into a jar, and returns the command that starts it. The kernel and
- * Jackson come from the judge's own class path, so nothing is downloaded. Unlike {@link Executable}, this never runs the
- * node's code.
+ * Jackson come from the judge's own class path, so nothing is downloaded. Unlike {@link Executable}, this never runs
+ * the node's code.
  */
 public final class NodeJar {
     private NodeJar() {}
