@@ -69,7 +69,7 @@ final class BenchWatchCommand implements Callable<Integer> {
         Path scratch = Files.createTempDirectory("bench-watch-");
         try {
             Grid table = measure(exercises, scratch);
-            spec.commandLine().getOut().print(table.toText());
+            table.toText().lines().forEach(spec.commandLine().getOut()::println);
             adocOut.write(to -> to.write(Stamp.of(spec).above(table.toAsciiDoc()).getBytes(UTF_8)));
         } finally {
             try (Stream<Path> files = Files.walk(scratch)) {
