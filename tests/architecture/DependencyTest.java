@@ -271,8 +271,7 @@ class DependencyTest {
         var others = new TreeMap<String, List<String>>();
         for (var type : OURS) {
             if (List.of("bench.cli", "bench.report", "bench.launch", "bench.workshop.watch", "format")
-                    .contains(type.getPackageName()))
-                continue;
+                    .contains(type.getPackageName())) continue;
             for (var dependency : type.getDirectDependenciesFromSelf()) {
                 var target = dependency.getTargetClass().getBaseComponentType();
                 if (target.isPrimitive() || !NOT_OURS.test(target)) continue;

@@ -27,7 +27,9 @@ class ScoreboardTest {
     void existsExactlyForTheExercisesThatMakeTheOfficialRun() {
         for (Exercise exercise : CATALOG.exercises()) {
             assertEquals(
-                    exercise.options().isEmpty(), Scoreboard.of(exercise, COURSE).isPresent(), exercise.id());
+                    exercise.options().isEmpty(),
+                    Scoreboard.of(exercise, COURSE).isPresent(),
+                    exercise.id());
         }
     }
 

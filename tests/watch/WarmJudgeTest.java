@@ -116,8 +116,7 @@ class WarmJudgeTest {
 
     @Test
     void endlessLoopFailsAndLeavesNoCoreSpinning() throws InterruptedException {
-        BlockingQueue<JudgeEvent> events =
-                submit(EchoNodes.submission(EchoNodes.doing("while (request != null) {}")));
+        BlockingQueue<JudgeEvent> events = submit(EchoNodes.submission(EchoNodes.doing("while (request != null) {}")));
         awaitOfficialRun(events);
         ProcessHandle worker = worker();
 

@@ -101,11 +101,14 @@ class WatchTest {
             watch.type("y\nsolution\nyes\nnonsense\n1-bug\n");
             String beforeExplain = watch.await(
                     "The reference solution", "There is no command \"nonsense\"", "It may give the bug away");
-            assertFalse(beforeExplain.substring(beforeExplain.indexOf("Exercise 1-bug")).contains("Why: "));
+            assertFalse(beforeExplain
+                    .substring(beforeExplain.indexOf("Exercise 1-bug"))
+                    .contains("Why: "));
 
             watch.type("explain\nquit\n");
 
-            assertFalse(watch.await("Stage1Bug.java  ✗", "Your progress is saved").contains("\033"));
+            assertFalse(
+                    watch.await("Stage1Bug.java  ✗", "Your progress is saved").contains("\033"));
             assertEquals(0, watch.exitCode());
         }
         assertTrue(Files.readString(workspace.file(exercise(workspace, "3b"))).contains("// my own code"));

@@ -70,7 +70,8 @@ final class BenchWatchCommand implements Callable<Integer> {
         try {
             Grid table = measure(exercises, scratch);
             table.toText().lines().forEach(spec.commandLine().getOut()::println);
-            adocOut.write(to -> to.write(Stamp.of(spec).above(table.toAsciiDoc()).getBytes(UTF_8)));
+            adocOut.write(
+                    to -> to.write(Stamp.of(spec).above(table.toAsciiDoc()).getBytes(UTF_8)));
         } finally {
             try (Stream<Path> files = Files.walk(scratch)) {
                 files.sorted(Comparator.reverseOrder()).map(Path::toFile).forEach(File::delete);

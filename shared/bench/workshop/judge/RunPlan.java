@@ -72,7 +72,8 @@ record RunPlan(List<String> options, Trial trial) {
             parts.add("with partitions");
         }
         if (!run.faults().isEmpty()) {
-            List<String> faults = run.faults().stream().map(Fault::word).sorted().toList();
+            List<String> faults =
+                    run.faults().stream().map(Fault::word).sorted().toList();
             parts.add("with faults (" + String.join(", ", faults) + ")");
         }
         return String.join(", ", parts);

@@ -212,7 +212,8 @@ public final class WarmJudge implements AutoCloseable {
                 }
                 switch (reply) {
                     case WorkerProtocol.Report(JudgeEvent event) -> running.report(event);
-                    case WorkerProtocol.Idle idle when idle.isReusable() -> {
+                    case WorkerProtocol.Idle idle
+                    when idle.isReusable() -> {
                         running.finish("The run was cancelled.");
                         running = null;
                         startWaitingJob();

@@ -40,7 +40,8 @@ final class WorkerProcess {
     }
 
     private static List<String> command() {
-        long maxHeapBytes = Math.min(DEFAULT_MAX_HEAP_BYTES, Runtime.getRuntime().maxMemory());
+        long maxHeapBytes =
+                Math.min(DEFAULT_MAX_HEAP_BYTES, Runtime.getRuntime().maxMemory());
         return JvmCommand.likeThisOne(JudgeWorker.class, List.of("-Xmx" + (maxHeapBytes >> 20) + "m"));
     }
 

@@ -27,8 +27,9 @@ record Checklist(List<Step> begun, State state, int runsDone, int runs) {
     }
 
     Checklist after(JudgeEvent.Progressed progress) {
-        List<Step> steps =
-                Stream.concat(begun.stream(), Stream.of(progress.step())).distinct().toList();
+        List<Step> steps = Stream.concat(begun.stream(), Stream.of(progress.step()))
+                .distinct()
+                .toList();
         return new Checklist(steps, state, progress.runsDone(), progress.runs());
     }
 

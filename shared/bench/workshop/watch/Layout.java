@@ -121,7 +121,10 @@ final class Layout {
         return switch (checklist.state()) {
             case RUNNING -> new AttributedString("» " + label + count, ATTENTION);
             case PASSED ->
-                new AttributedStringBuilder().styled(SUCCESS, "✓ ").append(label).toAttributedString();
+                new AttributedStringBuilder()
+                        .styled(SUCCESS, "✓ ")
+                        .append(label)
+                        .toAttributedString();
             case EXPLAINING, FAILED -> new AttributedString("✗ " + label, FAILURE);
         };
     }

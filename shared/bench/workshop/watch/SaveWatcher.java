@@ -55,7 +55,8 @@ final class SaveWatcher {
         reported.keySet().forEach(watched -> current.put(watched, version(watched)));
         quietPolls = current.equals(latest) ? Math.min(quietPolls + 1, QUIET_POLLS_WITHOUT_CONTENT) : 0;
         latest = current;
-        boolean hasContent = current.get(file).filter(version -> version.size() > 0).isPresent();
+        boolean hasContent =
+                current.get(file).filter(version -> version.size() > 0).isPresent();
         if (current.equals(reported) || quietPolls < (hasContent ? QUIET_POLLS : QUIET_POLLS_WITHOUT_CONTENT)) {
             return false;
         }

@@ -117,7 +117,8 @@ public final class WatchSession {
                 .filter(each -> workspace.status(each) == Status.PASSED)
                 .count();
         String title = "Exercise " + exercise.id() + ": " + exercise.title();
-        screen.showHeader(new Screen.Header(title, workspace.file(exercise).toString(), (int) passed, exercises.size()));
+        screen.showHeader(
+                new Screen.Header(title, workspace.file(exercise).toString(), (int) passed, exercises.size()));
     }
 
     private void judgeIfSaved() {
@@ -221,10 +222,12 @@ public final class WatchSession {
         int known = workspace.progress().of(exercise.id()).hintsShown();
         int shown = known == 0 || wereInView ? workspace.revealHint(exercise) : known;
         var lines = new ArrayList<Line>();
-        attempt.failure().map(Judgement.Failed::anomaly).ifPresent(anomaly -> workspace
-                .catalog()
-                .hintFor(anomaly)
-                .ifPresent(hint -> lines.addAll(Pages.anomalyHint(anomaly, hint))));
+        attempt.failure()
+                .map(Judgement.Failed::anomaly)
+                .ifPresent(anomaly -> workspace
+                        .catalog()
+                        .hintFor(anomaly)
+                        .ifPresent(hint -> lines.addAll(Pages.anomalyHint(anomaly, hint))));
         int newest = 0;
         for (int number = 1; number <= Math.min(shown, exercise.hints().size()); number++) {
             newest = lines.size();
