@@ -50,6 +50,8 @@ class LandingTest {
 
     private String mavenPath = "bin/mvn";
 
+    private String promtoolPath = "bin/promtool";
+
     private record Ran(int code, List<String> lines) {
         void is(int code, String lastLine) {
             assertEquals(List.of(code, lastLine), List.of(this.code, lines.getLast()), lines::toString);
@@ -62,6 +64,7 @@ class LandingTest {
         Files.writeString(folder.resolve("jbang-catalog.json"), STAGES);
         Script.executable(folder.resolve("jbang"), jbang.formatted(counts, test, verdicts, check));
         Script.executable(folder.resolve(mavenPath), maven);
+        Script.executable(folder.resolve(promtoolPath), "");
         var builder = new ProcessBuilder("bash", script.toString()).redirectErrorStream(true);
         builder.environment().put("PATH", folder.resolve("bin") + ":" + TOOLS);
         var process = builder.start();
@@ -169,6 +172,12 @@ class LandingTest {
                 ran.lines.contains(
                         "there is no Chromium, and no apt-get to install it: the browser tests need one on the PATH"),
                 ran.lines::toString);
+    }
+
+    @Test
+    void withoutPromtoolNothingLands() throws Exception {
+        promtoolPath = "not on the path/promtool";
+        runWithChromium("pass pass", 0, "7 passed, 0 failed", 0).is(1, "19 passed, 1 failed, 0 skipped");
     }
 
     private void aptGet(String script) throws IOException {
