@@ -42,7 +42,8 @@ class StepwiseJudgeTest {
                     var found = new TreeMap<String, List<List<Integer>>>();
                     poll.offsets().forEach((key, from) -> {
                         var log = logs.getOrDefault(key, List.of());
-                        found.put(key, IntStream.range(from, log.size()).mapToObj(i -> List.of(i, log.get(i))).toList());
+                        var offsets = IntStream.range(from, log.size());
+                        found.put(key, offsets.mapToObj(i -> List.of(i, log.get(i))).toList());
                     });
                     return new PollOk(found);
                 });

@@ -1,4 +1,4 @@
-package bench.workshop.watch;
+package watch;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;

@@ -1,4 +1,4 @@
-package bench.workshop.watch;
+package watch;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;

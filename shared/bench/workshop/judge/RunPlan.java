@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * How one of a stage's runs is judged in each step. The plan depends only on the run's options, so a verdict is the same
- * on every machine.
+ * How one of a stage's runs is judged in each step. The plan depends only on the run's options, so a verdict is the
+ * same on every machine.
  *
  * @param options the options of {@code check} that give this trial
  */

@@ -14,7 +14,7 @@ import tools.jackson.core.JacksonException;
 
 /** A running {@link JudgeWorker}, as its parent sees it. */
 final class WorkerProcess {
-    /** Enough for every stage, and small enough that a leaking node fills it soon and does not make the machine swap. */
+    /** Enough for every stage, and small enough that a leaking node fills it before the machine swaps. */
     private static final long DEFAULT_MAX_HEAP_BYTES = 2L << 30;
 
     private final Process process;
