@@ -43,7 +43,7 @@ final class BrokerCheckTest {
                 "--json=" + json,
                 "--history=" + history);
         assertEquals(ExitCodes.PASS, check.exit(), check::toString);
-        assertTrue(check.out().matches("(?s).*\n7 +pass .*the nemesis sent [1-9][0-9]* kill.*"), check::toString);
+        assertTrue(check.out().matches("(?s).*\n7 +pass .* during [1-9][0-9]* kill.*"), check::toString);
 
         var result = Json.MAPPER.readTree(json).path("runs").path(0);
         assertEquals("pass", result.path("verdict").asString());

@@ -1,6 +1,8 @@
 package bench.broker;
 
+import bench.checker.kafka.KafkaAction;
 import bench.edn.EdnHistory;
+import bench.history.Op;
 import bench.process.Children;
 import bench.run.ExternalRun;
 import bench.run.Judge.Opinion;
@@ -75,15 +77,18 @@ final class BrokerRun {
     private Outcome withFaults(Outcome outcome, Nemesis nemesis) {
         var opinion = outcome.opinion();
         if (nemesis.kills() + nemesis.pauses() > 0) {
-            opinion = opinion.remarking(
-                    "the nemesis sent " + count(nemesis.kills(), "kill") + " and " + count(nemesis.pauses(), "pause"));
+            long appends = outcome.history().ops().stream()
+                    .filter(op -> op.type() == Op.Type.OK && op.action() instanceof KafkaAction.Send)
+                    .count();
+            opinion = opinion.remarking("the brokers acknowledged " + count(appends, "append") + " during "
+                    + count(nemesis.kills(), "kill") + " and " + count(nemesis.pauses(), "pause"));
         } else if (opinion.vacuous() == null) {
             opinion = new Opinion(opinion.findings(), opinion.anomalies(), NO_FAULT, opinion.remarks());
         }
         return new Outcome(seed, outcome.history(), opinion, outcome.stats(), outcome.log());
     }
 
-    private static String count(int number, String noun) {
+    private static String count(long number, String noun) {
         return number + " " + noun + (number == 1 ? "" : "s");
     }
 
