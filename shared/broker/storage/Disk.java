@@ -2,6 +2,7 @@ package broker.storage;
 
 import broker.api.CoreLimits;
 import broker.api.FatalException;
+import java.io.File;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -24,7 +25,8 @@ public final class Disk {
 
     /** Returns whether the disk is too full for more records. The rest is kept for elections and metadata. */
     public static boolean isFull(Path directory) {
-        return directory.toFile().getUsableSpace() < CoreLimits.MIN_FREE_DISK_BYTES;
+        File file = directory.toFile();
+        return file.getUsableSpace() < CoreLimits.MIN_FREE_DISK_BYTES && file.getTotalSpace() > 0;
     }
 
     public static IOException noSpaceLeft() {
@@ -84,17 +86,19 @@ public final class Disk {
     /** Turns any failure of the storage under {@code directory} into one message for the operator. */
     public static FatalException explain(Path directory, Throwable failure) {
         Throwable rootCause = failure;
+        boolean isFull = isFull(directory); // Ratis does not always pass the cause on.
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
             if (cause instanceof FatalException explained) {
                 return explained;
             }
-            if (String.valueOf(cause.getMessage()).contains(NO_SPACE)) {
-                return new FatalException(
-                        "The disk that holds " + directory + " is full. Nothing acknowledged is lost."
-                                + " Free some space and start the broker again.",
-                        failure);
-            }
+            isFull |= String.valueOf(cause.getMessage()).contains(NO_SPACE);
             rootCause = cause;
+        }
+        if (isFull) {
+            return new FatalException(
+                    "The disk that holds " + directory + " is full. Nothing acknowledged is lost."
+                            + " Free some space and start the broker again.",
+                    failure);
         }
         return new FatalException(
                 "Cannot use the data directory " + directory + " (" + rootCause + ")."
