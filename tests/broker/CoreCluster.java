@@ -136,7 +136,8 @@ final class CoreCluster implements AutoCloseable {
         var values = new ArrayList<String>();
         while (true) {
             long next = offset + values.size();
-            List<LogRecord> records = retry(broker -> broker.read(partition, next, 1000, Duration.ZERO)).records();
+            List<LogRecord> records = retry(broker -> broker.read(partition, next, 1000, Duration.ZERO))
+                    .records();
             if (records.isEmpty()) {
                 return values;
             }
@@ -145,7 +146,9 @@ final class CoreCluster implements AutoCloseable {
     }
 
     Optional<BrokerStatus.Partition> statusOf(PartitionId partition, String nodeId) {
-        return broker(nodeId).status().partitions().stream().filter(status -> status.id().equals(partition)).findAny();
+        return broker(nodeId).status().partitions().stream()
+                .filter(status -> status.id().equals(partition))
+                .findAny();
     }
 
     void await(String description, BooleanSupplier condition) {

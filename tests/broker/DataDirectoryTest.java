@@ -123,13 +123,15 @@ class DataDirectoryTest {
 
     @Test
     void aFullDiskIsNamedHoweverRatisWrapsIt() {
-        var failure = new CompletionException(new IOException("Log failed", new IOException("No space left on device")));
+        var failure =
+                new CompletionException(new IOException("Log failed", new IOException("No space left on device")));
         String message = Disk.explain(root, failure).getMessage();
         assertTrue(message.startsWith("The disk that holds " + root + " is full."), message);
     }
 
     private static byte[] raftLog(int entries) {
-        ByteBuffer log = ByteBuffer.allocate(HEADER_BYTES + entries * ENTRY_BYTES).put("RaftLog1".getBytes(US_ASCII));
+        ByteBuffer log =
+                ByteBuffer.allocate(HEADER_BYTES + entries * ENTRY_BYTES).put("RaftLog1".getBytes(US_ASCII));
         for (int i = 0; i < entries; i++) {
             byte[] lengthAndEntry = ("\5data" + i).getBytes(US_ASCII);
             var checksum = new CRC32C();
@@ -144,7 +146,8 @@ class DataDirectoryTest {
     }
 
     private void assertRefused(String expected, String nodeId, String address) {
-        String message = assertThrows(FatalException.class, () -> DataDirectory.open(root, nodeId, address)).getMessage();
+        String message = assertThrows(FatalException.class, () -> DataDirectory.open(root, nodeId, address))
+                .getMessage();
         assertTrue(message.contains(expected), message);
     }
 }

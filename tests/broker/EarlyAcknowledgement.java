@@ -45,7 +45,9 @@ public final class EarlyAcknowledgement implements BrokerCore {
             long offset = Math.max(endOffset, promisedEndOffsets.getOrDefault(partition, 0L));
             promisedEndOffsets.put(partition, offset + records.size());
             replicator.schedule(
-                    () -> core.append(partition, records, sequence), REPLICATION_DELAY.toMillis(), TimeUnit.MILLISECONDS);
+                    () -> core.append(partition, records, sequence),
+                    REPLICATION_DELAY.toMillis(),
+                    TimeUnit.MILLISECONDS);
             return offset;
         }
     }

@@ -40,7 +40,8 @@ class PartitionLogTest {
             for (int i = 1; i <= 120; i++) {
                 var records = new ArrayList<LogRecord>();
                 for (int count = 1 + random.nextInt(5); count > 0; count--) {
-                    records.add(new LogRecord(random.nextBoolean() ? null : "ключ" + i, "é".repeat(random.nextInt(400))));
+                    records.add(
+                            new LogRecord(random.nextBoolean() ? null : "ключ" + i, "é".repeat(random.nextInt(400))));
                 }
                 assertEquals(expected.size(), log.append(Batch.of(records)));
                 expected.addAll(records);
@@ -62,7 +63,9 @@ class PartitionLogTest {
     private static void assertRandomRead(PartitionLog log, List<LogRecord> expected, Random random) throws Exception {
         int offset = random.nextInt(expected.size());
         int max = 1 + random.nextInt(100);
-        assertEquals(expected.subList(offset, Math.min(expected.size(), offset + max)), log.read(offset, max).records());
+        assertEquals(
+                expected.subList(offset, Math.min(expected.size(), offset + max)),
+                log.read(offset, max).records());
     }
 
     @Test
@@ -100,7 +103,9 @@ class PartitionLogTest {
         Files.write(active, Arrays.copyOf(Files.readAllBytes(active), 11));
         try (var log = open()) {
             assertEquals(1, log.append(batch("replayed")));
-            assertEquals(List.of(record("sealed"), record("replayed")), log.read(0, 10).records());
+            assertEquals(
+                    List.of(record("sealed"), record("replayed")),
+                    log.read(0, 10).records());
         }
     }
 
@@ -110,9 +115,11 @@ class PartitionLogTest {
             log.append(batch("old"));
             seal(log, 1);
             log.append(batch("new"));
-            assertThrows(IOException.class, () -> log.seal(1, _ -> {
-                throw new IOException("No space left on device");
-            }));
+            assertThrows(
+                    IOException.class,
+                    () -> log.seal(1, _ -> {
+                        throw new IOException("No space left on device");
+                    }));
         }
         try (var log = open()) {
             assertEquals(List.of(record("old")), log.read(0, 10).records());

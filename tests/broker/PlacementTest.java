@@ -40,9 +40,13 @@ class PlacementTest {
                     rebalanceUntilStable(Set.of());
                     String description = partitions + " x " + replicas + " on " + brokers + " brokers";
                     for (Assignment assignment : metadata.partitions().values()) {
-                        assertEquals(Math.min(replicas, brokers), Set.copyOf(assignment.replicas()).size(), description);
+                        assertEquals(
+                                Math.min(replicas, brokers),
+                                Set.copyOf(assignment.replicas()).size(),
+                                description);
                     }
-                    assertTrue(spread((assignment, peer) -> assignment.replicas().contains(peer)) <= 1, description);
+                    assertTrue(
+                            spread((assignment, peer) -> assignment.replicas().contains(peer)) <= 1, description);
                     assertTrue(spread(PlacementTest::leads) <= 2, description);
                 }
             }
@@ -72,12 +76,14 @@ class PlacementTest {
         live.remove("n0");
         create("t", 1, 3);
         rebalanceUntilStable(Set.of("n0"));
-        assertEquals(List.of(peer(1), peer(2), peer(0)), metadata.assignment(FIRST).replicas());
+        assertEquals(
+                List.of(peer(1), peer(2), peer(0)), metadata.assignment(FIRST).replicas());
 
         join(3);
         assertEquals(List.of(), placement().rebalance(Set.of()), "absent, but not yet dead");
         rebalanceUntilStable(Set.of("n0"));
-        assertEquals(List.of(peer(1), peer(2), peer(3)), metadata.assignment(FIRST).replicas());
+        assertEquals(
+                List.of(peer(1), peer(2), peer(3)), metadata.assignment(FIRST).replicas());
     }
 
     @Test
@@ -97,7 +103,9 @@ class PlacementTest {
         assertEquals(Outcome.UNCHANGED, metadata.apply(new Command.Move(FIRST, 0, List.of(peer(0)))));
         metadata.apply(new Command.Move(FIRST, 1, List.of(peer(2))));
         assertEquals(Outcome.UNCHANGED, metadata.apply(new Command.Settle(FIRST, 1)));
-        assertEquals(Set.of(peer(0), peer(1), peer(2)), Set.copyOf(metadata.assignment(FIRST).holders()));
+        assertEquals(
+                Set.of(peer(0), peer(1), peer(2)),
+                Set.copyOf(metadata.assignment(FIRST).holders()));
         metadata.apply(new Command.Settle(FIRST, 2));
         assertEquals(List.of(peer(2)), metadata.assignment(FIRST).holders());
         assertEquals(List.of(), metadata.assignment(FIRST).founders());
@@ -118,7 +126,9 @@ class PlacementTest {
         assertEquals(List.of(), placement().rebalance(Set.of()));
         settle(FIRST);
         rebalanceUntilStable(Set.of());
-        assertEquals(Set.of(peer(0), peer(1), successor), Set.copyOf(metadata.assignment(FIRST).holders()));
+        assertEquals(
+                Set.of(peer(0), peer(1), successor),
+                Set.copyOf(metadata.assignment(FIRST).holders()));
     }
 
     @Test
@@ -144,7 +154,8 @@ class PlacementTest {
 
     private Outcome create(String topic, int partitions, int replicas) {
         var settings = new TopicSettings(partitions, replicas, 1 << 20);
-        return metadata.apply(new Command.CreateTopic(topic, settings, placement().placeTopic(settings)));
+        return metadata.apply(
+                new Command.CreateTopic(topic, settings, placement().placeTopic(settings)));
     }
 
     private void rebalanceUntilStable(Set<String> dead) {
@@ -158,7 +169,8 @@ class PlacementTest {
     }
 
     private void settle(PartitionId partition) {
-        metadata.apply(new Command.Settle(partition, metadata.assignment(partition).version()));
+        metadata.apply(
+                new Command.Settle(partition, metadata.assignment(partition).version()));
     }
 
     /** Returns the difference between the brokers with the most and the fewest matching partitions. */

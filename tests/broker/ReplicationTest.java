@@ -47,7 +47,9 @@ class ReplicationTest {
             assertEquals(0, cluster.append(EVENTS, "p", 1, "a"));
             for (long offset = 0; offset < 6; offset++) {
                 cluster.broker("n" + offset % 3).commitOffsets("g", Map.of(EVENTS, offset));
-                assertEquals(Map.of(EVENTS, offset), cluster.broker("n" + (offset + 1) % 3).committedOffsets("g"));
+                assertEquals(
+                        Map.of(EVENTS, offset),
+                        cluster.broker("n" + (offset + 1) % 3).committedOffsets("g"));
             }
 
             var remaining = new ArrayList<>(List.of("n0", "n1", "n2"));
@@ -93,17 +95,26 @@ class ReplicationTest {
             cluster.start("n1", "n2", "n3");
             for (String nodeId : List.of("n0", "n1", "n2", "n3")) {
                 cluster.await(nodeId + " holds three replicas and leads one", () -> {
-                    List<BrokerStatus.Partition> partitions = cluster.broker(nodeId).status().partitions();
+                    List<BrokerStatus.Partition> partitions =
+                            cluster.broker(nodeId).status().partitions();
                     return partitions.stream().noneMatch(BrokerStatus.Partition::moving)
-                            && partitions.stream().filter(status -> status.local().isPresent()).count() == 3
-                            && partitions.stream().filter(status -> status.leader().equals(Optional.of(nodeId))).count()
+                            && partitions.stream()
+                                            .filter(status -> status.local().isPresent())
+                                            .count()
+                                    == 3
+                            && partitions.stream()
+                                            .filter(status -> status.leader().equals(Optional.of(nodeId)))
+                                            .count()
                                     == 1;
                 });
             }
 
             cluster.stop("n0");
-            cluster.await("no partition depends on n0", () -> cluster.broker("n1").status().partitions().stream()
-                    .allMatch(status -> !status.moving() && Set.copyOf(status.replicas()).equals(Set.of("n1", "n2", "n3"))));
+            cluster.await(
+                    "no partition depends on n0",
+                    () -> cluster.broker("n1").status().partitions().stream()
+                            .allMatch(status -> !status.moving()
+                                    && Set.copyOf(status.replicas()).equals(Set.of("n1", "n2", "n3"))));
             for (int i = 0; i < 4; i++) {
                 var partition = new PartitionId("events", i);
                 assertEquals(0, cluster.append(partition, "p", 1, "value " + i));
@@ -111,8 +122,11 @@ class ReplicationTest {
             }
 
             cluster.start("n0");
-            cluster.await("n0 leads again", () -> cluster.broker("n0").status().partitions().stream()
-                    .anyMatch(status -> !status.moving() && status.leader().equals(Optional.of("n0"))));
+            cluster.await(
+                    "n0 leads again",
+                    () -> cluster.broker("n0").status().partitions().stream()
+                            .anyMatch(status ->
+                                    !status.moving() && status.leader().equals(Optional.of("n0"))));
         }
     }
 
@@ -138,7 +152,9 @@ class ReplicationTest {
             Disk.deleteRecursively(cluster.directory("n1"));
             cluster.start("n1");
             awaitEndOffset(cluster, "n1", count);
-            cluster.await("the move has settled", () -> !cluster.statusOf(EVENTS, "n1").orElseThrow().moving());
+            cluster.await(
+                    "the move has settled",
+                    () -> !cluster.statusOf(EVENTS, "n1").orElseThrow().moving());
 
             // Only the two brokers that received snapshots remain, and they start from what they stored.
             Stream.of("n0", "n1", "n2").forEach(cluster::stop);
@@ -146,7 +162,10 @@ class ReplicationTest {
             assertEquals(0, cluster.append(EVENTS, "early", 1, "first"), "the snapshot includes the producers");
             var deleted = assertThrows(BrokerException.class, () -> cluster.valuesFrom(EVENTS, 0));
             assertEquals(Kind.OFFSET_OUT_OF_RANGE, deleted.kind());
-            BrokerStatus.Replica replica = cluster.statusOf(EVENTS, leaderOf(cluster, "n1")).orElseThrow().local().orElseThrow();
+            BrokerStatus.Replica replica = cluster.statusOf(EVENTS, leaderOf(cluster, "n1"))
+                    .orElseThrow()
+                    .local()
+                    .orElseThrow();
             assertTrue(replica.bytes() >= 4 * MIB && replica.bytes() < 7 * MIB, replica::toString);
             List<String> values = cluster.valuesFrom(EVENTS, replica.startOffset());
             assertEquals(count - replica.startOffset(), values.size());
@@ -163,7 +182,10 @@ class ReplicationTest {
             cluster.retry(broker -> broker.createTopic("events", TopicSettings.DEFAULT));
             cluster.broker("n0").commitOffsets("early", Map.of(EVENTS, 7L));
             Path checkpoints = cluster.directory("n0")
-                    .resolve("groups", cluster.broker("n0").status().self().clusterId().orElseThrow(), "sm");
+                    .resolve(
+                            "groups",
+                            cluster.broker("n0").status().self().clusterId().orElseThrow(),
+                            "sm");
             while (Disk.list(checkpoints).isEmpty()) {
                 cluster.retry(broker -> broker.committedOffsets("early"));
             }
@@ -191,23 +213,28 @@ class ReplicationTest {
     }
 
     private static String leaderOf(CoreCluster cluster, String observer) {
-        cluster.await("there is a leader", () -> cluster.statusOf(EVENTS, observer)
-                .flatMap(BrokerStatus.Partition::leader)
-                .filter(leader -> cluster.broker(leader) != null)
-                .isPresent());
+        cluster.await(
+                "there is a leader",
+                () -> cluster.statusOf(EVENTS, observer)
+                        .flatMap(BrokerStatus.Partition::leader)
+                        .filter(leader -> cluster.broker(leader) != null)
+                        .isPresent());
         return cluster.statusOf(EVENTS, observer).orElseThrow().leader().orElseThrow();
     }
 
     private static void awaitEndOffset(CoreCluster cluster, String nodeId, long endOffset) {
-        cluster.await(nodeId + " has " + endOffset + " records", () -> cluster.statusOf(EVENTS, nodeId)
-                .flatMap(BrokerStatus.Partition::local)
-                .filter(replica -> replica.endOffset() == endOffset)
-                .isPresent());
+        cluster.await(
+                nodeId + " has " + endOffset + " records",
+                () -> cluster.statusOf(EVENTS, nodeId)
+                        .flatMap(BrokerStatus.Partition::local)
+                        .filter(replica -> replica.endOffset() == endOffset)
+                        .isPresent());
     }
 
     /** Returns whether the partition's Raft log still has a file that starts within its first ten entries. */
     private static boolean hasFirstRaftLogFile(CoreCluster cluster, String nodeId) throws IOException {
-        String metadataGroup = cluster.broker(nodeId).status().self().clusterId().orElseThrow();
+        String metadataGroup =
+                cluster.broker(nodeId).status().self().clusterId().orElseThrow();
         for (Path group : Disk.list(cluster.directory(nodeId).resolve("groups"))) {
             if (!group.endsWith(metadataGroup) && Files.isDirectory(group)) {
                 return Disk.list(group.resolve("current")).stream()

@@ -94,7 +94,8 @@ class SingleCoreTest {
                     .findAny()
                     .orElseThrow();
             byte[] bytes = Files.readAllBytes(raftLog);
-            Files.write(raftLog, Arrays.copyOf(Arrays.copyOf(bytes, read(raftLog).indexOf("written")), 1 << 20));
+            Files.write(
+                    raftLog, Arrays.copyOf(Arrays.copyOf(bytes, read(raftLog).indexOf("written")), 1 << 20));
             cluster.start("n0");
             assertEquals(List.of(sealed, "acknowledged"), cluster.valuesFrom(EVENTS, 0));
             assertEquals(0, cluster.append(EVENTS, "p", 1, sealed));
@@ -103,15 +104,20 @@ class SingleCoreTest {
 
             Path checkpoint = files(".*\\.checkpoint").getFirst();
             assertTrue(
-                    read(checkpoint).matches("(?s).*\"state\":\\{\"segments\":\\[\\{\"startOffset\":0,\"endOffset\":1,"
-                            + "\"bytes\":20028}],\"producers\":\\[\\{\"id\":\"p\",\"receipts\":\\[\\{\"sequence\":1,"
-                            + "\"checksum\":-?\\d+,\"offset\":0}]}]}}"),
+                    read(checkpoint)
+                            .matches("(?s).*\"state\":\\{\"segments\":\\[\\{\"startOffset\":0,\"endOffset\":1,"
+                                         + "\"bytes\":20028}],\"producers\":\\[\\{\"id\":\"p\",\"receipts\":\\[\\{\"sequence\":1,"
+                                         + "\"checksum\":-?\\d+,\"offset\":0}]}]}}"),
                     "format version 1: " + read(checkpoint));
             Path segment = files("0+\\.segment").getFirst();
             String intact = read(segment);
             Files.writeString(segment, intact.replaceFirst("ssss", "sxss"), ISO_8859_1);
-            String message = assertThrows(FatalException.class, () -> cluster.start("n0")).getMessage();
-            assertTrue(message.contains("is damaged") && message.contains(segment.getFileName().toString()), message);
+            String message = assertThrows(FatalException.class, () -> cluster.start("n0"))
+                    .getMessage();
+            assertTrue(
+                    message.contains("is damaged")
+                            && message.contains(segment.getFileName().toString()),
+                    message);
 
             Files.writeString(segment, intact, ISO_8859_1);
             cluster.start("n0");
@@ -124,7 +130,8 @@ class SingleCoreTest {
         try (var cluster = new CoreCluster(root);
                 var occupant = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             var config = CoreCluster.config("n0", occupant.getLocalPort(), cluster.directory("n0"));
-            String message = assertThrows(FatalException.class, () -> cluster.launch("n0", config)).getMessage();
+            String message = assertThrows(FatalException.class, () -> cluster.launch("n0", config))
+                    .getMessage();
             assertTrue(message.startsWith("Cannot listen for Raft on 127.0.0.1:" + occupant.getLocalPort()), message);
             cluster.start("n0");
         }
@@ -138,7 +145,8 @@ class SingleCoreTest {
 
     private List<Path> files(String namePattern) throws IOException {
         try (Stream<Path> files = Files.walk(root)) {
-            return files.filter(file -> file.getFileName().toString().matches(namePattern)).toList();
+            return files.filter(file -> file.getFileName().toString().matches(namePattern))
+                    .toList();
         }
     }
 

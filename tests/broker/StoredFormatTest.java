@@ -40,7 +40,9 @@ class StoredFormatTest {
     void aPartitionsRaftEntry() {
         var entry = new AppendEntry(
                 65536,
-                List.of(new Append(Optional.of(new ProducerSequence("p", 7)), BATCH), new Append(Optional.empty(), BATCH)));
+                List.of(
+                        new Append(Optional.of(new ProducerSequence("p", 7)), BATCH),
+                        new Append(Optional.empty(), BATCH)));
         String stored = "0000000000010000"
                 + ("0000000170" + "0000000000000007" + "00000017" + BATCH_HEX)
                 + ("ffffffff" + "0000000000000000" + "00000017" + BATCH_HEX);
@@ -54,28 +56,31 @@ class StoredFormatTest {
             log.append(BATCH);
         }
         byte[] stored = Files.readAllBytes(directory.resolve("00000000000000000000.segment"));
-        assertEquals("0000001f" + "019e3eb6" + "0000000000000000" + BATCH_HEX, HexFormat.of().formatHex(stored));
+        assertEquals(
+                "0000001f" + "019e3eb6" + "0000000000000000" + BATCH_HEX,
+                HexFormat.of().formatHex(stored));
     }
 
     @Test
     void theMetadatasRaftEntriesAndCheckpoint() throws IOException {
         String peer = "{\"nodeId\":\"n0\",\"directoryId\":\"d\",\"raftAddress\":\"h:1\"}";
         String entries = """
-                {"type":"register","peer":PEER}
-                {"type":"createTopic","name":"t","settings":{"partitions":1,"replicas":3,"retentionBytes":9},\
-                "replicas":[[PEER]]}
-                {"type":"move","partition":{"topic":"t","partition":0},"version":0,"replicas":[PEER]}
-                {"type":"settle","partition":{"topic":"t","partition":0},"version":1}
-                {"type":"reportLeader","partition":{"topic":"t","partition":0},"nodeId":"n0","term":4}
-                {"type":"commitOffsets","group":"g","offsets":{"t/0":5}}
-                {"type":"barrier"}
-                """.replace("PEER", peer);
+            {"type":"register","peer":PEER}
+            {"type":"createTopic","name":"t","settings":{"partitions":1,"replicas":3,"retentionBytes":9},\
+            "replicas":[[PEER]]}
+            {"type":"move","partition":{"topic":"t","partition":0},"version":0,"replicas":[PEER]}
+            {"type":"settle","partition":{"topic":"t","partition":0},"version":1}
+            {"type":"reportLeader","partition":{"topic":"t","partition":0},"nodeId":"n0","term":4}
+            {"type":"commitOffsets","group":"g","offsets":{"t/0":5}}
+            {"type":"barrier"}
+            """.replace("PEER", peer);
         String checkpoint = """
-                {"term":2,"index":7,"state":{"brokers":{"version":1,"replicas":[PEER],"leaving":[],"founders":[],\
-                "moving":true,"leader":null,"leaderTerm":0},"retired":[],\
-                "topics":{"t":{"partitions":1,"replicas":3,"retentionBytes":9}},\
-                "partitions":{"t/0":{"version":1,"replicas":[PEER],"leaving":[],"founders":[],\
-                "moving":false,"leader":"n0","leaderTerm":4}},"offsets":{"g":{"t/0":5}}}}""".replace("PEER", peer);
+            {"term":2,"index":7,"state":{"brokers":{"version":1,"replicas":[PEER],"leaving":[],"founders":[],\
+            "moving":true,"leader":null,"leaderTerm":0},"retired":[],\
+            "topics":{"t":{"partitions":1,"replicas":3,"retentionBytes":9}},\
+            "partitions":{"t/0":{"version":1,"replicas":[PEER],"leaving":[],"founders":[],\
+            "moving":false,"leader":"n0","leaderTerm":4}},"offsets":{"g":{"t/0":5}}}}\
+            """.replace("PEER", peer);
 
         var json = new JsonMapper();
         var metadata = new ClusterMetadata(ClusterMetadata.State.EMPTY);
@@ -84,7 +89,9 @@ class StoredFormatTest {
         Path file = directory.resolve("00000000000000000007.checkpoint");
         assertEquals(checkpoint, Files.readAllLines(file).getLast());
 
-        ClusterMetadata.State restored = Checkpoint.readLatest(directory, ClusterMetadata.State.class).orElseThrow().state();
+        ClusterMetadata.State restored = Checkpoint.readLatest(directory, ClusterMetadata.State.class)
+                .orElseThrow()
+                .state();
         assertEquals(metadata.state(), restored);
         assertEquals(Map.of("t", new TopicSettings(1, 3, 9)), restored.topics());
         assertEquals(Map.of("g", Map.of(new PartitionId("t", 0), 5L)), restored.offsets());

@@ -110,9 +110,12 @@ final class Appender {
             batch.forEach(waiting -> waiting.result().complete(OptionalLong.empty()));
             return;
         }
-        long retentionBytes = cluster.metadata().topic(partition.topic()).orElseThrow().retentionBytes();
-        var entry = new AppendEntry(retentionBytes, batch.stream().map(Waiting::append).toList());
-        RaftClientReply reply = Deadline.after(Cluster.REQUEST_TIMEOUT).get(group.get().propose(entry.encode()));
+        long retentionBytes =
+                cluster.metadata().topic(partition.topic()).orElseThrow().retentionBytes();
+        var entry = new AppendEntry(
+                retentionBytes, batch.stream().map(Waiting::append).toList());
+        RaftClientReply reply =
+                Deadline.after(Cluster.REQUEST_TIMEOUT).get(group.get().propose(entry.encode()));
         if (!reply.isSuccess()) {
             throw reply.getException();
         }

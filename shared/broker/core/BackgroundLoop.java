@@ -29,13 +29,17 @@ final class BackgroundLoop {
     private final Reconciler reconciler;
     private final Duration rebalanceInterval;
     private final Consumer<Throwable> onFailure;
-    private final Thread thread = Thread.ofPlatform().name("broker-core").daemon().unstarted(this::run);
+    private final Thread thread =
+            Thread.ofPlatform().name("broker-core").daemon().unstarted(this::run);
     private Set<String> absentLastTime = Set.of();
     private boolean hasChanged;
     private volatile boolean isStopped;
 
     BackgroundLoop(
-            Cluster cluster, Bootstrap bootstrap, Reconciler reconciler, Duration rebalanceInterval,
+            Cluster cluster,
+            Bootstrap bootstrap,
+            Reconciler reconciler,
+            Duration rebalanceInterval,
             Consumer<Throwable> onFailure) {
         this.cluster = cluster;
         this.bootstrap = bootstrap;
@@ -96,7 +100,10 @@ final class BackgroundLoop {
         if (cluster.metadataGroup().filter(Group::isLeader).isPresent()) {
             for (Command.Move move : new Placement(cluster.metadata().state(), liveLoad).rebalance(dead)) {
                 cluster.submit(move);
-                LOG.info("Moving {} to {}", move.partition(), move.replicas().stream().map(Peer::nodeId).toList());
+                LOG.info(
+                        "Moving {} to {}",
+                        move.partition(),
+                        move.replicas().stream().map(Peer::nodeId).toList());
             }
         }
     }

@@ -90,8 +90,12 @@ public final class RaftBroker implements BrokerCore {
                             + existing.replicas() + " replicas, a retention of " + existing.retentionBytes()
                             + " bytes. They cannot be changed.");
         }
-        Deadline.after(FIRST_ELECTION_TIMEOUT).poll(() -> IntStream.range(0, settings.partitions())
-                .allMatch(i -> cluster.metadata().assignment(new PartitionId(name, i)).leader() != null));
+        Deadline.after(FIRST_ELECTION_TIMEOUT)
+                .poll(() -> IntStream.range(0, settings.partitions())
+                        .allMatch(i -> cluster.metadata()
+                                        .assignment(new PartitionId(name, i))
+                                        .leader()
+                                != null));
         return outcome == Outcome.DONE;
     }
 
@@ -216,7 +220,8 @@ public final class RaftBroker implements BrokerCore {
         });
         Peer self = cluster.self();
         List<Peer> voters = voters();
-        Optional<String> controller = cluster.metadataGroup().flatMap(Group::leader).map(Peer::nodeId);
+        Optional<String> controller =
+                cluster.metadataGroup().flatMap(Group::leader).map(Peer::nodeId);
         boolean isReady = lifecycle.isRegistered() && voters.contains(self) && controller.isPresent();
         var member = new LiveMembers.Member(
                 self.nodeId(), self.raftAddress(), cluster.id().map(UUID::toString), cluster.storedBytes());

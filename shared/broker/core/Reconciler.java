@@ -94,7 +94,8 @@ final class Reconciler {
         }
         Assignment assignment = cluster.metadata().assignment(partition);
         if (!assignment.moving() && !partition.equals(ClusterMetadata.METADATA)) {
-            boolean isTransferred = handOver(partition, group, assignment.replicas().subList(0, 1));
+            boolean isTransferred =
+                    handOver(partition, group, assignment.replicas().subList(0, 1));
             if (isTransferred) {
                 return true;
             }
@@ -129,7 +130,10 @@ final class Reconciler {
         List<Peer> missing = missing(assignment, members);
         if (!missing.isEmpty()) {
             var grown = new ArrayList<>(members);
-            missing.stream().filter(peer -> live.contains(peer.nodeId())).findFirst().ifPresent(grown::add);
+            missing.stream()
+                    .filter(peer -> live.contains(peer.nodeId()))
+                    .findFirst()
+                    .ifPresent(grown::add);
             group.changeMembers(members, grown);
         } else if (!assignment.replicas().contains(self)) {
             handOver(partition, group, assignment.replicas());
@@ -142,6 +146,8 @@ final class Reconciler {
     }
 
     private static List<Peer> missing(Assignment assignment, List<Peer> members) {
-        return assignment.replicas().stream().filter(peer -> !members.contains(peer)).toList();
+        return assignment.replicas().stream()
+                .filter(peer -> !members.contains(peer))
+                .toList();
     }
 }

@@ -17,8 +17,13 @@ import java.util.stream.Stream;
  * @param leaderTerm the Raft term of that report
  */
 public record Assignment(
-        int version, List<Peer> replicas, List<Peer> leaving, List<Peer> founders, boolean moving,
-        String leader, long leaderTerm) {
+        int version,
+        List<Peer> replicas,
+        List<Peer> leaving,
+        List<Peer> founders,
+        boolean moving,
+        String leader,
+        long leaderTerm) {
 
     public static Assignment of(List<Peer> replicas) {
         return new Assignment(0, replicas, List.of(), replicas, false, null, 0);
@@ -35,7 +40,8 @@ public record Assignment(
     }
 
     Assignment moveTo(List<Peer> target) {
-        List<Peer> removed = holders().stream().filter(peer -> !target.contains(peer)).toList();
+        List<Peer> removed =
+                holders().stream().filter(peer -> !target.contains(peer)).toList();
         return new Assignment(version + 1, target, removed, founders, true, leader, leaderTerm);
     }
 

@@ -48,7 +48,8 @@ public final class ClusterMetadata {
             case Command.CreateTopic create -> createTopic(create);
             case Command.Move move -> {
                 Assignment current = assignments.get(move.partition());
-                boolean isValid = current.version() == move.version() && brokers().containsAll(move.replicas());
+                boolean isValid =
+                        current.version() == move.version() && brokers().containsAll(move.replicas());
                 yield replaceIf(isValid, move.partition(), current.moveTo(move.replicas()));
             }
             case Command.Settle settle -> {
@@ -108,7 +109,9 @@ public final class ClusterMetadata {
         }
         retired.add(lost);
         assignments.replaceAll((_, assignment) -> {
-            List<Peer> others = assignment.replicas().stream().filter(peer -> !peer.equals(lost)).toList();
+            List<Peer> others = assignment.replicas().stream()
+                    .filter(peer -> !peer.equals(lost))
+                    .toList();
             return others.isEmpty() || others.equals(assignment.replicas()) ? assignment : assignment.moveTo(others);
         });
     }
@@ -123,7 +126,9 @@ public final class ClusterMetadata {
         }
         topics.put(create.name(), create.settings());
         for (int i = 0; i < create.replicas().size(); i++) {
-            assignments.put(new PartitionId(create.name(), i), Assignment.of(create.replicas().get(i)));
+            assignments.put(
+                    new PartitionId(create.name(), i),
+                    Assignment.of(create.replicas().get(i)));
         }
         return Outcome.DONE;
     }
@@ -164,7 +169,10 @@ public final class ClusterMetadata {
 
     public synchronized State state() {
         return new State(
-                assignments.get(METADATA), List.copyOf(retired), new TreeMap<>(topics), partitions(),
+                assignments.get(METADATA),
+                List.copyOf(retired),
+                new TreeMap<>(topics),
+                partitions(),
                 new TreeMap<>(offsets));
     }
 }

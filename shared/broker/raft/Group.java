@@ -62,7 +62,10 @@ public final class Group {
     }
 
     public List<Peer> members() {
-        return division.getRaftConf().getAllPeers().stream().map(Group::fromRatis).distinct().toList();
+        return division.getRaftConf().getAllPeers().stream()
+                .map(Group::fromRatis)
+                .distinct()
+                .toList();
     }
 
     public StateMachine stateMachine() {
@@ -100,14 +103,19 @@ public final class Group {
                 .setServersInCurrentConf(toRatis(current))
                 .setServersInNewConf(toRatis(target))
                 .build();
-        var request = new SetConfigurationRequest(RaftNode.CLIENT, division.getId(), id(), CallId.getAndIncrement(), change);
+        var request =
+                new SetConfigurationRequest(RaftNode.CLIENT, division.getId(), id(), CallId.getAndIncrement(), change);
         return succeeds(() -> division.getRaftServer().setConfigurationAsync(request));
     }
 
     /** Hands the leadership to a follower. The group accepts no writes in the meantime. */
     public boolean transferLeadership(Peer successor) {
         var request = new TransferLeadershipRequest(
-                RaftNode.CLIENT, division.getId(), id(), CallId.getAndIncrement(), toRatis(successor).getId(),
+                RaftNode.CLIENT,
+                division.getId(),
+                id(),
+                CallId.getAndIncrement(),
+                toRatis(successor).getId(),
                 ADMIN_TIMEOUT.toMillis());
         return succeeds(() -> division.getRaftServer().transferLeadershipAsync(request));
     }
@@ -137,7 +145,8 @@ public final class Group {
         if (matchIndexes == null) {
             return List.of();
         }
-        List<ServerRpcProto> contacts = division.getInfo().getRoleInfoProto().getLeaderInfo().getFollowerInfoList();
+        List<ServerRpcProto> contacts =
+                division.getInfo().getRoleInfoProto().getLeaderInfo().getFollowerInfoList();
         var followers = new ArrayList<Follower>();
         for (int i = 0; i < Math.min(matchIndexes.length, contacts.size()); i++) {
             Peer peer = fromRatis(ProtoUtils.toRaftPeer(contacts.get(i).getId()));

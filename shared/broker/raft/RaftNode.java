@@ -125,7 +125,8 @@ public final class RaftNode implements Closeable {
     /** Proposes an entry at another broker. The reply is a success only if that broker leads the group. */
     public CompletableFuture<RaftClientReply> proposeAt(String raftAddress, UUID group, byte[] entry) {
         // The id only names the connection. The receiving server ignores it.
-        RaftPeer target = RaftPeer.newBuilder().setId(raftAddress).setAddress(raftAddress).build();
+        RaftPeer target =
+                RaftPeer.newBuilder().setId(raftAddress).setAddress(raftAddress).build();
         client.addRaftPeers(target);
         return client.sendRequestAsyncUnordered(write(target.getId(), RaftGroupId.valueOf(group), entry))
                 .whenComplete((_, failure) -> {
@@ -153,7 +154,9 @@ public final class RaftNode implements Closeable {
     @Override
     public void close() throws IOException {
         // Ratis would close the groups after we have unlocked the data directory. Each takes up to a second.
-        try (server; client; var threads = Executors.newCachedThreadPool()) {
+        try (server;
+                client;
+                var threads = Executors.newCachedThreadPool()) {
             for (UUID id : groupIds()) {
                 threads.submit(() -> {
                     closeGroup(id);

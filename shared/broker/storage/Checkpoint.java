@@ -49,7 +49,9 @@ public record Checkpoint<S>(long term, long index, S state) {
     }
 
     private static List<Path> filesIn(Path directory) throws IOException {
-        return Disk.list(directory).stream().filter(file -> file.toString().endsWith(SUFFIX)).toList();
+        return Disk.list(directory).stream()
+                .filter(file -> file.toString().endsWith(SUFFIX))
+                .toList();
     }
 
     private static String checksum(String text) {

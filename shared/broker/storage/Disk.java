@@ -17,7 +17,8 @@ import org.apache.ratis.util.FileUtils;
 
 /** File operations that survive a power failure, and the messages for when the disk lets us down. */
 public final class Disk {
-    private static final boolean CAN_FORCE_DIRECTORIES = !System.getProperty("os.name").startsWith("Windows");
+    private static final boolean CAN_FORCE_DIRECTORIES =
+            !System.getProperty("os.name").startsWith("Windows");
 
     private static final String NO_SPACE = "No space left";
 

@@ -134,7 +134,9 @@ public final class PartitionLog implements Closeable {
         long next = offset;
         long bytesRead = 0;
         while (next < endOffset && bytesRead < CoreLimits.MAX_READ_BYTES) {
-            Segment segment = next >= active.startOffset() ? active : sealed.floorEntry(next).getValue();
+            Segment segment = next >= active.startOffset()
+                    ? active
+                    : sealed.floorEntry(next).getValue();
             long position = indexOf(segment).positionAtOrBefore(next);
             try (var file = SegmentFile.openForReading(pathOf(segment))) {
                 while (next < Math.min(endOffset, segment.endOffset()) && bytesRead < CoreLimits.MAX_READ_BYTES) {
@@ -201,7 +203,8 @@ public final class PartitionLog implements Closeable {
     }
 
     private long bytes() {
-        return active.bytes() + sealed.values().stream().mapToLong(Segment::bytes).sum();
+        return active.bytes()
+                + sealed.values().stream().mapToLong(Segment::bytes).sum();
     }
 
     public Path pathOf(Segment segment) {
@@ -209,7 +212,9 @@ public final class PartitionLog implements Closeable {
     }
 
     private List<Path> segmentFiles() throws IOException {
-        return Disk.list(directory).stream().filter(file -> file.toString().endsWith(SUFFIX)).toList();
+        return Disk.list(directory).stream()
+                .filter(file -> file.toString().endsWith(SUFFIX))
+                .toList();
     }
 
     @Override
