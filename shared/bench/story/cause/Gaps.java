@@ -19,7 +19,7 @@ import java.util.stream.IntStream;
 final class Gaps {
     private static final Set<String> TYPES = Set.of("int-poll-skip", "poll-skip");
     private static final String ADVICE =
-            "Show a message only when nothing can come to stand before it any more: who has read on never comes back.";
+            "Return a message only when no earlier offset can still arrive, because a consumer never goes back.";
 
     private final Account account;
     private final String key;
@@ -114,11 +114,11 @@ final class Gaps {
                 .findFirst();
         return nextThere.map(shown -> (send.position() > poll.endPosition() && isAsTold()
                         ? placedBefore(send, word, server, next)
-                        : tell(server + " showed " + next + " of key " + key + " while " + word
-                                + ", which stands before it, was still on its way there: it came only at "
+                        : tell(server + " returned " + next + " of key " + key + " while " + word
+                                + ", which has a lower offset, was still in flight. It arrived at "
                                 + Words.time(account.sinceStart(there.get().nanos()))
                                 + Words.at(there.get().place())
-                                + ", and who polled in between has passed its place."))
+                                + ", after the consumer had passed its offset."))
                 .citing(send, poll)
                 .citingAsRight(shown.position())
                 .citing(there.get()));

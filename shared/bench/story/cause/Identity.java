@@ -158,9 +158,9 @@ final class Identity {
                     "Put between the parts of an id a sign that none of them can hold.");
         return new Diagnosis(
                 "nothing tells nodes apart",
-                both + " each made " + id + place + ", and nothing in it tells whose it is.",
-                "Put into each id what only this node has, whole and apart from the rest: its own id, or enough random"
-                        + " bits of its own.");
+                both + " both generated " + id + place + ".",
+                "Give each id a part that is unique to its node, such as the node's id with a separator, or enough"
+                        + " random bits.");
     }
 
     private Optional<Diagnosis> sameNode() {

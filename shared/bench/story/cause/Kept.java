@@ -151,7 +151,7 @@ final class Kept {
                                         ? "put " + other + " in its place"
                                         : "lost it again")
                                 + Words.at(change.place()) + ".",
-                        "What was acknowledged stays where reads look for it.")
+                        "An acknowledged value must stay available to later reads.")
                 .citing(kept, change);
     }
 }

@@ -60,9 +60,9 @@ final class NeverKept {
         return Optional.of(new Diagnosis(
                         "never kept",
                         told.server() + " acknowledged " + what
-                                + (isSeen ? " and kept it nowhere" : ", and nothing that we can see of it changed")
+                                + (isSeen ? " but did not store it" : ", but its visible state did not change")
                                 + account.at(handlers.getFirst()) + ".",
-                        "Every way through a handler that ends with an ok must have done what was asked.")
+                        "A handler must carry out the request on every path that replies ok.")
                 .citing(told));
     }
 

@@ -16,8 +16,7 @@ import java.util.Optional;
 
 /** Why did nobody send a node what another had been told? */
 final class NeverSent {
-    private static final String REACH_ALL =
-            "Each value must reach every node, whoever was told first: follow one on its way, node by node.";
+    private static final String REACH_ALL = "Each value must reach every node, whichever node receives it first.";
 
     private final Account account;
     private final Deed told;
@@ -116,7 +115,7 @@ final class NeverSent {
         if (end.isPresent()) return end;
         var why = carrying.isEmpty()
                 ? told.server() + (isAcknowledged() ? " acknowledged " : " had ") + entry.words()
-                        + " and told no other node of it" + takenForKnown() + "."
+                        + " but sent it to no other node" + takenForKnown() + "."
                 : told.server() + " told " + those() + " of " + entry.words() + ", and nobody sent it on to " + reader
                         + ".";
         return Optional.of(new Diagnosis("never sent", why, REACH_ALL)

@@ -44,7 +44,7 @@ final class OwnSteps {
                                 steps.get(i),
                                 ", though the same transaction had written " + Words.json(write.value())
                                         + " there just before",
-                                "A transaction sees its own writes: let its reads look where they are, and under the"
+                                "A transaction must see its own writes: reads have to look there first, with the"
                                         + " same key."))
                         .stream())
                 .findFirst();

@@ -20,7 +20,7 @@ import java.util.function.BiFunction;
 /** Do two nodes each keep what only one of them should? */
 final class Owners {
     private static final String ONE_DECIDES =
-            "For each key one node must decide at a time: let all find the same owner, by what all agree on.";
+            "Each key needs one owner at a time, and all nodes must agree on which node that is.";
 
     private static final Set<String> OF_ORDER =
             Set.of("nonmonotonic-send", "poll-skip", "int-poll-skip", "nonmonotonic-poll", "int-nonmonotonic-poll");

@@ -154,12 +154,10 @@ final class Plain {
         boolean isAlone = !remembers || account.deeds().getFirst().equals(deed);
         return new Diagnosis(
                         "wrong by itself",
-                        deed.server() + " made this answer "
-                                + (remembers ? "from the request and what it remembered" : "by itself")
-                                + place + ": no other node and no fault had a part in it.",
-                        isAlone
-                                ? "Call the handler with this request and nothing else, and follow it line by line."
-                                : STEP_BY_STEP)
+                        deed.server() + " computed this reply "
+                                + (remembers ? "from the request and its own state" : "from the request alone")
+                                + place + ". No other node and no fault was involved.",
+                        isAlone ? "Follow this request through the handler, line by line." : STEP_BY_STEP)
                 .citing(account.changes().stream()
                         .filter(change -> !List.of().equals(change.after())) // nothing is in it yet
                         .filter(change -> change.position() < deed.endPosition()

@@ -22,8 +22,8 @@ final class Stores {
             "Between a read and a write others may write: compare and set instead, and try again where that fails.";
     private static final Map<String, String> OLD_STATE = Map.of(
             "seq-kv",
-            "A client of seq-kv may be shown an old state for as long as it changes nothing: write something new first,"
-                    + " or ask whoever wrote.",
+            "seq-kv may return stale values until the reader itself writes. Write a new value before reading,"
+                    + " or ask the node that wrote.",
             "lww-kv",
             "The copies of lww-kv learn from each other only now and then, and it shows any of them, even to who has"
                     + " just written: what must be up to date belongs into lin-kv.");

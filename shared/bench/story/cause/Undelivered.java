@@ -16,8 +16,8 @@ import java.util.stream.Stream;
 /** How it came that nothing of what was sent to a node arrived there. */
 final class Undelivered {
     static final String SEND_AGAIN =
-            "A fault may outlast any deadline: send until it is acknowledged, or compare from time to time what both"
-                    + " have.";
+            "A fault may outlast any deadline: resend until the receiver acknowledges, or let the nodes compare their"
+                    + " state periodically.";
 
     private final Account account;
     private final String word; // what they said

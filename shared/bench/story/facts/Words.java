@@ -324,7 +324,7 @@ public final class Words {
     /** The same as a clause of a sentence. */
     public static String clause(Facts.Loss loss) {
         return switch (loss.act().effect()) {
-            case Cut cut -> "a partition cut it off";
+            case Cut cut -> "a partition dropped it";
             case Effect.Crash(String node) -> node + " was down";
             default -> "it was lost on the way";
         };
