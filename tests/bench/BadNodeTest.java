@@ -183,9 +183,9 @@ final class BadNodeTest {
     @Test
     void dependsOnTheClock() throws IOException {
         var check = check("return new EchoOk(\"\" + System.nanoTime());");
-        check.failsWith(
-                "not deterministic (1): the same seed gave two different histories: the likely cause is 1-test.java:"
-                        + Check.HANDLER_LINE + " reads the system clock; use now() instead\n");
+        check.failsWith("not deterministic (1): the same seed gave two different histories: the likely cause is that"
+                + " 1-test.java:"
+                + Check.HANDLER_LINE + " reads the system clock; use now() instead\n");
         assertTrue(
                 !check.out().contains("Why:"), check.out()); // it would be told of another run than the one that failed
     }

@@ -127,7 +127,7 @@ final class UnfitNodesTest {
         check("broadcast", "if (Math.random() < 0.5) tell(m.message());", "--search --rate 0")
                 .failsWith(
                         "not deterministic: the same seed gave two different continuations",
-                        "the likely cause is unfit.java:15");
+                        "the likely cause is that unfit.java:15");
     }
 
     /** A file remembers that the node has failed. At rate 0 a search is the first to ask for a broadcast. */

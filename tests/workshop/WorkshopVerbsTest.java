@@ -81,6 +81,24 @@ class WorkshopVerbsTest {
     }
 
     @Test
+    void readingTheSolutionAfterAPassIsNotRecorded() throws IOException {
+        Workspaces.solve(ada, "1");
+        Workspaces.recordPass(ada, "1");
+
+        assertContains(inWorkspace("solution", "1").out(), "extends Node");
+        assertFalse(ada.progress().of("1").solutionSeen());
+    }
+
+    @Test
+    void theHintForABugsAnomalyWaitsForTheLastHint() {
+        ada.recordFailure(exercise("1-bug"), Optional.of("mismatch"));
+
+        var second = inWorkspace("hint", "1-bug", "-n", "2").out();
+        assertFalse(second.contains("failed with mismatch"), second);
+        assertContains(inWorkspace("hint", "1-bug").out(), "Hint 3 of 3", "failed with mismatch");
+    }
+
+    @Test
     void aTypoGetsASuggestion() {
         var result = inWorkspace("hint", "3cbug");
 

@@ -49,6 +49,7 @@ final class HintCommand implements Callable<Integer> {
             printSection("Hint " + (i + 1) + " of " + hints.size(), hints.get(i));
         }
         lastAnomaly(choice)
+                .filter(anomaly -> !choice.exercise().isSpoiledBy(anomaly, shown))
                 .ifPresent(anomaly -> choice.catalog()
                         .hintFor(anomaly)
                         .ifPresent(hint -> printSection("Your last run failed with " + Excerpt.line(anomaly), hint)));

@@ -6,6 +6,7 @@ import bench.support.Repository;
 import bench.support.Shell;
 import bench.support.UserError;
 import bench.workshop.CarryForward;
+import bench.workshop.ChapterLink;
 import bench.workshop.Workspace;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
@@ -51,8 +52,7 @@ final class TaskCommand implements Callable<Integer> {
         print("");
         choice.exercise().task().lines().forEach(this::print);
         print("");
-        print("Chapter:   " + choice.launcher() + " read "
-                + choice.exercise().stage().id());
+        print("Chapter:   " + ChapterLink.of(choice.exercise()));
         choice.workspace()
                 .ifPresentOrElse(
                         workspace -> printFile(choice, workspace),

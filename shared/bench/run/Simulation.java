@@ -181,6 +181,6 @@ public final class Simulation {
         return causes.isEmpty()
                 ? "use only now(), random() and every() for time and randomness, and do not depend on identity hash"
                         + " codes, such as the iteration order of a HashMap with enum keys"
-                : "the likely cause is " + causes.getFirst();
+                : "the likely cause is that " + causes.getFirst();
     }
 }

@@ -321,7 +321,9 @@ final class Narrator {
         var effects = account.arrivalsOf(request).stream()
                 .flatMap(arrival -> effects(arrival.task()).stream())
                 .toList();
-        if (!effects.isEmpty() || cited.contains(request.position()))
+        boolean isCommitInQuestion = account.anomaly().type().equals("committed-offset-backwards")
+                && request.body().path("type").asString("").equals("commit_offsets");
+        if (!effects.isEmpty() || cited.contains(request.position()) || isCommitInQuestion)
             put(
                     request.position(),
                     request.nanos(),

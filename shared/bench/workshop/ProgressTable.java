@@ -111,11 +111,19 @@ public final class ProgressTable {
         for (var row : report.exercises()) {
             if (row.status() == State.FAILED) {
                 var verb = row.recordedAsPassed() ? " is recorded as passed, but fails: " : " fails: ";
-                var reason = row.reason().flatMap(text -> text.lines().findFirst());
-                remarks.add(row.id() + verb + reason.orElse(""));
+                remarks.add(row.id() + verb + summary(row.reason().orElse("")));
             }
         }
         return remarks;
+    }
+
+    /** Returns the first line, and the second too if the first only introduces it. */
+    private static String summary(String reason) {
+        List<String> lines = reason.lines().map(String::strip).limit(2).toList();
+        if (lines.isEmpty()) {
+            return "";
+        }
+        return lines.getFirst().endsWith(":") ? String.join(" ", lines) : lines.getFirst();
     }
 
     private void printAligned(List<List<String>> lines, String gap) {

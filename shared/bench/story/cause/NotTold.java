@@ -286,7 +286,7 @@ final class NotTold {
         return new Diagnosis(
                         "not kept",
                         reader + " was sent " + entry.words() + " by " + letter.src() + what + account.at(task) + ".",
-                        "Look at what the receiver does with what it has not seen, or takes for seen.")
+                        "Check that the receiver has a handler for this message, and that it stores every new value.")
                 .citing(told)
                 .citing(letter)
                 .citing(before(task));

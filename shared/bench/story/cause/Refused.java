@@ -150,7 +150,7 @@ final class Refused {
         return new Diagnosis(
                 "no handler",
                 server + " has no handler for " + message + ".",
-                "A record that is a Request or a Notice, and on(...) for it in the constructor, make one.");
+                "Declare a record that implements Request or Notice, and register it with on(...) in the constructor.");
     }
 
     /** @param answer the error that whoever had asked {@code server} was told */

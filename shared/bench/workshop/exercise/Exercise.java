@@ -40,4 +40,9 @@ public record Exercise(
     public boolean isFindTheBug() {
         return !id.equals(stage.id());
     }
+
+    /** Whether the hint for {@code seenAnomaly} would reveal the bug sooner than the exercise's own hints do. */
+    public boolean isSpoiledBy(String seenAnomaly, int hintsShown) {
+        return isFindTheBug() && seenAnomaly.equals(anomaly) && hintsShown < hints.size();
+    }
 }

@@ -1,5 +1,6 @@
 package bench.workshop.watch;
 
+import bench.workshop.ChapterLink;
 import bench.workshop.ExerciseSource;
 import bench.workshop.Status;
 import bench.workshop.exercise.Exercise;
@@ -16,6 +17,7 @@ final class Pages {
         lines.add(Line.heading("Your task"));
         lines.addAll(Line.allOf(exercise.task()));
         lines.add(Line.BLANK);
+        lines.add(Line.aside("The chapter begins with the full specification: " + ChapterLink.of(exercise)));
         lines.add(Line.aside("Edit " + file + ". Every save is judged."));
         return lines;
     }
@@ -38,7 +40,7 @@ final class Pages {
         return Line.aside(
                 shown < exercise.hints().size()
                         ? "Press " + Action.HINT.key() + " again for the next hint."
-                        : "That was the last hint. The chapter has more: " + VerdictPage.chapter(exercise));
+                        : "That was the last hint. The chapter has more: " + ChapterLink.of(exercise));
     }
 
     static List<Line> log(List<String> log) {

@@ -1,12 +1,11 @@
 package bench.workshop.watch;
 
 import bench.support.Repository;
+import bench.workshop.ChapterLink;
 import bench.workshop.exercise.Exercise;
 import bench.workshop.judge.Figure;
 import bench.workshop.judge.Judgement;
 import bench.workshop.judge.Step;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -59,7 +58,8 @@ final class VerdictPage {
             lines.addAll(Line.allOf("  " + problem.anomaly() + count + ": " + problem.example()));
         }
         if (!failed.log().isEmpty()) {
-            lines.add(Line.aside("  The nodes wrote to their log. Press " + Action.LOG.key() + " to read it."));
+            lines.add(Line.plain("  Log: " + failed.log().getFirst()));
+            lines.add(Line.aside("  Press " + Action.LOG.key() + " for more of the log."));
         }
         return lines;
     }
@@ -71,7 +71,7 @@ final class VerdictPage {
         lines.add(Line.BLANK);
         lines.addAll(comparison(passed.figures(), Scoreboard.of(exercise, Repository.root())));
         lines.add(Line.BLANK);
-        lines.add(Line.plain("Chapter: " + chapter(exercise)));
+        lines.add(Line.plain("Chapter: " + ChapterLink.of(exercise)));
         return lines;
     }
 
@@ -100,17 +100,5 @@ final class VerdictPage {
         var row = new StringBuilder(LABEL_COLUMN.formatted(label));
         cells.forEach(cell -> row.append(FIGURE_COLUMN.formatted(cell)));
         return row.toString();
-    }
-
-    /** Returns the address of the chapter in the built book, or else the command that shows it in the terminal. */
-    static String chapter(Exercise exercise) {
-        String stage = exercise.stage().id();
-        return Stream.of("book", "build/book")
-                .map(folder -> Repository.root().resolve(folder).resolve(stage + ".html"))
-                .filter(Files::isRegularFile)
-                .findFirst()
-                .map(Path::toAbsolutePath)
-                .map(page -> page.normalize().toUri().toString())
-                .orElse(Repository.launcher() + " read " + stage);
     }
 }

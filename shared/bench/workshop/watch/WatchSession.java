@@ -224,6 +224,7 @@ public final class WatchSession {
         var lines = new ArrayList<Line>();
         attempt.failure()
                 .map(Judgement.Failed::anomaly)
+                .filter(anomaly -> !exercise.isSpoiledBy(anomaly, shown))
                 .ifPresent(anomaly -> workspace
                         .catalog()
                         .hintFor(anomaly)
@@ -239,6 +240,10 @@ public final class WatchSession {
     }
 
     private void offerSolution() {
+        if (workspace.status(exercise) == Status.PASSED) {
+            screen.showPage(Pages.solution(exercise), 0);
+            return;
+        }
         screen.ask("Show the solution? You will learn more if you try the hints first.", isWanted -> {
             if (isWanted) {
                 screen.showPage(Pages.solution(exercise), 0);
