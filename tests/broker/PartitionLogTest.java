@@ -40,8 +40,8 @@ class PartitionLogTest {
             for (int i = 1; i <= 120; i++) {
                 var records = new ArrayList<LogRecord>();
                 for (int count = 1 + random.nextInt(5); count > 0; count--) {
-                    records.add(
-                            new LogRecord(random.nextBoolean() ? null : "ключ" + i, "é".repeat(random.nextInt(400))));
+                    String key = random.nextBoolean() ? null : "ключ" + i;
+                    records.add(new LogRecord(key, "é".repeat(random.nextInt(400))));
                 }
                 assertEquals(expected.size(), log.append(Batch.of(records)));
                 expected.addAll(records);

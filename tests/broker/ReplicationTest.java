@@ -176,6 +176,27 @@ class ReplicationTest {
     }
 
     @Test
+    void aFollowerCatchesUpWhenItsLogEndsExactlyWhereTheLeadersNowStarts() throws Exception {
+        try (var cluster = new CoreCluster(root)) {
+            cluster.start("n0", "n1", "n2");
+            cluster.retry(broker -> broker.createTopic("events", new TopicSettings(1, 3, 4 * MIB)));
+            // Two of these do not fit into one Raft log file, and each causes a checkpoint.
+            String large = "x".repeat(1_500_000);
+            cluster.append(EVENTS, "p", 0, large);
+            awaitEndOffset(cluster, "n2", 1);
+            cluster.stop("n2");
+            cluster.append(EVENTS, "p", 1, large);
+            int count = 2;
+            while (hasFirstRaftLogFile(cluster, "n0") || hasFirstRaftLogFile(cluster, "n1")) {
+                cluster.append(EVENTS, "p", count, "small");
+                count++;
+            }
+            cluster.start("n2");
+            awaitEndOffset(cluster, "n2", count);
+        }
+    }
+
+    @Test
     void aJoiningBrokerReceivesTheMetadataAsASnapshot() throws Exception {
         try (var cluster = new CoreCluster(root)) {
             cluster.start("n0");

@@ -102,13 +102,11 @@ class SingleCoreTest {
             assertEquals(2, cluster.append(EVENTS, "p", 3, "next"));
             cluster.stop("n0");
 
-            Path checkpoint = files(".*\\.checkpoint").getFirst();
-            assertTrue(
-                    read(checkpoint)
-                            .matches("(?s).*\"state\":\\{\"segments\":\\[\\{\"startOffset\":0,\"endOffset\":1,"
-                                         + "\"bytes\":20028}],\"producers\":\\[\\{\"id\":\"p\",\"receipts\":\\[\\{\"sequence\":1,"
-                                         + "\"checksum\":-?\\d+,\"offset\":0}]}]}}"),
-                    "format version 1: " + read(checkpoint));
+            String checkpoint = read(files(".*\\.checkpoint").getFirst());
+            String formatVersion1 = """
+                    {"segments":[{"startOffset":0,"endOffset":1,"bytes":20028}],\
+                    "producers":[{"id":"p","receipts":[{"sequence":1,"checksum":N,"offset":0}]}]}}""";
+            assertTrue(checkpoint.replaceAll("(?<=sum\":)-?\\d+", "N").endsWith(formatVersion1), checkpoint);
             Path segment = files("0+\\.segment").getFirst();
             String intact = read(segment);
             Files.writeString(segment, intact.replaceFirst("ssss", "sxss"), ISO_8859_1);

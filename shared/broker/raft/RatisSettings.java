@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.apache.ratis.RaftConfigKeys;
 import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.grpc.GrpcConfigKeys;
 import org.apache.ratis.server.RaftServerConfigKeys;
@@ -24,6 +25,7 @@ final class RatisSettings {
     static RaftProperties of(BrokerConfig config, Path groupsDirectory) {
         var properties = new RaftProperties();
         RaftServerConfigKeys.setStorageDir(properties, List.of(groupsDirectory.toFile()));
+        RaftConfigKeys.Rpc.setType(properties, new PatchedGrpc());
         GrpcConfigKeys.Server.setHost(properties, config.host());
         GrpcConfigKeys.Server.setPort(properties, config.raftPort());
         GrpcConfigKeys.Server.setHeartbeatChannel(properties, false);
