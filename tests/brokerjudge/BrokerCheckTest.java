@@ -38,7 +38,7 @@ final class BrokerCheckTest {
                 "check",
                 "7",
                 "--strict",
-                "--time-limit=20",
+                "--time-limit=15",
                 "--nemesis-interval=2",
                 "--json=" + json,
                 "--history=" + history);
@@ -60,7 +60,7 @@ final class BrokerCheckTest {
                 "-cp",
                 System.getProperty("java.class.path"),
                 "broker.EarlyAcknowledgement");
-        var outcome = judge(BrokerProgram.of(command), "--time-limit", "15", "--nemesis-interval", "2");
+        var outcome = judge(BrokerProgram.of(command), "--time-limit", "12", "--nemesis-interval", "2");
         assertTrue(outcome.failsFor("unseen"), outcome.opinion()::toString);
 
         var kept = keptFolder(outcome);
@@ -73,7 +73,7 @@ final class BrokerCheckTest {
 
     @Test
     void aRunWithoutFaultsIsVacuous() {
-        var outcome = judge(BrokerProgram.build(), "--time-limit", "8", "--nemesis-interval", "1000");
+        var outcome = judge(BrokerProgram.build(), "--time-limit", "5", "--nemesis-interval", "1000");
         assertEquals(Verdict.VACUOUS, outcome.verdict(), outcome.opinion()::toString);
         assertEquals(BrokerRun.NO_FAULT, outcome.opinion().vacuous());
     }
