@@ -107,6 +107,13 @@
             <version>1.28.0</version>
         </dependency>
 
+        <!-- bench-broker -->
+        <dependency>
+            <groupId>org.apache.kafka</groupId>
+            <artifactId>kafka_2.13</artifactId>
+            <version>4.4.0</version>
+        </dependency>
+
         <!-- format and lint -->
         <dependency>
             <groupId>com.palantir.javaformat</groupId>

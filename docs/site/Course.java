@@ -8,6 +8,9 @@ import java.util.stream.Stream;
 
 /** The order of the book. */
 public final class Course {
+    /** The stage that runs only as real processes. */
+    public static final String CAPSTONE = "7";
+
     private Course() {}
 
     /**
@@ -29,6 +32,11 @@ public final class Course {
     public record Entry(String name, String title, String asks, String teaches, Path source) {
         public boolean isChapter() {
             return source.startsWith("challenges");
+        }
+
+        /** Whether this is the chapter of a stage that runs in the simulator, and so has scores and variants. */
+        public boolean isSimulated() {
+            return isChapter() && !name.equals(CAPSTONE);
         }
 
         public Path answer() {
@@ -131,6 +139,13 @@ public final class Course {
                                     "Read committed",
                                     "Stay available and prevent dirty reads.",
                                     "install writes atomically, with their causes"))),
+            new Part(
+                    "A real broker",
+                    List.of(stage(
+                            CAPSTONE,
+                            "A real broker",
+                            "Keep stage 5's logs with real sockets, disks and crashes.",
+                            "Raft for the data, gossip for the membership"))),
             new Part(
                     "Concepts",
                     List.of(

@@ -70,7 +70,7 @@ public final class Measurement {
         var simulated = new ArrayList<Job>();
         var real = new ArrayList<Job>();
         for (Course.Entry page : pages) {
-            if (page.isChapter() && scope.compareTo(Scope.SIMULATED) >= 0) {
+            if (page.isSimulated() && scope.compareTo(Scope.SIMULATED) >= 0) {
                 simulated.add(() -> score(page));
             }
         }

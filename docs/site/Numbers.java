@@ -25,6 +25,7 @@ import java.util.stream.Stream;
  *   <li>{@code {answer-batch-interval}}: the constant {@code BATCH_INTERVAL} in that file. Durations are in ms.
  *   <li>{@code {bound}}: the lower bound on server messages per operation.
  *   <li>{@code {3d-answer-servers}}: any of these for another stage. This form works on every page.
+ *   <li>Any attribute that is defined by a file in {@code docs/measured} which the page includes.
  * </ul>
  *
  * <p>The site reads the values from the scores and the code. A forge cannot, so {@link #written} also copies them into
@@ -37,6 +38,7 @@ public final class Numbers {
             Pattern.compile("^// numbers: .*?^// end of the numbers\\R", Pattern.MULTILINE | Pattern.DOTALL);
 
     private static final Pattern DEFINITION = Pattern.compile("^:([\\w-]+):", Pattern.MULTILINE);
+    private static final Pattern ASSIGNMENT = Pattern.compile("^:([\\w-]+): (.+)$", Pattern.MULTILINE);
     private static final Pattern REFERENCE = Pattern.compile("\\{([\\w-]+)}");
     private static final Pattern WITH_STAGE = Pattern.compile("(\\d[a-z]?)-(.+)");
 
@@ -64,6 +66,24 @@ public final class Numbers {
             String value = byStage.get(reference.stage).get(reference.name);
             if (value != null) {
                 numbers.put(reference.attribute, value);
+            }
+        }
+        numbers.putAll(ofIncludedFiles(root, page));
+        return numbers;
+    }
+
+    /** Returns the attributes that the page refers to and that the measurements it includes define. */
+    private static Map<String, String> ofIncludedFiles(Path root, Path page) throws IOException {
+        String text = Files.readString(root.resolve(page));
+        var numbers = new HashMap<String, String>();
+        for (Path included : Orphans.referencedBy(root, page)) {
+            Path file = root.resolve(included);
+            if (included.startsWith(Measurement.FOLDER) && file.toString().endsWith(".adoc") && Files.exists(file)) {
+                ASSIGNMENT
+                        .matcher(Files.readString(file))
+                        .results()
+                        .filter(attribute -> text.contains("{" + attribute.group(1) + "}"))
+                        .forEach(attribute -> numbers.put(attribute.group(1), attribute.group(2)));
             }
         }
         return numbers;

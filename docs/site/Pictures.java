@@ -54,7 +54,7 @@ public final class Pictures {
         if (page.name().equals(Lattice.PAGE)) {
             return Map.of(DOCS.resolve(Lattice.PICTURE), new Lattice(text).svg());
         }
-        if (!page.isChapter()) {
+        if (!page.isSimulated()) {
             return Map.of();
         }
         String stage = page.name();

@@ -21,7 +21,7 @@ record SourceTree(Path root) {
         LIBRARY,
         /** A node that JBang runs, or a file that such a node names in {@code //SOURCES}. */
         SCRIPT,
-        /** A test, or a fixture of one. */
+        /** A test, a fixture of one, or a script whose libraries are too large for lint to download. */
         TEST
     }
 
@@ -40,7 +40,9 @@ record SourceTree(Path root) {
 
     Kind kindOf(Path file) {
         var relative = root.relativize(file);
-        if (relative.startsWith("tests") || relative.startsWith("docs/browser")) {
+        if (relative.startsWith("tests")
+                || relative.startsWith("docs/browser")
+                || relative.startsWith("docs/comparison")) {
             return Kind.TEST;
         }
         if (relative.startsWith("shared") || relative.startsWith("docs/site")) {

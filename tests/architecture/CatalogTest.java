@@ -21,6 +21,7 @@ import tools.jackson.databind.JsonNode;
 /** {@code jbang-catalog.json} is the table of contents. */
 class CatalogTest {
     private static final List<String> VERBS = List.of(
+            "bench-broker",
             "bench-judge",
             "bench-node",
             "bench-stage",

@@ -45,12 +45,12 @@ class BookTest extends WithPress {
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
         include::1.java[tag=c] | challenges/1.adoc:3: tag "c" is missing or not closed in challenges/1.java
         include::1.java[tag=b] | challenges/1.adoc:3: tag "b" is missing or not closed in challenges/1.java
-        include::7.java[] | challenges/1.adoc:3: file not found: challenges/7.java
+        include::8.java[] | challenges/1.adoc:3: file not found: challenges/8.java
         include::1.java[tags=a] | challenges/1.adoc:3: include a whole file or one tag=; not supported: {tags=a}
         include::1.java[lines=1..2] | challenges/1.adoc:3: include a whole file or one tag=; not supported: {lines=1..2}
         include::1.java[a] | challenges/1.adoc:3: include a whole file or one tag=; not supported: {1=a}
         See link:nowhere.txt[]. | challenges/1.adoc:3: broken link to nowhere.txt
-        See xref:7.adoc[]. | challenges/1.adoc:3: broken link to 7.html
+        See xref:8.adoc[]. | challenges/1.adoc:3: broken link to 8.html
         See link:1.java#L6[]. | challenges/1.adoc:3: broken link to 1.java#L6
         See <<elsewhere>>. | challenges/1.adoc:3: there is no anchor "elsewhere" in this page
         See xref:../docs/index.adoc#there[]. | challenges/1.adoc:3: there is no anchor "there" in index.html
@@ -217,7 +217,7 @@ class BookTest extends WithPress {
     }
 
     static List<Course.Entry> chapters() {
-        return Course.written(ROOT).stream().filter(Course.Entry::isChapter).toList();
+        return Course.written(ROOT).stream().filter(Course.Entry::isSimulated).toList();
     }
 
     @Test

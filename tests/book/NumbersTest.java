@@ -76,6 +76,14 @@ class NumbersTest {
         assertEquals(Map.of("1-answer-servers", "1.23"), Numbers.of(root, index));
     }
 
+    @Test
+    void anIncludedMeasurementDefinesNumbers() throws IOException {
+        Path root = bookWith("{speed} {other}\n\ninclude::../docs/measured/shown.adoc[]");
+        Files.writeString(root.resolve("docs/measured/shown.adoc"), ":speed: 1,200\n:unused: 3\n");
+        Files.writeString(root.resolve("docs/measured/hidden.adoc"), ":other: 4\n");
+        assertEquals(Map.of("speed", "1,200"), Numbers.of(root, CHAPTER));
+    }
+
     static List<Course.Entry> pages() {
         return Course.written(Path.of(""));
     }

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import site.Course;
 
 /** A book of one chapter. */
 final class SmallBook {
@@ -26,6 +27,7 @@ final class SmallBook {
             var answer = folder.resolve("challenges/" + stage.id() + ".java");
             if (Files.notExists(answer)) Files.createFile(answer);
         }
+        Files.writeString(folder.resolve("challenges/" + Course.CAPSTONE + ".java"), "");
         Files.createDirectories(folder.resolve("docs/theme"));
         for (var file : List.of("pictures.css", "book.css", "book.js"))
             Files.createFile(folder.resolve("docs/theme").resolve(file));

@@ -101,6 +101,7 @@ class VerbsTest {
             var row = String.format(Locale.ROOT, "(?sm).*^%s [^\\n]* %.2f\\b.*", chapter.name(), all);
             assertTrue(out.toString().matches(row), chapter.name() + ": " + out);
         }
+        assertTrue(out.toString().matches("(?sm).*^7 +A real broker .*"), out.toString());
     }
 
     @Test

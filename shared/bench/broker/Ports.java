@@ -26,7 +26,7 @@ public record Ports(int http, int cluster) {
     private static final int ATTEMPTS = 100;
 
     /** Returns ports on which nothing listens now, and that are not among those {@code taken}. */
-    static Ports free(Collection<Ports> taken) {
+    public static Ports free(Collection<Ports> taken) {
         var reserved = taken.stream().flatMap(ports -> ports.all().stream()).toList();
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
             int http = ThreadLocalRandom.current().nextInt(LOWEST, HIGHEST);

@@ -23,10 +23,10 @@ import node.Json;
  * A file that a command writes. It is tried before anything runs, so that an hour's work is not lost to a typing error; and
  * what is in it stays there until all that takes its place is written.
  */
-final class Output {
+public final class Output {
     /** Writes all that is to be in the file. */
     @FunctionalInterface
-    interface Content {
+    public interface Content {
         void writeTo(OutputStream out) throws IOException;
     }
 
@@ -59,7 +59,7 @@ final class Output {
         if (read.stream().anyMatch(this::isTheSameAs)) throw wouldReplace("the file being judged");
     }
 
-    Output(String option, Path path) {
+    public Output(String option, Path path) {
         this(option, path, List.of());
     }
 
@@ -139,7 +139,7 @@ final class Output {
      *
      * @throws UserError where that cannot be finished: the disk may be full
      */
-    void write(Content content) {
+    public void write(Content content) {
         if (path == null) return;
         try {
             if (OURS.containsKey(absolute())) print(OURS.get(absolute()), content);

@@ -11,13 +11,13 @@ import picocli.CommandLine.Model.CommandSpec;
  *
  * @param command the command line that repeats the measurement
  */
-record Stamp(String command) {
+public record Stamp(String command) {
     /** A JSON document with the stamp as its first field. */
     record Stamped<T>(
             @JsonUnwrapped Stamp stamp, @JsonUnwrapped T data) {}
 
     /** Returns the stamp of the verb that is running, with its arguments as they were typed. */
-    static Stamp of(CommandSpec verb) {
+    public static Stamp of(CommandSpec verb) {
         List<String> words = verb.commandLine().getParseResult().originalArgs().stream()
                 .map(Shell::quoted)
                 .toList();
@@ -36,7 +36,7 @@ record Stamp(String command) {
     }
 
     /** Returns the tables with the command above them, as a comment. */
-    String above(String asciiDoc) {
+    public String above(String asciiDoc) {
         return "// " + command + "\n" + asciiDoc;
     }
 }

@@ -1,0 +1,181 @@
+///usr/bin/env jbang "$0" "$@" ; exit $?
+//JAVA 25+
+// These two come first, so that their versions of jackson-annotations and slf4j-api win over Kafka's older ones:
+//DEPS tools.jackson.core:jackson-databind:3.3.0
+//DEPS org.slf4j:slf4j-simple:2.0.18
+//DEPS org.apache.kafka:kafka_2.13:4.4.0
+//SOURCES KafkaService.java
+//SOURCES ../../shared/benchmark/*.java
+//SOURCES ../../shared/bench/Bench.java
+//RUNTIME_OPTIONS -Dorg.slf4j.simpleLogger.defaultLogLevel=off
+//MAIN comparison.BenchBroker
+
+package comparison;
+
+import bench.broker.BrokerProgram;
+import bench.broker.ClusterException;
+import bench.broker.RequestException;
+import bench.cli.Output;
+import bench.cli.Stamp;
+import bench.process.Children;
+import bench.support.ExitCodes;
+import bench.support.Repository;
+import bench.support.UserError;
+import benchmark.BrokerService;
+import benchmark.Comparison;
+import benchmark.Load;
+import benchmark.Load.Throughput;
+import benchmark.LogService;
+import benchmark.Report;
+import benchmark.Scratch;
+import benchmark.TuningStudy;
+import comparison.KafkaService.Flush;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.concurrent.Callable;
+import org.apache.kafka.common.KafkaException;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/**
+ * The {@code bench-broker} verb. It lives outside {@code shared}, with the one class that uses Kafka, so that no other
+ * verb has to download Kafka's libraries.
+ */
+@Command(
+        name = "bench-broker",
+        description = {
+            "Measures three of stage 7's brokers beside three of Apache Kafka: records per second and latency, for"
+                    + " records of 100 bytes in batches of 100.",
+            "Takes about five minutes, and up to several gigabytes in build/. Use an idle machine."
+        },
+        exitCodeOnInvalidInput = ExitCodes.USAGE,
+        sortOptions = false,
+        usageHelpAutoWidth = true)
+public final class BenchBroker implements Callable<Integer> {
+    private static final int MAX_SECONDS = 600;
+    private static final int MAX_PRODUCERS = 192;
+
+    private interface Starter {
+        LogService start(Path folder) throws IOException, InterruptedException;
+    }
+
+    @Spec
+    private CommandSpec spec;
+
+    @Option(
+            names = "--tuning",
+            description = "Instead, compare the broker's profiles chatty and calm: the CPU time and traffic of an idle"
+                    + " cluster, and the time to recover from a crash. Needs Linux.")
+    private boolean tuning;
+
+    @Option(
+            names = "--warm-up",
+            paramLabel = "SECONDS",
+            description = "How long each cluster runs before it is measured (default: 60, or 30 with --tuning).")
+    private Integer warmUp;
+
+    @Option(
+            names = "--seconds",
+            paramLabel = "SECONDS",
+            description = "How long each cluster is measured (default: 20, or 60 with --tuning).")
+    private Integer seconds;
+
+    @Option(
+            names = "--producers",
+            paramLabel = "N",
+            description = "The number of producers, each with one batch in flight (default: ${DEFAULT-VALUE}).")
+    private int producers = 12;
+
+    @Option(names = "--adoc", paramLabel = "OUT", description = "Also write the results to this file as AsciiDoc.")
+    private Path adoc;
+
+    @Option(
+            names = {"-h", "--help"},
+            usageHelp = true,
+            description = "Show this help.")
+    private boolean help;
+
+    private BenchBroker() {}
+
+    public static void main(String[] arguments) {
+        var launcher = new CommandLine(CommandSpec.create().name("./jbang")).addSubcommand(new BenchBroker());
+        launcher.setExecutionExceptionHandler((problem, command, parsed) -> {
+            Children.requireToLive(); // after Ctrl-C, the brokers are gone because we killed them
+            int exitCode = switch (problem) {
+                case UserError mistake -> mistake.exitCode();
+                case IOException _, ClusterException _, RequestException _, KafkaException _ -> ExitCodes.FAIL;
+                default -> throw problem;
+            };
+            command.getErr().println("bench-broker: " + problem.getMessage());
+            if (exitCode == ExitCodes.FAIL) {
+                command.getErr().println("Any logs of the brokers are in " + scratchParent());
+            }
+            return exitCode;
+        });
+        System.exit(launcher.execute(arguments));
+    }
+
+    @Override
+    public Integer call() throws IOException, InterruptedException {
+        var output = new Output("--adoc", adoc);
+        Report report = tuning ? study() : compare();
+        spec.commandLine().getOut().print(report.toText());
+        spec.commandLine().getOut().flush();
+        String text = Stamp.of(spec).above(report.toAsciiDoc());
+        output.write(file -> file.write(text.getBytes(StandardCharsets.UTF_8)));
+        return ExitCodes.PASS;
+    }
+
+    private Report study() throws IOException, InterruptedException {
+        if (spec.commandLine().getParseResult().hasMatchedOption("--producers")) {
+            throw new UserError("--tuning measures idle clusters. Leave out --producers.");
+        }
+        var study = new TuningStudy(duration("--warm-up", warmUp, 30), duration("--seconds", seconds, 60));
+        TuningStudy.requireSupport();
+        BrokerProgram program = BrokerProgram.build();
+        try (var scratch = Scratch.in(scratchParent())) {
+            return study.run(program, scratch.folder(), this::progress);
+        }
+    }
+
+    private Report compare() throws IOException, InterruptedException {
+        UserError.unlessBetween("--producers", producers, LogService.PARTITIONS, MAX_PRODUCERS);
+        var load = new Load(producers, duration("--warm-up", warmUp, 60), duration("--seconds", seconds, 20));
+        BrokerProgram program = BrokerProgram.build();
+        Throughput ours = measure("Stage 7", load, folder -> BrokerService.start(program, folder));
+        Throughput kafka = measure("Kafka", load, folder -> KafkaService.start(folder, Flush.EACH_WRITE));
+        Throughput unflushed = measure("Kafka, no fsync", load, folder -> KafkaService.start(folder, Flush.DEFAULT));
+        return new Comparison(load, ours, KafkaService.version(), kafka, unflushed).report();
+    }
+
+    private Throughput measure(String name, Load load, Starter starter) throws IOException, InterruptedException {
+        progress(name + ": starting three brokers for "
+                + load.warmUp().plus(load.measured()).toSeconds() + " s of load");
+        try (var scratch = Scratch.in(scratchParent());
+                LogService service = starter.start(scratch.folder())) {
+            Throughput throughput = load.run(service, System::nanoTime);
+            progress(name + ": the topic holds exactly the " + throughput.records() + " acknowledged records");
+            return throughput;
+        }
+    }
+
+    /** The system's temporary folder will not do: it is often in memory, where an fsync costs nothing. */
+    private static Path scratchParent() {
+        return Repository.root().resolve("build").resolve("bench-broker");
+    }
+
+    private static Duration duration(String option, Integer given, int defaultSeconds) {
+        int value = given == null ? defaultSeconds : given;
+        UserError.unlessBetween(option, value, 1, MAX_SECONDS);
+        return Duration.ofSeconds(value);
+    }
+
+    private void progress(String line) {
+        spec.commandLine().getErr().println(line);
+    }
+}

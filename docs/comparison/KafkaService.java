@@ -1,0 +1,244 @@
+package comparison;
+
+import bench.process.Children;
+import benchmark.LogService;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import kafka.tools.StorageTool;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.clients.producer.RecordMetadata;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.serialization.StringSerializer;
+
+/** Three Apache Kafka processes on the loopback interface. Each is both a broker and a KRaft controller. */
+final class KafkaService implements LogService {
+    private static final String HOST = "127.0.0.1";
+    private static final int LINES_IN_ERROR = 10;
+
+    /** Whether a replica calls fsync for each write, as our broker does, or leaves that to the operating system. */
+    enum Flush {
+        EACH_WRITE,
+        DEFAULT
+    }
+
+    private record Server(int id, int port, int controllerPort, Path folder) {
+        Path configuration() {
+            return folder.resolve("server.properties");
+        }
+
+        Path log() {
+            return folder.resolve("server.log");
+        }
+    }
+
+    private final List<Server> servers;
+    private final List<Process> processes = new ArrayList<>();
+    private final List<KafkaProducer<String, String>> producers = new ArrayList<>();
+    private final Admin admin;
+
+    private KafkaService(List<Server> servers) {
+        this.servers = servers;
+        this.admin = Admin.create(
+                Map.of("bootstrap.servers", bootstrapServers(), "default.api.timeout.ms", (int) PATIENCE.toMillis()));
+    }
+
+    static String version() throws IOException {
+        try (InputStream file = Admin.class.getResourceAsStream("/kafka/kafka-version.properties")) {
+            var properties = new Properties();
+            properties.load(file);
+            return properties.getProperty("version");
+        }
+    }
+
+    /** Starts the servers with their data in {@code folder}, and creates the topic. */
+    static KafkaService start(Path folder, Flush flush) throws IOException, InterruptedException {
+        var service = new KafkaService(plan(folder));
+        try {
+            String clusterId = Uuid.randomUuid().toString();
+            for (Server server : service.servers) {
+                service.format(server, clusterId);
+            }
+            for (Server server : service.servers) {
+                service.launch(server);
+            }
+            service.createTopic(flush);
+            return service;
+        } catch (IOException | InterruptedException | RuntimeException e) {
+            service.close();
+            throw e;
+        }
+    }
+
+    /** Keeps each free port open until all are chosen, so that they differ. */
+    private static List<Server> plan(Path folder) throws IOException {
+        var sockets = new ArrayList<ServerSocket>();
+        try {
+            while (sockets.size() < 2 * BROKERS) {
+                sockets.add(new ServerSocket(0, 1, InetAddress.getByName(HOST)));
+            }
+            return IntStream.range(0, BROKERS)
+                    .mapToObj(id -> new Server(
+                            id,
+                            sockets.get(id).getLocalPort(),
+                            sockets.get(BROKERS + id).getLocalPort(),
+                            folder.resolve("kafka-" + id).toAbsolutePath()))
+                    .toList();
+        } finally {
+            for (ServerSocket socket : sockets) {
+                socket.close();
+            }
+        }
+    }
+
+    private String bootstrapServers() {
+        return servers.stream().map(server -> HOST + ":" + server.port()).collect(Collectors.joining(","));
+    }
+
+    private Properties configuration(Server server) {
+        String voters = servers.stream()
+                .map(voter -> voter.id() + "@" + HOST + ":" + voter.controllerPort())
+                .collect(Collectors.joining(","));
+        String listeners =
+                "PLAINTEXT://" + HOST + ":" + server.port() + ",CONTROLLER://" + HOST + ":" + server.controllerPort();
+        var properties = new Properties();
+        properties.setProperty("process.roles", "broker,controller");
+        properties.setProperty("node.id", String.valueOf(server.id()));
+        properties.setProperty("controller.quorum.voters", voters);
+        properties.setProperty("controller.listener.names", "CONTROLLER");
+        properties.setProperty("listeners", listeners);
+        properties.setProperty("log.dirs", server.folder().resolve("data").toString());
+        // The topic is not compacted, and by default this buffer would take a quarter of the heap.
+        properties.setProperty("log.cleaner.dedupe.buffer.size", String.valueOf(4 << 20));
+        return properties;
+    }
+
+    private void format(Server server, String clusterId) throws IOException {
+        Files.createDirectories(server.folder());
+        try (OutputStream file = Files.newOutputStream(server.configuration())) {
+            configuration(server).store(file, null);
+        }
+        String[] arguments = {"format", "--cluster-id=" + clusterId, "--config=" + server.configuration()};
+        var silent = new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8);
+        if (StorageTool.execute(arguments, silent) != 0) {
+            throw new IOException("Kafka could not format " + server.folder());
+        }
+    }
+
+    /** The collector's options are those of Kafka's own start script. */
+    private void launch(Server server) throws IOException {
+        var command = new ProcessBuilder(
+                Children.java().toString(),
+                "-Xmx" + HEAP_MEGABYTES + "m",
+                "-XX:+UseG1GC",
+                "-XX:MaxGCPauseMillis=20",
+                "-XX:InitiatingHeapOccupancyPercent=35",
+                "-Dorg.slf4j.simpleLogger.defaultLogLevel=error",
+                "-cp",
+                System.getProperty("java.class.path"),
+                "kafka.Kafka",
+                server.configuration().toString());
+        processes.add(Children.start(
+                command.redirectErrorStream(true).redirectOutput(server.log().toFile())));
+    }
+
+    /** Kafka refuses a topic with three replicas until three brokers have registered. */
+    private void createTopic(Flush flush) throws IOException, InterruptedException {
+        long deadline = System.nanoTime() + PATIENCE.toNanos();
+        while (await(admin.describeCluster().nodes()).size() < BROKERS) {
+            if (System.nanoTime() > deadline) {
+                throw new IOException("Kafka's brokers did not all start" + lastOutput());
+            }
+            Thread.sleep(Duration.ofMillis(200));
+        }
+        var settings = new HashMap<String, String>();
+        settings.put("min.insync.replicas", "2");
+        if (flush == Flush.EACH_WRITE) {
+            settings.put("flush.messages", "1");
+        }
+        var topic = new NewTopic(TOPIC, PARTITIONS, (short) BROKERS).configs(settings);
+        await(admin.createTopics(List.of(topic)).all());
+    }
+
+    /** The producer never sends by itself, so {@code flush} puts exactly one batch into one request. */
+    @Override
+    public Producer producer(int partition) {
+        var settings = new Properties();
+        settings.setProperty("bootstrap.servers", bootstrapServers());
+        settings.setProperty("acks", "all");
+        settings.setProperty("enable.idempotence", "true");
+        settings.setProperty("linger.ms", "10000");
+        settings.setProperty("delivery.timeout.ms", String.valueOf(PATIENCE.toMillis()));
+        var producer = new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer());
+        producers.add(producer);
+        producer.partitionsFor(TOPIC);
+        return values -> {
+            var results = new ArrayList<Future<RecordMetadata>>();
+            for (String value : values) {
+                results.add(producer.send(new ProducerRecord<>(TOPIC, partition, null, value)));
+            }
+            producer.flush();
+            for (Future<RecordMetadata> result : results) {
+                await(result);
+            }
+        };
+    }
+
+    @Override
+    public long storedRecords() throws IOException, InterruptedException {
+        long records = 0;
+        for (int partition = 0; partition < PARTITIONS; partition++) {
+            var key = new TopicPartition(TOPIC, partition);
+            records += await(admin.listOffsets(Map.of(key, OffsetSpec.latest())).partitionResult(key))
+                    .offset();
+        }
+        return records;
+    }
+
+    private <T> T await(Future<T> result) throws IOException, InterruptedException {
+        try {
+            return result.get();
+        } catch (ExecutionException e) {
+            throw new IOException("Kafka reported " + e.getCause() + lastOutput(), e);
+        }
+    }
+
+    private String lastOutput() throws IOException {
+        var text = new StringBuilder();
+        for (Server server : servers) {
+            List<String> lines = Files.readAllLines(server.log(), StandardCharsets.ISO_8859_1);
+            for (String line : lines.subList(Math.max(0, lines.size() - LINES_IN_ERROR), lines.size())) {
+                text.append("\n  server ").append(server.id()).append(": ").append(line);
+            }
+        }
+        return text.toString();
+    }
+
+    @Override
+    public void close() {
+        producers.forEach(producer -> producer.close(Duration.ZERO));
+        admin.close(Duration.ZERO);
+        Children.kill(processes);
+    }
+}
