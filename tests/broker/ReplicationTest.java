@@ -15,7 +15,6 @@ import broker.api.PartitionId;
 import broker.api.TopicSettings;
 import broker.storage.Disk;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -141,7 +140,7 @@ class ReplicationTest {
 
             // A leader holds the purge back for a while, so keep writing until both have purged.
             int count = 1;
-            while (count < 60 || hasFirstRaftLogFile(cluster, "n0") || hasFirstRaftLogFile(cluster, "n1")) {
+            while (count < 60 || hasRaftLogFile(cluster, "log_(inprogress_\\d|\\d-\\d+)")) {
                 assertEquals(count, cluster.append(EVENTS, "p", count, valueAt(count)));
                 count++;
             }
@@ -187,7 +186,7 @@ class ReplicationTest {
             cluster.stop("n2");
             cluster.append(EVENTS, "p", 1, large);
             int count = 2;
-            while (hasFirstRaftLogFile(cluster, "n0") || hasFirstRaftLogFile(cluster, "n1")) {
+            while (hasRaftLogFile(cluster, "log_\\d-\\d")) {
                 cluster.append(EVENTS, "p", count, "small");
                 count++;
             }
@@ -252,16 +251,17 @@ class ReplicationTest {
                         .isPresent());
     }
 
-    /** Returns whether the partition's Raft log still has a file that starts within its first ten entries. */
-    private static boolean hasFirstRaftLogFile(CoreCluster cluster, String nodeId) throws IOException {
-        String metadataGroup =
-                cluster.broker(nodeId).status().self().clusterId().orElseThrow();
-        for (Path group : Disk.list(cluster.directory(nodeId).resolve("groups"))) {
-            if (!group.endsWith(metadataGroup) && Files.isDirectory(group)) {
-                return Disk.list(group.resolve("current")).stream()
-                        .anyMatch(file -> file.getFileName().toString().matches("log_(inprogress_\\d|\\d-\\d+)"));
+    /** Returns whether n0 or n1 has such a file in the partition's Raft log. Names hold the first and last index. */
+    private static boolean hasRaftLogFile(CoreCluster cluster, String namePattern) throws IOException {
+        String metadataGroup = cluster.broker("n0").status().self().clusterId().orElseThrow();
+        var files = new ArrayList<Path>();
+        for (String nodeId : List.of("n0", "n1")) {
+            for (Path group : Disk.list(cluster.directory(nodeId).resolve("groups"))) {
+                if (!group.endsWith(metadataGroup)) {
+                    files.addAll(Disk.list(group.resolve("current")));
+                }
             }
         }
-        throw new AssertionError(nodeId + " has no replica");
+        return files.stream().anyMatch(file -> file.getFileName().toString().matches(namePattern));
     }
 }

@@ -104,8 +104,9 @@ class SingleCoreTest {
 
             String checkpoint = read(files(".*\\.checkpoint").getFirst());
             String formatVersion1 = """
-                    {"segments":[{"startOffset":0,"endOffset":1,"bytes":20028}],\
-                    "producers":[{"id":"p","receipts":[{"sequence":1,"checksum":N,"offset":0}]}]}}""";
+                {"segments":[{"startOffset":0,"endOffset":1,"bytes":20028}],\
+                "producers":[{"id":"p","receipts":[{"sequence":1,"checksum":N,"offset":0}]}]}}\
+                """;
             assertTrue(checkpoint.replaceAll("(?<=sum\":)-?\\d+", "N").endsWith(formatVersion1), checkpoint);
             Path segment = files("0+\\.segment").getFirst();
             String intact = read(segment);
