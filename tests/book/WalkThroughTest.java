@@ -84,7 +84,8 @@ class WalkThroughTest {
     /** Returns each command's output, without the lines that brokers in the background print when they are ready. */
     private List<String> run(List<Step> steps) throws IOException, InterruptedException {
         BrokerProgram.build();
-        Files.createSymbolicLink(folder.resolve("jbang"), Path.of("jbang").toAbsolutePath());
+        Path launcher = folder.resolve("jbang");
+        Files.createSymbolicLink(launcher, Path.of("jbang").toAbsolutePath());
         var script = new StringBuilder("set -e\n");
         steps.forEach(step -> script.append(step.command() + "\necho " + SEPARATOR + "\n"));
         var shell = new ProcessBuilder("bash", "-c", script.toString())
@@ -97,6 +98,7 @@ class WalkThroughTest {
             assertTrue(process.waitFor(5, TimeUnit.MINUTES), "the walk-through hangs");
         } finally {
             Children.kill(List.of(process));
+            Files.delete(launcher);
         }
         String output = Files.readString(folder.resolve("stdout")).replaceAll("n\\d is ready at \\S+\n", "");
         List<String> parts = List.of(output.split(SEPARATOR + "\n", -1));
