@@ -62,7 +62,10 @@ public final class Broker {
         BrokerCore core = decorate.apply(RaftBroker.start(options.coreConfig(), membership, Broker::fail));
         membership.join(seeds(options, core), () -> core.status().self());
         if (!options.otherSeeds().isEmpty() && core.knownRaftAddresses().isEmpty()) {
-            LoggerFactory.getLogger(Broker.class).info("Looking for a cluster to join at {}.", options.otherSeeds());
+            LoggerFactory.getLogger(Broker.class)
+                    .info(
+                            "Looking for a cluster to join at {}. A seed is another broker's --cluster-port.",
+                            options.otherSeeds());
         }
         var http = new HttpServer(httpSocket, core, membership);
 

@@ -62,7 +62,7 @@ final class BadCommandLineTest {
     @Test
     void noVerb() {
         var check = Check.run();
-        check.isRefusedWith("a verb is missing", "Choose one of check, ", "Run ./jbang to see");
+        check.isRefusedWith("a verb is missing", "Choose one of start, ", "Run ./jbang to see");
         assertFalse(check.err().contains("generate-completion"), check.err());
     }
 

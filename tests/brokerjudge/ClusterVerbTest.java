@@ -8,6 +8,7 @@ import bench.process.Children;
 import bench.support.Repository;
 import java.io.BufferedReader;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -68,6 +69,11 @@ final class ClusterVerbTest {
         second.process().toHandle().destroy();
         second.process().waitFor();
         second.brokers().forEach(broker -> broker.onExit().join());
+
+        // Without its data, n0 must rejoin the others and not start a cluster of its own.
+        Files.move(folder.resolve("my data/n0"), folder.resolve("lost"));
+        start(port);
+        assertTrue(shell(read.replace(":" + (port + 1), ":" + port)).contains("\"value\":\"hello\""));
     }
 
     /** Returns the first of three HTTP ports, which three cluster ports follow. */

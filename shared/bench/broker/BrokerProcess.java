@@ -50,6 +50,11 @@ public final class BrokerProcess {
         return dataDirectory;
     }
 
+    /** Whether the data directory belongs to a cluster, from this start or an earlier one. */
+    boolean hasJoinedCluster() {
+        return Files.exists(dataDirectory.resolve("broker.json"));
+    }
+
     /** The file to which every incarnation appends its stdout and stderr. */
     public Path log() {
         return log;

@@ -52,16 +52,25 @@ public final class LocalCluster implements AutoCloseable {
         }
         var cluster = new LocalCluster(program, directory);
         try {
-            var first = cluster.add(ports.getFirst());
-            // The first broker cannot be healthy yet if it is restarting from old data, because it needs a majority.
-            cluster.await(first.id() + " accepts requests", first.client()::isReachable);
-            ports.stream().skip(1).forEach(cluster::add);
+            ports.forEach(cluster::register);
+            cluster.startAll();
             cluster.awaitHealthy();
             return cluster;
         } catch (RuntimeException e) {
             cluster.close();
             throw e;
         }
+    }
+
+    /** Only n0 may start a new cluster, and only if no other broker belongs to an earlier one. */
+    private void startAll() {
+        var first = brokers.getFirst();
+        var others = brokers().subList(1, brokers.size());
+        boolean hasEarlierCluster = others.stream().anyMatch(BrokerProcess::hasJoinedCluster);
+        first.start(hasEarlierCluster ? seedsOf(first) : List.of());
+        // The first broker cannot be healthy yet if it is restarting from old data, because it needs a majority.
+        await(first.id() + " accepts requests", first.client()::isReachable);
+        others.forEach(broker -> broker.start(seedsOf(broker)));
     }
 
     public Path directory() {
@@ -82,13 +91,15 @@ public final class LocalCluster implements AutoCloseable {
 
     /** Starts one more broker on free ports. Does not wait for it. */
     public BrokerProcess add() {
-        return add(Ports.free(brokers.stream().map(BrokerProcess::ports).toList()));
+        var broker =
+                register(Ports.free(brokers.stream().map(BrokerProcess::ports).toList()));
+        broker.start(seedsOf(broker));
+        return broker;
     }
 
-    private BrokerProcess add(Ports ports) {
+    private BrokerProcess register(Ports ports) {
         var broker = new BrokerProcess("n" + brokers.size(), ports, program, directory);
         brokers.add(broker);
-        broker.start(seedsOf(broker));
         return broker;
     }
 

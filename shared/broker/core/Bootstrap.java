@@ -7,12 +7,15 @@ import broker.api.LiveMembers;
 import broker.metadata.Command;
 import broker.metadata.Command.Outcome;
 import broker.metadata.Peer;
+import broker.raft.Group;
 import broker.raft.RaftNode;
 import broker.storage.DataDirectory;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * How a broker becomes part of a cluster. There are three cases:
@@ -25,11 +28,14 @@ import java.util.UUID;
  * </ul>
  */
 final class Bootstrap {
+    private static final Logger LOG = LoggerFactory.getLogger(Bootstrap.class);
+
     private final Cluster cluster;
     private final RaftNode raft;
     private final DataDirectory directory;
     private final LiveMembers members;
     private volatile boolean isRegistered;
+    private boolean hasReportedWaiting;
 
     Bootstrap(Cluster cluster, RaftNode raft, DataDirectory directory, LiveMembers members) {
         this.cluster = cluster;
@@ -88,7 +94,21 @@ final class Bootstrap {
             isRegistered = isAdmitted(cluster.submit(new Command.Register(cluster.self())));
         } catch (BrokerException noMajorityYet) {
             isRegistered = false;
+            reportWaiting();
         }
+    }
+
+    private void reportWaiting() {
+        List<Peer> voters = cluster.metadataGroup().map(Group::members).orElse(List.of());
+        if (hasReportedWaiting || voters.size() < 2) {
+            return;
+        }
+        hasReportedWaiting = true;
+        LOG.warn(
+                "{} belongs to a cluster of {}, and serves nothing until a majority of them runs. Start the others,"
+                        + " or use an empty --data-dir for a new cluster.",
+                directory.root(),
+                voters.stream().map(Peer::nodeId).sorted().toList());
     }
 
     private boolean isAdmitted(Outcome outcome) throws FatalException {

@@ -17,11 +17,13 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Collectors;
 import org.apache.ratis.protocol.RaftClientReply;
 
 /** The cluster as this broker sees it: its Raft groups, its copy of the metadata, and a way to change the metadata. */
@@ -156,6 +158,14 @@ final class Cluster {
         }
         load.put(self.nodeId(), storedBytes());
         return load;
+    }
+
+    /** Returns the node ids of the live brokers that the cluster has admitted. */
+    Set<String> liveAndAdmitted() {
+        return members.get().stream()
+                .filter(member -> member.clusterId().equals(id().map(UUID::toString)))
+                .map(LiveMembers.Member::nodeId)
+                .collect(Collectors.toSet());
     }
 
     long storedBytes() {

@@ -120,7 +120,9 @@ final class Reconciler {
     private void move(PartitionId partition, Group group) throws BrokerException {
         // Read the members first. If another leader changes them while we pause here, our change is refused.
         List<Peer> members = group.members();
-        Set<String> live = cluster.liveLoad().keySet();
+        // A broker that is not admitted yet may have taken over the address of the peer that we would add. Ratis would
+        // then wait for that peer for ever, and refuse all other changes.
+        Set<String> live = cluster.liveAndAdmitted();
         List<Peer> awaited = missing(cluster.metadata().assignment(partition), members);
         if (!awaited.isEmpty() && awaited.stream().map(Peer::nodeId).noneMatch(live::contains)) {
             return; // The new replicas are down. Wait for them, or for the controller to choose others.

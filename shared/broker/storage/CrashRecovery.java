@@ -8,6 +8,8 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import org.apache.ratis.thirdparty.com.google.protobuf.CodedInputStream;
 import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Repairs what a crash can leave in a Raft group's directory, before Ratis opens it.
@@ -21,6 +23,7 @@ import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferExce
  * </pre>
  */
 final class CrashRecovery {
+    private static final Logger LOG = LoggerFactory.getLogger(CrashRecovery.class);
     private static final int HEADER_BYTES = "RaftLog1".length();
     private static final int INVALID = -1;
 
@@ -67,6 +70,7 @@ final class CrashRecovery {
                 try (var channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
                     channel.truncate(position).force(true);
                 }
+                LOG.warn("Removed an incomplete entry, as a crash leaves, from byte {} of {}", position, file);
                 return;
             }
             position = next;
