@@ -51,7 +51,7 @@ import picocli.CommandLine.Spec;
         description = {
             "Measures three of stage 7's brokers beside three of Apache Kafka: records per second and latency, for"
                     + " records of 100 bytes in batches of 100.",
-            "Takes about five minutes, and up to several gigabytes in build/. Use an idle machine."
+            "Takes about eleven minutes, and up to several gigabytes in build/. Use an idle machine."
         },
         exitCodeOnInvalidInput = ExitCodes.USAGE,
         sortOptions = false,
@@ -76,7 +76,7 @@ public final class BenchBroker implements Callable<Integer> {
     @Option(
             names = "--warm-up",
             paramLabel = "SECONDS",
-            description = "How long each cluster runs before it is measured (default: 60, or 30 with --tuning).")
+            description = "How long each cluster runs before it is measured (default: 180, or 30 with --tuning).")
     private Integer warmUp;
 
     @Option(
@@ -145,7 +145,7 @@ public final class BenchBroker implements Callable<Integer> {
 
     private Report compare() throws IOException, InterruptedException {
         UserError.unlessBetween("--producers", producers, LogService.PARTITIONS, MAX_PRODUCERS);
-        var load = new Load(producers, duration("--warm-up", warmUp, 60), duration("--seconds", seconds, 20));
+        var load = new Load(producers, duration("--warm-up", warmUp, 180), duration("--seconds", seconds, 20));
         BrokerProgram program = BrokerProgram.build();
         Throughput ours = measure("Stage 7", load, folder -> BrokerService.start(program, folder));
         Throughput kafka = measure("Kafka", load, folder -> KafkaService.start(folder, Flush.EACH_WRITE));
