@@ -51,7 +51,7 @@ import picocli.CommandLine.Spec;
         description = {
             "Measures three of stage 7's brokers beside three of Apache Kafka: records per second and latency, for"
                     + " records of 100 bytes in batches of 100.",
-            "Takes about eleven minutes, and up to several gigabytes in build/. Use an idle machine."
+            "Takes about eleven minutes, and up to 12 GB in build/. Use an idle machine."
         },
         exitCodeOnInvalidInput = ExitCodes.USAGE,
         sortOptions = false,

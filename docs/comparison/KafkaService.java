@@ -131,6 +131,7 @@ final class KafkaService implements LogService {
         properties.setProperty("log.dirs", server.folder().resolve("data").toString());
         // The topic is not compacted, and by default this buffer would take a quarter of the heap.
         properties.setProperty("log.cleaner.dedupe.buffer.size", String.valueOf(4 << 20));
+        properties.setProperty("log.retention.check.interval.ms", "10000");
         return properties;
     }
 
@@ -174,6 +175,10 @@ final class KafkaService implements LogService {
         }
         var settings = new HashMap<String, String>();
         settings.put("min.insync.replicas", "2");
+        // The same retention as stage 7's default, enforced soon enough to bound the disk space.
+        settings.put("retention.bytes", String.valueOf(1 << 30));
+        settings.put("segment.bytes", String.valueOf(128 << 20));
+        settings.put("file.delete.delay.ms", "1000");
         if (flush == Flush.EACH_WRITE) {
             settings.put("flush.messages", "1");
         }
