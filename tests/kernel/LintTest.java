@@ -288,6 +288,7 @@ class LintTest {
                 .flatMap(folder -> Stream.of(Path.of(folder).toFile().listFiles()))
                 .map(file -> file.toPath())
                 .filter(file -> file.toString().endsWith(".java"))
+                .filter(file -> !file.endsWith("7.java")) // a server, not a node
                 .sorted();
     }
 
