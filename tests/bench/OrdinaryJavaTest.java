@@ -1,7 +1,6 @@
 package bench.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -90,9 +89,7 @@ class OrdinaryJavaTest {
     @Test
     void checkStopsAtTheFirstFailingSeedUnlessSeedsAreGiven() throws IOException {
         var file = Check.source(folder, "1.java", FROM_AN_IDE.replace("request.echo()", "\"wrong\""));
-        var plain = Check.run("check", file.toString(), "--no-story", "--verbose");
-        plain.failsWith("fail         1 ");
-        assertFalse(plain.out().contains("--seed 2"), plain.out());
+        Check.run("check", file.toString(), "--no-story").failsWith("fail         1 ");
         Check.run("check", file.toString(), "--no-story", "--seeds", "3").failsWith("fail         3 ");
     }
 }

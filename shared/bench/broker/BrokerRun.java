@@ -73,7 +73,7 @@ final class BrokerRun {
         }
     }
 
-    /** Says which faults the run had. Without any, it shows nothing. */
+    /** Adds a remark that counts the faults, or marks the run as vacuous if there were none. */
     private Outcome withFaults(Outcome outcome, Nemesis nemesis) {
         var opinion = outcome.opinion();
         if (nemesis.kills() + nemesis.pauses() > 0) {

@@ -120,8 +120,8 @@ final class Reconciler {
     private void move(PartitionId partition, Group group) throws BrokerException {
         // Read the members first. If another leader changes them while we pause here, our change is refused.
         List<Peer> members = group.members();
-        // A broker that is not admitted yet may have taken over the address of the peer that we would add. Ratis would
-        // then wait for that peer for ever, and refuse all other changes.
+        // A broker that restarts with an empty directory keeps its node id, but is a new peer. Until it is admitted,
+        // it must not count as live, or we would try to add the old peer, which can never catch up.
         Set<String> live = cluster.liveAndAdmitted();
         List<Peer> awaited = missing(cluster.metadata().assignment(partition), members);
         if (!awaited.isEmpty() && awaited.stream().map(Peer::nodeId).noneMatch(live::contains)) {

@@ -59,7 +59,7 @@ public final class SaveTimer implements AutoCloseable {
         judge.close();
     }
 
-    /** A screen that shows nothing, and notes each verdict as it arrives. */
+    /** Records each verdict as it arrives, and discards all other output. */
     private final class VerdictsOnly implements Screen {
         private Checklist.State state = Checklist.State.RUNNING;
 
