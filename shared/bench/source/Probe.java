@@ -26,6 +26,9 @@ public final class Probe {
         void stepped(String file, int line);
 
         void looked(String field);
+
+        /** Called before the code of a line runs. */
+        void reached(String file, int line);
     }
 
     private static final ClassDesc SELF = ClassDesc.of(Probe.class.getName());
@@ -52,6 +55,14 @@ public final class Probe {
     public static void stepped(String file, int line) {
         var listening = listener.get();
         if (listening != null) listening.stepped(file, line);
+    }
+
+    /** Called by code under test before the code of each line. */
+    public static void reached(String file, int line) {
+        Listener listening = listener.get();
+        if (listening != null) {
+            listening.reached(file, line);
+        }
     }
 
     /** Called by code under test when it looks at a field. */
@@ -82,10 +93,13 @@ public final class Probe {
 
         @Override
         public void accept(CodeBuilder code, CodeElement element) {
-            if (element instanceof LineNumber number) line = number.line();
             if (tellsOfReturns && element instanceof ReturnInstruction end && end.opcode() == Opcode.ARETURN)
                 tell(code);
             code.with(element);
+            if (element instanceof LineNumber number) {
+                line = number.line();
+                code.loadConstant(file).loadConstant(line).invokestatic(SELF, "reached", FILE_AND_LINE);
+            }
             if (mayChangeSomething(element)) tell(code);
             if (element instanceof FieldInstruction field && field.opcode() == Opcode.GETFIELD)
                 code.loadConstant(field.name().stringValue()).invokestatic(SELF, "looked", NAME);

@@ -7,6 +7,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,6 +35,7 @@ public final class Trace {
     private boolean looksIntoNodes;
     private long looked; // values in their states
     private final Map<Integer, Set<String>> fieldsSeen = new HashMap<>(); // by task
+    private final Map<Integer, Set<Place>> linesRun = new HashMap<>(); // by task
     private LongSupplier clock;
     private int tasks;
 
@@ -70,6 +72,14 @@ public final class Trace {
     /** The names of the fields that each task looked at, of its node and of its node's own objects. */
     public Map<Integer, Set<String>> fieldsSeen() {
         return Collections.unmodifiableMap(fieldsSeen);
+    }
+
+    /**
+     * Returns the source lines that a task executed, each once, in the order in which it first reached them. The list is
+     * empty unless the task belongs to a node that was loaded with probes.
+     */
+    public List<Place> linesRun(int task) {
+        return List.copyOf(linesRun.getOrDefault(task, Set.of()));
     }
 
     /** From now on notes what changes in {@code node}, which is at the beginning of its life. */
@@ -124,7 +134,7 @@ public final class Trace {
     private int begin(String node) {
         var task = new Task(++tasks, node);
         running.put(Thread.currentThread(), task);
-        if (states.containsKey(node)) Probe.listen(new Steps(task));
+        Probe.listen(new Steps(task));
         return tasks;
     }
 
@@ -144,6 +154,12 @@ public final class Trace {
         @Override
         public void looked(String field) {
             fieldsSeen.computeIfAbsent(task.number, number -> new HashSet<>()).add(field);
+        }
+
+        @Override
+        public void reached(String file, int line) {
+            linesRun.computeIfAbsent(task.number, number -> new LinkedHashSet<>())
+                    .add(new Place(file, line));
         }
     }
 
