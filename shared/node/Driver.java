@@ -26,5 +26,8 @@ public interface Driver {
 
     /** Writes a line to the node's log. */
     void log(String line);
+
+    /** Called when a handler or a timer task ends with an exception, so that a simulator can record it. */
+    default void threw(Throwable exception) {}
 }
 // end::driver[]

@@ -79,6 +79,9 @@ public abstract class Loop {
     /** Called by a task that goes on after an await, on its thread. */
     protected void resumes() {}
 
+    /** Called by a task that ends the wait of the task that is parked on {@code waiter}. */
+    protected void wakes(Thread waiter) {}
+
     /** How many tasks have been begun, for a look from another thread at whether the loop gets on. */
     public final long turns() {
         return turns;
@@ -260,7 +263,10 @@ public abstract class Loop {
             this.finished = true;
             this.value = value;
             this.problem = problem;
-            if (waiter != null) ready.add(this);
+            if (waiter != null) {
+                ready.add(this);
+                wakes(waiter.thread);
+            }
         }
 
         // tag::park[]

@@ -332,6 +332,7 @@ public abstract class Node {
             var reply = handled(message);
             if (reply != null) answer(message, cameNanos, reply);
         } catch (RpcError e) {
+            driver.threw(e);
             answer(message, cameNanos, new ErrorReply(e.codeWhenUnhandled(), e.textWhenUnhandled()));
         } catch (Exception | StackOverflowError | AssertionError | LinkageError e) {
             report(e);
@@ -394,6 +395,7 @@ public abstract class Node {
     }
 
     private void report(Throwable e) {
+        driver.threw(e);
         var trace = new StringBuilder();
         var told = new HashSet<Throwable>(); // a cause may be its own
         for (var cause = e; cause != null && told.add(cause); cause = cause.getCause()) {

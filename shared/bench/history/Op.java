@@ -1,5 +1,8 @@
 package bench.history;
 
+import java.math.BigInteger;
+import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import node.Json;
 import node.RpcError;
@@ -59,6 +62,14 @@ public record Op<A>(int index, long timeNanos, int process, Type type, A action,
         if (error == null) return false;
         var answer = ANSWER.matcher(error);
         return answer.matches() && RpcError.isDefinite(Integer.parseInt(answer.group(1)));
+    }
+
+    /** Returns the code of the error that the operation ended with, if it has one. */
+    public Optional<Integer> errorCode() {
+        return Optional.ofNullable(error)
+                .map(ANSWER::matcher)
+                .filter(Matcher::matches)
+                .map(answer -> new BigInteger(answer.group(1)).intValue());
     }
 
     /** Whether the answer was the error of this code. */

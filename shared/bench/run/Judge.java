@@ -86,7 +86,12 @@ public final class Judge {
         var findings = workload.checker(trial.options()).check(history);
 
         var anomalies = new ArrayList<Anomaly>();
-        for (var failure : world.failures()) anomalies.add(Anomaly.fails(Outcome.NODE_FAILURE, 1, failure));
+        for (var failure : world.failures()) {
+            anomalies.add(
+                    world.isRunaway(failure)
+                            ? new Symptom.Runaway().fails(Outcome.NODE_FAILURE, failure)
+                            : Anomaly.fails(Outcome.NODE_FAILURE, 1, failure));
+        }
         play.malformed().ifPresent(anomalies::add);
         boolean isSound = anomalies.isEmpty(); // else more follows from what is wrong already
         if (!play.wasCutShort()) anomalies.addAll(findings.anomalies()); // else nodes had no time to agree
@@ -162,7 +167,7 @@ public final class Judge {
         var text = MEMORY_IS_FULL + " (" + (Runtime.getRuntime().maxMemory() >> 20)
                 + " MB). Check whether the nodes' state or messages grow without bound. If not, use a smaller run, or"
                 + " allow more memory with JAVA_TOOL_OPTIONS=-Xmx8g";
-        var anomalies = List.of(Anomaly.fails(Outcome.NODE_FAILURE, 1, text));
+        var anomalies = List.of(new Symptom.Runaway().fails(Outcome.NODE_FAILURE, text));
         return new Outcome(
                 seed,
                 history,
@@ -201,20 +206,21 @@ public final class Judge {
         missing.values().removeIf(count -> count <= 0);
         for (var op : history.ops()) if (op.type() == Op.Type.OK) missing.remove(op.f());
         return missing.keySet().stream()
-                .map(f -> firstError(history, f).orElse(new NeverOk(f, "", 0)))
+                .map(f -> firstError(history, f).orElse(new NeverOk(f, "", Optional.empty(), 0)))
                 .sorted(Comparator.comparing(NeverOk::tellsLittle))
-                .map(kind -> Anomaly.fails("never ok", 1, "no " + kind.f + " succeeded" + kind.error))
+                .map(kind -> new Symptom.NeverOk(kind.f, kind.code)
+                        .fails("never ok", "no " + kind.f + " succeeded" + kind.error))
                 .toList();
     }
 
     /** @param tellsLittle from 0, for the error of which most can be learned, to 2 */
-    private record NeverOk(String f, String error, int tellsLittle) {}
+    private record NeverOk(String f, String error, Optional<Integer> code, int tellsLittle) {}
 
     private static Optional<NeverOk> firstError(History<?> history, String f) {
         return history.ops().stream()
                 .filter(op -> op.error() != null && op.f().equals(f))
                 .findFirst()
-                .map(op -> new NeverOk(f, "; the first error: " + op.error(), tellsLittle(op)));
+                .map(op -> new NeverOk(f, "; the first error: " + op.error(), op.errorCode(), tellsLittle(op)));
     }
 
     /** A right node too may refuse an operation for what the key holds; and who is silent may wait for the one that is wrong. */

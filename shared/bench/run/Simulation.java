@@ -114,7 +114,7 @@ public final class Simulation {
         try {
             loop.run();
         } catch (NodeEnded e) {
-            world.fail("a node " + e.getMessage());
+            world.fail("a node " + e.getMessage(), e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IllegalStateException("interrupted while simulating", e);

@@ -76,8 +76,24 @@ public final class Guard {
 
     /** Thrown in a node that has to end. No node catches it by accident, since it is no exception. */
     public static final class NodeEnded extends Error {
+        private final boolean isRunaway;
+
         public NodeEnded(String why) {
+            this(why, false);
+        }
+
+        private NodeEnded(String why, boolean isRunaway) {
             super(why, null, false, true);
+            this.isRunaway = isRunaway;
+        }
+
+        /** Ends a node that would otherwise loop, block or send forever. Detecting that takes seconds. */
+        public static NodeEnded runaway(String why) {
+            return new NodeEnded(why, true);
+        }
+
+        public boolean isRunaway() {
+            return isRunaway;
         }
     }
 
@@ -120,7 +136,7 @@ public final class Guard {
     public static void check() {
         if (!anyStopped) return;
         var order = orders.get(Thread.currentThread().threadId());
-        if (order != null) throw new NodeEnded(order.why);
+        if (order != null) throw NodeEnded.runaway(order.why);
     }
 
     /** Called by guarded code before {@link System#exit} and its like. */

@@ -174,7 +174,8 @@ public final class Watchdog {
     private static void giveUp(Loop loop, Thread thread) {
         var place = Guard.place(thread.getStackTrace())
                 .map(frame -> ": see " + frame.getFileName() + ":" + frame.getLineNumber());
-        loop.abandon(new Guard.NodeEnded("seems to be in an infinite loop and cannot be stopped" + place.orElse("")));
+        loop.abandon(
+                Guard.NodeEnded.runaway("seems to be in an infinite loop and cannot be stopped" + place.orElse("")));
         var processors = ManagementFactory.getPlatformMXBean(VirtualThreadSchedulerMXBean.class);
         processors.setParallelism(processors.getParallelism() + 1); // it keeps one for itself
     }

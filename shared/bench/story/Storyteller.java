@@ -10,6 +10,7 @@ import bench.history.Operation;
 import bench.run.Failure;
 import bench.run.Outcome;
 import bench.run.Simulation;
+import bench.run.Symptom;
 import bench.shrink.Shrinker;
 import bench.story.Story.Shrunk;
 import bench.story.cause.Diagnoses;
@@ -27,7 +28,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import node.Json;
 
@@ -51,10 +51,6 @@ public final class Storyteller {
             Simulation.JBANG_FAILS,
             OF_THE_SOURCE);
 
-    /** What nodes do that takes until somebody ends it, and that much again in each smaller run. */
-    private static final Pattern ENDLESS = Pattern.compile(
-            "without end|to an end|infinite loop|letting time pass|floods the network|the memory is full|OutOfMemory");
-
     private static final int MOST_EVENTS = 8;
 
     private Storyteller() {}
@@ -70,7 +66,7 @@ public final class Storyteller {
         if (gravest.type().equals(Outcome.NODE_FAILURE)) {
             if (outcome.stats().invocations() == 0)
                 return Optional.of("no client operation was recorded; see the line above");
-            if (ENDLESS.matcher(gravest.text()).find())
+            if (Symptom.of(gravest).orElse(null) instanceof Symptom.Runaway)
                 return Optional.of("shrinking would repeat this slow failure many times; see the line above");
         }
         boolean isAlwaysTheSame =

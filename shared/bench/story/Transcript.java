@@ -83,6 +83,9 @@ public final class Transcript {
                         node + " logs: " + text + at(place.map(Object::toString));
                     case Event.Awaits(long time, int task, String node, var place) ->
                         node + " task " + task + " awaits" + at(place.map(Object::toString));
+                    case Event.Signalled(long time, int task, String node, int waiter) ->
+                        node + " task " + task + " wakes task " + waiter;
+                    case Event.Threw thrown -> thrown.node() + " task " + thrown.task() + " throws " + thrown.type();
                     case Event.Resumes(long time, int task, String node) -> node + " task " + task + " resumes";
                     case Event.Ended(long time, int task, String node, var place) -> node + " task " + task + " ends";
                 };

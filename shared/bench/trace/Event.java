@@ -1,6 +1,7 @@
 package bench.trace;
 
 import bench.world.faults.Act;
+import java.util.List;
 import java.util.Optional;
 import node.Message;
 
@@ -72,6 +73,32 @@ public sealed interface Event {
 
     /** A task awaits something, and others may run. */
     record Awaits(long timeNanos, int task, String node, Optional<Place> place) implements Event {}
+
+    /**
+     * A task ends the wait of another task on the same node: it delivers a reply, is the timer of a timeout or a sleep,
+     * or completes a promise. The waiter {@linkplain Resumes resumes} after this task ends or awaits.
+     */
+    record Signalled(long timeNanos, int task, String node, int waiter) implements Event {}
+
+    /**
+     * A task ends with an exception. That includes an {@code RpcError}, with which a handler or the kernel rejects a
+     * message, for example one that has no handler.
+     *
+     * @param type the exception's class name
+     * @param message the exception's message, possibly empty; to be quoted, never parsed
+     * @param errorCode the code of an {@code RpcError}
+     * @param frames the distinct lines of the node's own source on the stack, the origin first. An {@code RpcError} has
+     *     no stack trace, so it gets the last line that the task ran, if it ran any.
+     */
+    record Threw(
+            long timeNanos,
+            int task,
+            String node,
+            String type,
+            String message,
+            Optional<Integer> errorCode,
+            List<Place> frames)
+            implements Event {}
 
     /** A task goes on after an await. */
     record Resumes(long timeNanos, int task, String node) implements Event {}

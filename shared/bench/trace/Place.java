@@ -2,14 +2,15 @@ package bench.trace;
 
 import bench.source.Guard;
 import java.lang.StackWalker.StackFrame;
+import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** A line of a node's source. */
 public record Place(String file, int line) {
     private static final StackWalker STACK = StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE);
-    private static final Pattern FRAME =
-            Pattern.compile("^ +at " + Guard.LOADER + "//.*\\((.+):(\\d+)\\)$", Pattern.MULTILINE);
+    private static final int MAX_CAUSES = 10; // an exception may be its own indirect cause
 
     /** Where in a node's own code the calling thread is, if it is in one's at all. */
     static Optional<Place> here() {
@@ -18,11 +19,19 @@ public record Place(String file, int line) {
                 .map(frame -> new Place(frame.getFileName(), frame.getLineNumber())));
     }
 
-    /** Where in a node's own code an exception came from, if {@code text} is one's stack trace. */
-    static Optional<Place> thrownAt(String text) {
-        return Guard.origin(FRAME.matcher(text)
-                .results()
-                .map(frame -> new Place(frame.group(1), Integer.parseInt(frame.group(2)))));
+    /** Returns the distinct lines of a node's source in the stack traces of an exception, from its root cause up. */
+    static List<Place> framesOf(Throwable exception) {
+        List<Throwable> causes = Stream.iterate(exception, Objects::nonNull, Throwable::getCause)
+                .limit(MAX_CAUSES)
+                .toList();
+        List<Place> frames = causes.reversed().stream()
+                .flatMap(cause -> Stream.of(cause.getStackTrace()))
+                .filter(frame -> Guard.LOADER.equals(frame.getClassLoaderName()) && frame.getLineNumber() > 0)
+                .map(frame -> new Place(frame.getFileName(), frame.getLineNumber()))
+                .toList();
+        return Stream.concat(Guard.origin(frames.stream()).stream(), frames.stream())
+                .distinct()
+                .toList();
     }
 
     private static boolean isOfANode(StackFrame frame) {

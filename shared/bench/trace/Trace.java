@@ -10,11 +10,13 @@ import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongSupplier;
 import node.Message;
 import node.Node;
+import node.RpcError;
 
 /**
  * All that happens in a run, in the order in which it does. Only runs that are to be explained have one; it changes nothing of
@@ -186,9 +188,40 @@ public final class Trace {
         events.add(new Event.Logged(clock.getAsLong(), node, line, Place.here()));
     }
 
-    /** The calling thread's task reports {@code text}: of an exception's stack trace the place is the last that it came to. */
-    public void reported(String text) {
-        task().ifPresent(task -> Place.thrownAt(text).ifPresent(place -> lastPlaces.put(task.number, place)));
+    /** Records that the calling thread's task ends with {@code exception}. */
+    public void threw(Throwable exception) {
+        task().ifPresent(task -> threw(task, exception));
+    }
+
+    private void threw(Task task, Throwable exception) {
+        List<Place> frames = Place.framesOf(exception);
+        if (!frames.isEmpty()) {
+            lastPlaces.put(task.number, frames.getFirst());
+        } else if (lastPlaces.containsKey(task.number) && exception instanceof RpcError) {
+            frames = List.of(lastPlaces.get(task.number));
+        }
+        Optional<Integer> code = exception instanceof RpcError error ? Optional.of(error.code()) : Optional.empty();
+        String type = exception.getClass().getName();
+        events.add(new Event.Threw(
+                clock.getAsLong(), task.number, task.node, type, messageOf(exception), code, frames));
+    }
+
+    private static String messageOf(Throwable exception) {
+        try {
+            // A ClassCastException names class loaders by identity hashes, which differ from run to run.
+            return Objects.toString(exception.getMessage(), "").replaceAll("(loader '[^']*') @\\p{XDigit}+", "$1");
+        } catch (RuntimeException | StackOverflowError _) {
+            return ""; // the node's own exception class may override getMessage
+        }
+    }
+
+    /** Records that the calling thread's task ends the wait of the task on {@code waiter}. */
+    public void signals(Thread waiter) {
+        Task waiting = running.get(waiter);
+        Task task = running.get(Thread.currentThread());
+        if (waiting != null && task != null && task.node.equals(waiting.node)) {
+            events.add(new Event.Signalled(clock.getAsLong(), task.number, task.node, waiting.number));
+        }
     }
 
     public void ended() {

@@ -53,6 +53,11 @@ final class NodeHost implements Driver, Inhabitant {
             begin.accept(trace);
             try {
                 task.run();
+            } catch (Loop.Stopped e) {
+                throw e;
+            } catch (RuntimeException | Error e) {
+                trace.threw(e);
+                throw e;
             } finally {
                 trace.ended();
             }
@@ -112,7 +117,8 @@ final class NodeHost implements Driver, Inhabitant {
             if (correspondence != null) throw e;
             Guard.ended();
             if (e instanceof OutOfMemoryError && Thrashing.isFull()) throw e; // it hits whoever asks next
-            world.fail(id + " " + (e instanceof NodeEnded ? e.getMessage() : "threw " + Guard.told(e)) + where(e));
+            var what = e instanceof NodeEnded ? e.getMessage() : "threw " + Guard.told(e);
+            world.fail(id + " " + what + where(e), e);
             world.loop().close();
         }
     }
@@ -178,8 +184,14 @@ final class NodeHost implements Driver, Inhabitant {
     @Override
     public void log(String line) {
         requireOwnTurn();
-        if (world.trace() != null) world.trace().reported(line);
         note(line);
+    }
+
+    @Override
+    public void threw(Throwable exception) {
+        if (world.trace() != null) {
+            world.trace().threw(exception);
+        }
     }
 
     private void note(String line) {

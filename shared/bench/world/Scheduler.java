@@ -106,7 +106,7 @@ public final class Scheduler extends Loop {
     public void after(long delayNanos, Runnable task) {
         if (delayNanos <= 0) {
             if (++tasksOfThisStep > MOST_TASKS_OF_A_STEP)
-                throw new NodeEnded("keeps starting tasks without letting time pass");
+                throw NodeEnded.runaway("keeps starting tasks without letting time pass");
             atOnce.add(task);
         } else {
             long dueNanos = delayNanos < Long.MAX_VALUE - timeNanos ? timeNanos + delayNanos : Long.MAX_VALUE;
@@ -124,6 +124,13 @@ public final class Scheduler extends Loop {
     @Override
     protected void resumes() {
         if (trace != null) trace.resumes();
+    }
+
+    @Override
+    protected void wakes(Thread waiter) {
+        if (trace != null) {
+            trace.signals(waiter);
+        }
     }
 
     /** A message is under way from now on. Returns false where it is the one that the mishap loses. */

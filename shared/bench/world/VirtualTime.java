@@ -57,7 +57,7 @@ public final class VirtualTime extends Loop {
     public void after(long delayNanos, Runnable task) {
         long delay = Math.max(0, delayNanos);
         if (delay == 0 && ++tasksOfThisInstant > MOST_TASKS_OF_AN_INSTANT)
-            throw new NodeEnded("keeps starting tasks without letting time pass");
+            throw NodeEnded.runaway("keeps starting tasks without letting time pass");
         long dueNanos = delay < Long.MAX_VALUE - timeNanos ? timeNanos + delay : Long.MAX_VALUE;
         events.add(new Event(dueNanos, ties.nextLong(), scheduled++, task));
     }
@@ -70,6 +70,13 @@ public final class VirtualTime extends Loop {
     @Override
     protected void resumes() {
         if (trace != null) trace.resumes();
+    }
+
+    @Override
+    protected void wakes(Thread waiter) {
+        if (trace != null) {
+            trace.signals(waiter);
+        }
     }
 
     @Override

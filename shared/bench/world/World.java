@@ -50,6 +50,7 @@ public final class World {
     private final Outages outages = new Outages();
     private final Outages slownesses = new Outages(); // a request may have waited before the node could read it
     private final Set<String> failures = Collections.synchronizedSet(new LinkedHashSet<>()); // nodes may have threads
+    private final Set<String> runaways = Collections.synchronizedSet(new HashSet<>());
     private final long beganNanos;
     private final long mostAtOnce;
     private final Map<Warning, Long> warnings = new LinkedHashMap<>();
@@ -252,7 +253,7 @@ public final class World {
         long sent = network.traffic().of(envelope.src());
         boolean isWild = sent > mostAtOnce && sent > mostMessages(); // of most nodes the clock need not be asked
         if (isWild)
-            throw new NodeEnded("floods the network: it has sent more than " + mostMessages()
+            throw NodeEnded.runaway("floods the network: it has sent more than " + mostMessages()
                     + " messages, the last one " + envelope.message().type() + " to " + envelope.dest());
     }
 
@@ -264,12 +265,26 @@ public final class World {
     /** @throws NodeEnded where a node that has set so many timers by now has gone wild */
     void requireTame(long timersSet) {
         if (timersSet > TIMERS_PER_MESSAGE * mostAtOnce && timersSet > TIMERS_PER_MESSAGE * mostMessages())
-            throw new NodeEnded("sets timers without end: it has set more than " + TIMERS_PER_MESSAGE * mostMessages());
+            throw NodeEnded.runaway(
+                    "sets timers without end: it has set more than " + TIMERS_PER_MESSAGE * mostMessages());
     }
 
     /** Notes that a node did what no node may do, which no history would show. */
     public void fail(String what) {
         failures.add(what);
+    }
+
+    /** Notes a failure that {@code cause} ended the run with. */
+    public void fail(String what, Throwable cause) {
+        fail(what);
+        if (cause instanceof OutOfMemoryError || cause instanceof NodeEnded ended && ended.isRunaway()) {
+            runaways.add(what);
+        }
+    }
+
+    /** Whether this one of the {@link #failures} is a node that exhausted time, messages or memory. */
+    public boolean isRunaway(String failure) {
+        return runaways.contains(failure);
     }
 
     /** What nodes did that no node may do, each once. */

@@ -149,7 +149,7 @@ final class Reading {
             case Event.Began(long time, var act) -> {
                 if (act.effect() instanceof Effect.Crash(var node)) add(crashes, node, position);
             }
-            case Event.Over _, Event.Unseen _ -> {}
+            case Event.Over _, Event.Unseen _, Event.Signalled _, Event.Threw _ -> {}
         }
     }
 

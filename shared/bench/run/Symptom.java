@@ -1,0 +1,28 @@
+package bench.run;
+
+import bench.checker.Anomaly;
+import bench.checker.Evidence;
+import java.util.Optional;
+
+/** Says which failure an anomaly of the {@link Judge} is, as data, where its type alone does not. */
+public sealed interface Symptom {
+    /** A node looped, blocked, flooded the network or filled the memory, so every re-run takes seconds. */
+    record Runaway() implements Symptom {}
+
+    /**
+     * No operation of one kind succeeded.
+     *
+     * @param operation the kind, such as {@code read}
+     * @param firstError the code of the error with which the first of them failed
+     */
+    record NeverOk(String operation, Optional<Integer> firstError) implements Symptom {}
+
+    static Optional<Symptom> of(Anomaly anomaly) {
+        return anomaly.evidence().value() instanceof Symptom symptom ? Optional.of(symptom) : Optional.empty();
+    }
+
+    /** Returns an anomaly that fails a run and carries this symptom as its evidence. */
+    default Anomaly fails(String type, String text) {
+        return new Anomaly(type, 1, text, Anomaly.Severity.FAILS, Evidence.NONE.ofValue(this));
+    }
+}
