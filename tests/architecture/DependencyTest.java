@@ -101,6 +101,21 @@ class DependencyTest {
                 "bench.checker.txn",
                 "bench.history",
                 "node"),
+        EXPLAIN_GRAPH(
+                "bench.explain.graph", "bench.trace", "bench.world.faults", "bench.checker", "bench.history", "node"),
+        EXPLAIN_FINDING("bench.explain.finding", "bench.trace"),
+        EXPLAIN(
+                "bench.explain",
+                "bench.explain..",
+                "bench.shrink",
+                "bench.run",
+                "bench.trace",
+                "bench.source",
+                "bench.world.faults",
+                "bench.workload",
+                "bench.checker",
+                "bench.history",
+                "node"),
         STORY_FACTS(
                 "bench.story.facts", "bench.trace", "bench.world.faults", "bench.checker..", "bench.history", "node"),
         STORY_CAUSE(
@@ -113,6 +128,7 @@ class DependencyTest {
                 "node"),
         STORY_LIMITS(
                 "bench.story.limits",
+                "bench.explain..",
                 "bench.story.cause",
                 "bench.story.facts",
                 "bench.trace",
@@ -120,6 +136,7 @@ class DependencyTest {
                 "bench.history"),
         STORY(
                 "bench.story",
+                "bench.explain..",
                 "bench.story.limits",
                 "bench.story.cause",
                 "bench.story.facts",
@@ -136,6 +153,7 @@ class DependencyTest {
                 "bench.report",
                 "bench.search",
                 "bench.story",
+                "bench.explain..",
                 "bench.run",
                 "bench.workload",
                 "bench.checker",
@@ -148,6 +166,7 @@ class DependencyTest {
                 "bench.support",
                 "bench.report",
                 "bench.story",
+                "bench.explain..",
                 "bench.run",
                 "bench.source",
                 "bench.workload",
@@ -183,6 +202,7 @@ class DependencyTest {
                 "bench.report",
                 "bench.score",
                 "bench.story",
+                "bench.explain..",
                 "bench.run",
                 "bench.source",
                 "bench.process",

@@ -2,6 +2,7 @@ package story;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import bench.explain.ExplanationText;
 import bench.gallery.Exhibit;
 import bench.run.Failure;
 import bench.run.Simulation;
@@ -130,6 +131,6 @@ class DiagnosesTest {
                 .orElseThrow();
         var found = new Investigation(source, nodes).investigate(node, failure, "", () -> {});
         var story = found.orElseThrow().story();
-        assertEquals(cause, story.cause(), () -> String.join("\n", story.words()));
+        assertEquals(cause, story.cause(), () -> String.join("\n", ExplanationText.of(story)));
     }
 }

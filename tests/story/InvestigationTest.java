@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import bench.explain.ExplanationText;
 import bench.run.Arguments;
 import bench.run.Failure;
 import bench.run.Limits;
@@ -53,7 +54,7 @@ class InvestigationTest {
 
     private static List<String> words(Failure failure) throws SourceProblem {
         var found = investigation().investigate("3c", failure, REPLAY, () -> {});
-        return found.orElseThrow().story().words();
+        return ExplanationText.of(found.orElseThrow().story());
     }
 
     @Test
@@ -117,6 +118,6 @@ class InvestigationTest {
         var story = found.orElseThrow().story();
         assertTrue(story.shrunk().inPart());
         assertFalse(story.shrunk().faults().isEmpty());
-        assertNull(story.cause(), () -> String.join("\n", story.words()));
+        assertNull(story.cause(), () -> String.join("\n", ExplanationText.of(story)));
     }
 }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import bench.explain.ExplanationText;
 import bench.gallery.Exhibit;
 import bench.run.Failure;
 import bench.run.Simulation;
@@ -60,7 +61,7 @@ class LargeRunsTest {
         var type = outcome.gravest().type();
         var shrinker = new Shrinker((smaller, seed, its) -> outcome, type, failure);
         var story = Storyteller.tell(node, type, 1, failure, trace, Optional.empty(), shrinker, "");
-        assertNull(story.cause(), () -> String.join("\n", story.words()));
+        assertNull(story.cause(), () -> String.join("\n", ExplanationText.of(story)));
         assertTrue(story.why().contains("too large to trace the nodes' state"), story.why());
     }
 }

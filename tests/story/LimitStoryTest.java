@@ -2,6 +2,9 @@ package story;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import bench.explain.ExplanationText;
+import bench.explain.Explanation;
+import bench.explain.ExplanationText;
 import bench.gallery.Exhibit;
 import bench.run.Failure;
 import bench.run.Limits;
@@ -10,7 +13,6 @@ import bench.run.Trial;
 import bench.source.NodeSource;
 import bench.source.SourceProblem;
 import bench.story.Investigation;
-import bench.story.Story;
 import bench.workload.Workloads;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
@@ -38,7 +40,7 @@ class LimitStoryTest {
         """)
     void namesTheCause(String node, double messages, double medianMillis, String cause) throws SourceProblem {
         var story = story(node, messages, medianMillis);
-        assertEquals(cause, story.cause(), () -> String.join("\n", story.words()));
+        assertEquals(cause, story.cause(), () -> String.join("\n", ExplanationText.of(story)));
     }
 
     @Test
@@ -55,10 +57,10 @@ class LimitStoryTest {
         assertEquals(
                 expected,
                 String.join(
-                        "\n", story("tests/story/nodes/3d-tells-back", 30, 400).words()));
+                        "\n", ExplanationText.of(story("tests/story/nodes/3d-tells-back", 30, 400))));
     }
 
-    private static Story story(String node, double messages, double medianMillis) throws SourceProblem {
+    private static Explanation story(String node, double messages, double medianMillis) throws SourceProblem {
         var source = NodeSource.read(Path.of(node + ".java"));
         var options = Exhibit.trials(RUN).getFirst().options();
         var trial = new Trial(options, new Limits(messages, medianMillis, null));

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import bench.explain.ExplanationText;
 import bench.gallery.Exhibit;
 import bench.gallery.Gallery;
 import bench.gallery.Gallery.LookAlike;
@@ -94,7 +95,7 @@ final class VariantsTest {
                 .orElseThrow();
         var found = new Investigation(source, nodes).investigate("", failure, "", () -> {});
         var story = found.orElseThrow().story();
-        assertNotNull(story.cause(), () -> String.join("\n", story.words()));
+        assertNotNull(story.cause(), () -> String.join("\n", ExplanationText.of(story)));
     }
 
     private static Outcome run(Supplier<Node> nodes, Trial trial, long seed) {

@@ -1,6 +1,7 @@
 package bench.check;
 
 import bench.checker.Anomaly;
+import bench.explain.Explanation;
 import bench.report.SearchResult;
 import bench.report.StageResult;
 import bench.report.Table;
@@ -12,10 +13,9 @@ import bench.run.Verdict;
 import bench.source.NodeSource;
 import bench.source.Nodes;
 import bench.source.SourceProblem;
-import bench.story.Investigation;
 import bench.story.Investigation.Found;
 import bench.story.Investigation.Unrepeatable;
-import bench.story.Story;
+import bench.story.Investigation;
 import bench.story.Storyteller;
 import bench.support.LastWords;
 import java.util.Comparator;
@@ -112,7 +112,7 @@ public final class Explainer {
      * @param replay the command that tells this again
      * @return nothing where none has a story, or where it was interrupted too early
      */
-    private Optional<Story> explain(String name, List<Failure> failures, String replay) throws SourceProblem {
+    private Optional<Explanation> explain(String name, List<Failure> failures, String replay) throws SourceProblem {
         var told = failures.stream()
                 .filter(failure -> Storyteller.whyNone(failure.outcome()).isEmpty())
                 .min(Comparator.comparing(failure -> Storyteller.isOfLimit(failure.outcome())));
@@ -131,7 +131,7 @@ public final class Explainer {
         return !failure.outcome().failsFor(Simulation.NOT_DETERMINISTIC);
     }
 
-    private Optional<Story> investigate(String name, Failure failure, String replay) throws SourceProblem {
+    private Optional<Explanation> investigate(String name, Failure failure, String replay) throws SourceProblem {
         var investigation = new Investigation(source, nodes);
         var result = new CompletableFuture<Optional<Found>>();
         Runnable stop = () -> {

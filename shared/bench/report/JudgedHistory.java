@@ -2,17 +2,19 @@ package bench.report;
 
 import static java.util.stream.Collectors.toSet;
 
-import bench.checker.Anomaly;
 import bench.checker.Anomaly.Severity;
+import bench.checker.Anomaly;
 import bench.checker.Evidence;
 import bench.checker.Findings;
 import bench.checker.Models;
 import bench.checker.Quantiles;
 import bench.checker.txn.ConsistencyModels;
+import bench.explain.Explanation;
+import bench.explain.ExplanationText;
+import bench.explain.Timeline;
 import bench.history.History;
 import bench.history.Op;
 import bench.run.Judge;
-import bench.story.Story;
 import java.io.PrintWriter;
 import java.util.Comparator;
 import java.util.List;
@@ -45,7 +47,7 @@ public record JudgedHistory(
         Quantiles stableLatencyMs,
         Double worstLagMs,
         List<Found> anomalies,
-        List<Story.Line> story,
+        List<Explanation.Line> story,
         Models consistency,
         String vacuous,
         List<String> remarks,
@@ -86,7 +88,7 @@ public record JudgedHistory(
                 wallSeconds);
     }
 
-    private static List<Story.Line> story(History<?> history, List<Anomaly> anomalies) {
+    private static List<Explanation.Line> story(History<?> history, List<Anomaly> anomalies) {
         var found = anomalies.stream()
                 .min(Comparator.comparing(Anomaly::severity)) // what fails the history comes first
                 .map(Anomaly::evidence)
@@ -97,7 +99,7 @@ public record JudgedHistory(
                 .filter(operation -> lines.contains(operation.invocation().index())
                         || operation.completion() != null
                                 && lines.contains(operation.completion().index()))
-                .map(operation -> Story.Line.of(operation, found.key()))
+                .map(operation -> Timeline.line(operation, found.key()))
                 .toList();
     }
 
@@ -145,7 +147,7 @@ public record JudgedHistory(
                     Excerpt.shown(anomaly.text));
         if (!story.isEmpty()) {
             out.println();
-            Story.inColumns(story, file).forEach(line -> out.println(Excerpt.line(line)));
+            ExplanationText.inColumns(story).forEach(line -> out.println(Excerpt.line(line)));
             out.println(
                     "  A history cannot show the cause: it records the clients' operations, not the messages between"
                             + " nodes.");

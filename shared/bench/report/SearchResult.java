@@ -1,9 +1,9 @@
 package bench.report;
 
 import bench.checker.Anomaly;
+import bench.explain.Explanation;
 import bench.search.Coverage;
 import bench.search.Search;
-import bench.story.Story;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import java.util.List;
@@ -34,7 +34,7 @@ public record SearchResult(
         List<Coverage> coverage,
         List<Flaw> flaws,
         Failure failure,
-        Story story,
+        Explanation story,
         double wallS)
         implements Result {
     /**
@@ -79,7 +79,7 @@ public record SearchResult(
     }
 
     /** The same, with the reason why it failed. */
-    public SearchResult with(Story story) {
+    public SearchResult with(Explanation story) {
         return with(flaws, story);
     }
 
@@ -96,7 +96,7 @@ public record SearchResult(
         return failure != null && failure.type.equals(type) || flaws.stream().anyMatch(flaw -> flaw.type.equals(type));
     }
 
-    private SearchResult with(List<Flaw> flaws, Story story) {
+    private SearchResult with(List<Flaw> flaws, Explanation story) {
         return new SearchResult(
                 stage, file, runs, oks, vacuousRuns, endlessRuns, vacuous, coverage, flaws, failure, story, wallS);
     }

@@ -5,10 +5,10 @@ import bench.checker.Findings;
 import bench.checker.Models;
 import bench.checker.Quantiles;
 import bench.checker.txn.ConsistencyModels;
-import bench.run.Outcome;
+import bench.explain.Explanation;
 import bench.run.Outcome.Stats;
+import bench.run.Outcome;
 import bench.run.Verdict;
-import bench.story.Story;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
@@ -34,7 +34,7 @@ import java.util.stream.Stream;
  */
 @JsonPropertyOrder({"stage", "file", "verdict", "seeds", "ops", "msgs_per_op", "anomalies"}) // what is read first
 public record StageResult(
-        String stage, String file, @JsonIgnore List<List<Outcome>> runs, Story story, double wallS) implements Result {
+        String stage, String file, @JsonIgnore List<List<Outcome>> runs, Explanation story, double wallS) implements Result {
     private static final int LOG_ENTRIES = 3;
 
     public record Messages(double all, double servers) {}
@@ -48,7 +48,7 @@ public record StageResult(
     }
 
     /** This result, explained. */
-    public StageResult with(Story story) {
+    public StageResult with(Explanation story) {
         return new StageResult(stage, file, runs, story, wallS);
     }
 

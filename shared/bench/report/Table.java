@@ -2,10 +2,11 @@ package bench.report;
 
 import static java.util.stream.Collectors.joining;
 
+import bench.explain.Explanation;
+import bench.explain.ExplanationText;
 import bench.report.StageResult.Latencies;
 import bench.report.StageResult.Messages;
 import bench.run.Judge;
-import bench.story.Story;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Locale;
@@ -149,9 +150,9 @@ public final class Table {
         out.flush();
     }
 
-    public void print(Story story) {
+    public void print(Explanation story) {
         out.println();
-        print(story.words());
+        print(ExplanationText.of(story));
         out.println();
         out.flush();
     }

@@ -1,13 +1,13 @@
 package bench.story;
 
-import bench.story.Story.Culprit;
+import bench.explain.Explanation.Culprit;
 import bench.story.cause.Diagnosis;
 import bench.story.facts.Account;
 import bench.story.facts.Clues;
-import bench.story.facts.Facts;
 import bench.story.facts.Facts.Change;
 import bench.story.facts.Facts.Deed;
 import bench.story.facts.Facts.Letter;
+import bench.story.facts.Facts;
 import bench.story.facts.Words;
 import java.util.List;
 import java.util.TreeMap;

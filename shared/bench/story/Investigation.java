@@ -1,6 +1,7 @@
 package bench.story;
 
 import bench.checker.Anomaly;
+import bench.explain.Explanation;
 import bench.history.History;
 import bench.run.Failure;
 import bench.run.Outcome;
@@ -51,7 +52,7 @@ public final class Investigation {
     }
 
     /** What was found: a story, and the run that it tells of. */
-    public record Found(Story story, History<?> history, Trace trace) {
+    public record Found(Explanation story, History<?> history, Trace trace) {
         /** All that happened in that run. */
         public List<String> transcript() {
             return Transcript.of(history, trace);

@@ -3,14 +3,15 @@ package bench.story;
 import bench.checker.Anomaly;
 import bench.checker.set.SetAction;
 import bench.checker.set.SetChecker;
+import bench.explain.Explanation.Line;
+import bench.explain.Explanation;
+import bench.explain.finding.Overrun;
 import bench.history.History;
 import bench.run.Failure;
 import bench.run.Limits;
-import bench.run.Script;
 import bench.run.Script.Cue;
+import bench.run.Script;
 import bench.run.Trial;
-import bench.story.Story.Line;
-import bench.story.Story.Overrun;
 import bench.story.cause.Diagnosis;
 import bench.story.facts.Account;
 import bench.story.facts.Words;
@@ -84,12 +85,12 @@ final class LimitStory {
      * @param trace of that one; the nodes' states need not be in it
      * @param replay the command that tells the story again
      */
-    static Story tell(String subject, Failure failure, History<?> history, Trace trace, String replay) {
+    static Explanation tell(String subject, Failure failure, History<?> history, Trace trace, String replay) {
         var story = new LimitStory(subject, failure, history, trace, replay);
         return story.anomaly.type().equals(Limits.TOO_SLOW) ? story.ofTime() : story.ofMessages();
     }
 
-    private Story ofMessages() {
+    private Explanation ofMessages() {
         var limits = failure.trial().limits();
         var stats = failure.outcome().stats();
         var spending = new Spending(account, spread, stats.invocations(), limits.medianMillis());
@@ -104,7 +105,7 @@ final class LimitStory {
                 spread.isPlain() ? spending.cause().orElse(NOTHING_STANDS_OUT) : HIDDEN);
     }
 
-    private Story ofTime() {
+    private Explanation ofTime() {
         var limits = failure.trial().limits();
         var latency = failure.outcome().opinion().findings().stableLatencyMillis();
         boolean isMedian = limits.medianMillis() != null && latency.p50() >= limits.medianMillis();
@@ -123,8 +124,8 @@ final class LimitStory {
                 way.map(one -> one.cause(role)).orElse(spread.isPlain() ? UNKNOWN : HIDDEN));
     }
 
-    private Story story(Overrun overrun, List<Line> lines, Diagnosis diagnosis) {
-        return new Story(
+    private Explanation story(Overrun overrun, List<Line> lines, Diagnosis diagnosis) {
+        return new Explanation(
                 subject,
                 anomaly.type(),
                 failure.seed(),
@@ -133,6 +134,8 @@ final class LimitStory {
                 lines,
                 diagnosis.cause(),
                 diagnosis.why(),
+                List.of(),
+                List.of(),
                 List.of(),
                 diagnosis.advice(),
                 replay);

@@ -1,7 +1,7 @@
 package bench.story;
 
 import bench.checker.txn.MicroOp;
-import bench.story.Story.Line;
+import bench.explain.Explanation.Line;
 import bench.story.facts.Account;
 import bench.story.facts.Clues;
 import bench.story.facts.Facts.Change;

@@ -1,9 +1,11 @@
 package bench.story;
 
-import bench.checker.Anomaly;
 import bench.checker.Anomaly.Severity;
+import bench.checker.Anomaly;
 import bench.checker.Evidence;
 import bench.checker.set.SetAction;
+import bench.explain.Explanation.Shrunk;
+import bench.explain.Explanation;
 import bench.history.History;
 import bench.history.Op;
 import bench.history.Operation;
@@ -12,7 +14,6 @@ import bench.run.Outcome;
 import bench.run.Simulation;
 import bench.run.Symptom;
 import bench.shrink.Shrinker;
-import bench.story.Story.Shrunk;
 import bench.story.cause.Diagnoses;
 import bench.story.cause.Diagnosis;
 import bench.story.facts.Account;
@@ -84,7 +85,7 @@ public final class Storyteller {
      * @param shrinker that found it
      * @param replay the command that tells the story again
      */
-    public static Story tell(
+    public static Explanation tell(
             String subject,
             String type,
             long seed,
@@ -103,7 +104,7 @@ public final class Storyteller {
         var diagnosis = Diagnoses.of(account);
         var cited = diagnosis.map(Diagnosis::cited).orElseGet(() -> everything(account));
         var lines = new Narrator(account, cited).tell(MOST_EVENTS);
-        return new Story(
+        return new Explanation(
                 subject,
                 type,
                 seed,
@@ -118,7 +119,9 @@ public final class Storyteller {
                 lines,
                 diagnosis.map(Diagnosis::cause).orElse(null),
                 diagnosis.map(Diagnosis::why).orElse(account.looksIntoNodes() ? UNKNOWN : UNSEEN),
+                List.of(),
                 diagnosis.map(found -> Culprits.of(account, found)).orElse(List.of()),
+                List.of(),
                 diagnosis.map(Diagnosis::advice).orElse(null),
                 replay);
     }

@@ -1,5 +1,6 @@
 package bench.story.limits;
 
+import bench.explain.finding.Cost;
 import bench.story.cause.Diagnosis;
 import bench.story.facts.Account;
 import bench.story.facts.Facts.Letter;

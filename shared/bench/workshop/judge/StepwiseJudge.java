@@ -4,6 +4,8 @@ import bench.check.NodeCheck;
 import bench.check.SeedPlan;
 import bench.check.Target;
 import bench.checker.Anomaly;
+import bench.explain.Explanation;
+import bench.explain.ExplanationText;
 import bench.report.Excerpt;
 import bench.run.Failure;
 import bench.run.Outcome;
@@ -15,7 +17,6 @@ import bench.source.Compilation;
 import bench.source.NodeSource;
 import bench.source.SourceProblem;
 import bench.story.Investigation;
-import bench.story.Story;
 import bench.story.Storyteller;
 import bench.support.Repository;
 import bench.support.Shell;
@@ -215,8 +216,8 @@ public final class StepwiseJudge {
         }
     }
 
-    private static List<String> lines(Story story) {
-        var lines = new ArrayList<>(story.timeline());
+    private static List<String> lines(Explanation story) {
+        var lines = new ArrayList<>(ExplanationText.timeline(story));
         lines.add("");
         lines.add("Why: " + story.why());
         if (story.advice() != null) {

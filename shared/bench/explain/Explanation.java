@@ -1,0 +1,81 @@
+package bench.explain;
+
+import bench.explain.finding.Overrun;
+import bench.trace.Place;
+import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import java.util.List;
+
+/**
+ * Why a run failed. The result JSON has it under the key {@code story}, and {@link ExplanationText} lays it out for a
+ * terminal.
+ *
+ * @param subject the stage or file that failed
+ * @param anomaly the anomaly's type
+ * @param seed of the run that failed
+ * @param shrunk what remains of that run; null if the whole run is explained
+ * @param overrun the limit that the run exceeded; null if it failed for another reason
+ * @param events the few events that matter, in order
+ * @param cause the name of the general pattern; null unless the evidence confirms one
+ * @param why the facts that the run shows
+ * @param experiments the results of re-runs, one sentence each
+ * @param culprits the messages and state changes that a diagram highlights, in order
+ * @param quotes the source lines to look at, most suspect first
+ * @param advice what generally helps; null without a cause
+ * @param replay the command that repeats the run
+ */
+public record Explanation(
+        String subject,
+        String anomaly,
+        long seed,
+        Shrunk shrunk,
+        Overrun overrun,
+        List<Line> events,
+        String cause,
+        String why,
+        List<String> experiments,
+        List<Culprit> culprits,
+        @JsonIgnore List<Quote> quotes,
+        String advice,
+        String replay) {
+
+    /**
+     * What remains of a run after shrinking.
+     *
+     * @param operations by kind, such as {@code 1 broadcast}, without those of the final phase
+     * @param faults by kind, such as {@code 1 partition}
+     * @param seed of the shrunk run
+     * @param runs how many runs the shrinking took
+     * @param inPart whether shrinking stopped early to save time
+     */
+    public record Shrunk(int nodes, List<String> operations, List<String> faults, long seed, int runs, boolean inPart) {}
+
+    /**
+     * A line of the timeline.
+     *
+     * @param time since the run began, in words
+     * @param timeMs the same as a number; null if the line is not about a single moment
+     * @param who the actor, or the sender and the receiver
+     * @param what the message or the action
+     * @param note its result; may be empty
+     */
+    public record Line(String time, Double timeMs, String who, String what, String note) {}
+
+    /**
+     * A message or a state change, as {@code --trace} shows it.
+     *
+     * @param message the message's number; null for a state change
+     * @param timeMs since the run began
+     * @param who the node, or the sender and the receiver
+     */
+    public record Culprit(Integer message, double timeMs, String who, String what) {}
+
+    /** A source line with its text. */
+    public record Quote(Place place, String text) {}
+
+    /** Returns the source lines to look at, most suspect first. */
+    @JsonProperty
+    public List<Place> lines() {
+        return quotes.stream().map(Quote::place).toList();
+    }
+}

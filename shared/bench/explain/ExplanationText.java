@@ -1,0 +1,144 @@
+package bench.explain;
+
+import bench.explain.Explanation.Line;
+import bench.explain.Explanation.Quote;
+import bench.explain.finding.Cost;
+import bench.explain.graph.Phrases;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.Function;
+
+/** Lays an explanation out for a terminal. Only the replay command may be wider than {@link #COLUMNS}. */
+public final class ExplanationText {
+    public static final int COLUMNS = 100;
+
+    private static final int TIME_AND_GAPS = 14;
+    private static final int WIDEST_ALIGNED_COLUMN = 32;
+    private static final int NARROWEST_COLUMN = 24;
+
+    private ExplanationText() {}
+
+    /** Returns the whole explanation. */
+    public static List<String> of(Explanation explanation) {
+        var lines = new ArrayList<>(timeline(explanation));
+        lines.addAll(wrapped("  Why: ", explanation.why()));
+        if (!explanation.experiments().isEmpty()) {
+            lines.addAll(wrapped("  Tested: ", String.join(" ", explanation.experiments())));
+        }
+        lines.addAll(source(explanation));
+        if (explanation.advice() != null) {
+            lines.addAll(wrapped("  Advice: ", explanation.advice()));
+        }
+        lines.add("  Replay: " + explanation.replay());
+        return lines;
+    }
+
+    /** Returns the headline and the events. */
+    public static List<String> timeline(Explanation explanation) {
+        var lines = new ArrayList<String>();
+        lines.add(headline(explanation));
+        if (explanation.overrun() != null) {
+            lines.addAll(costs(explanation.overrun().costs()));
+        }
+        lines.addAll(inColumns(explanation.events()));
+        return lines;
+    }
+
+    /** Returns the quoted source lines, most suspect first. An arrow names the file wherever it changes. */
+    public static List<String> source(Explanation explanation) {
+        var lines = new ArrayList<String>();
+        String file = null;
+        for (Quote quote : explanation.quotes()) {
+            if (!quote.place().file().equals(file)) {
+                file = quote.place().file();
+                lines.add("   --> " + quote.place());
+            }
+            var line = String.format(Locale.ROOT, "%5d | %s", quote.place().line(), quote.text());
+            lines.add(Phrases.abbreviate(line, COLUMNS));
+        }
+        return lines;
+    }
+
+    /** Returns one line for each event, in aligned columns. */
+    public static List<String> inColumns(List<Line> events) {
+        int who = widest(events, Line::who) + 1;
+        int room = COLUMNS - TIME_AND_GAPS - who;
+        var noted = events.stream().filter(line -> !line.note().isEmpty()).toList();
+        int aligned = Math.min(WIDEST_ALIGNED_COLUMN, widest(noted, Line::what) + 1);
+        return events.stream()
+                .map(line -> String.format(
+                                Locale.ROOT,
+                                "%8s  %-" + who + "s  %s",
+                                line.time(),
+                                line.who(),
+                                whatAndNote(line, aligned, room))
+                        .stripTrailing())
+                .toList();
+    }
+
+    /** If both do not fit, the note keeps up to half of the room, or more if the message is short. */
+    private static String whatAndNote(Line line, int aligned, int room) {
+        if (line.note().isEmpty()) {
+            return Phrases.abbreviate(line.what(), room);
+        }
+        int roomBesideNote = room - line.note().length();
+        var what = Phrases.abbreviate(line.what(), Math.max(Math.max(NARROWEST_COLUMN, room / 2), roomBesideNote));
+        int width = Math.max(what.length(), Math.min(aligned, roomBesideNote));
+        return what + " ".repeat(width - what.length() + 2) + Phrases.abbreviate(line.note(), room - width);
+    }
+
+    private static String headline(Explanation explanation) {
+        var start = explanation.subject() + "  ✗ " + explanation.anomaly() + ", seed " + explanation.seed();
+        return start + " (" + Phrases.abbreviate(summary(explanation), COLUMNS - start.length() - 3) + ")";
+    }
+
+    private static String summary(Explanation explanation) {
+        var overrun = explanation.overrun();
+        if (overrun != null) {
+            var measured = String.format(Locale.ROOT, overrun.measured() < 100 ? "%.1f" : "%.0f", overrun.measured());
+            return measured + " " + overrun.unit() + ", the limit is " + Math.round(overrun.limit());
+        }
+        var shrunk = explanation.shrunk();
+        if (shrunk == null) {
+            return "from the messages of the whole run";
+        }
+        var parts = new ArrayList<>(List.of(Phrases.count(shrunk.nodes(), "node")));
+        parts.addAll(shrunk.operations());
+        parts.addAll(shrunk.faults());
+        return (shrunk.inPart() ? "partly shrunk to " : "shrunk to ") + String.join(", ", parts);
+    }
+
+    private static List<String> costs(List<Cost> costs) {
+        int width = Math.max(1, widest(costs, Cost::type));
+        return costs.stream()
+                .map(cost -> String.format(
+                        Locale.ROOT,
+                        "%8.1f  %-" + width + "s  %s",
+                        cost.msgsPerOp(),
+                        cost.type(),
+                        cost.place() == null ? "" : "(" + cost.place() + ")"))
+                .map(line -> Phrases.abbreviate(line.stripTrailing(), COLUMNS))
+                .toList();
+    }
+
+    private static <T> int widest(List<T> rows, Function<T, String> column) {
+        return rows.stream().map(column).mapToInt(String::length).max().orElse(0);
+    }
+
+    private static List<String> wrapped(String label, String text) {
+        var indent = " ".repeat(label.length());
+        var lines = new ArrayList<String>();
+        var rest = label + text;
+        while (rest.length() > COLUMNS) {
+            int end = rest.lastIndexOf(' ', COLUMNS);
+            if (end <= indent.length()) {
+                end = COLUMNS;
+            }
+            lines.add(rest.substring(0, end).stripTrailing());
+            rest = indent + rest.substring(end).strip();
+        }
+        lines.add(rest);
+        return lines;
+    }
+}

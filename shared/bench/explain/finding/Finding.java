@@ -1,0 +1,18 @@
+package bench.explain.finding;
+
+import bench.trace.Place;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What an analysis found in the event graph.
+ *
+ * @param cause the general pattern that the facts match, if any
+ * @param statement the facts, in one or two complete sentences. It stays true if a re-run refutes the cause.
+ * @param events the events for the timeline, most important first. A send stands for its message and its reply. The
+ *     timeline adds the operations of the checker's evidence.
+ * @param culprits the sends and state changes that a diagram highlights
+ * @param lines source lines, most suspect first
+ */
+public record Finding(
+        Optional<Cause> cause, String statement, List<Integer> events, List<Integer> culprits, List<Place> lines) {}

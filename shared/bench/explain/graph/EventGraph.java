@@ -1,0 +1,279 @@
+package bench.explain.graph;
+
+import bench.history.History;
+import bench.history.Operation;
+import bench.trace.Event;
+import bench.trace.Place;
+import bench.trace.Trace;
+import bench.world.faults.Effect;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/**
+ * The events of a traced run, ordered by happens-before. An event's id is its index in the trace, so an event has a
+ * greater id than every event that happens before it.
+ *
+ * <p>An event has at most two direct predecessors: the previous event at the same endpoint, and the send of the
+ * message that it delivers or drops.
+ */
+public final class EventGraph {
+    private static final int NONE = -1;
+
+    /** Identifies a request, so that its replies can find it. */
+    private record RequestId(String src, String dest, Long msgId) {}
+
+    /** An event with its links. {@code endpoint}, {@code task} and {@code message} are null where it has none. */
+    private record Vertex(Event event, String endpoint, TracedTask task, TracedMessage message, int previous) {
+        int send(int id) {
+            return message == null || message.sent() == id ? NONE : message.sent();
+        }
+    }
+
+    private final History<?> history;
+    private final Trace trace;
+    private final List<Vertex> vertices = new ArrayList<>();
+    private final Map<Integer, TracedMessage> messages = new LinkedHashMap<>();
+    private final Map<Integer, TracedTask> tasks = new LinkedHashMap<>();
+    private final List<TracedOperation> operations = new ArrayList<>();
+    private final Map<Integer, TracedOperation> operationsByLine = new HashMap<>();
+    private final Map<Integer, Operation<?>> historyByInvocation = new HashMap<>();
+    private final Map<String, TracedOperation> openByClient = new HashMap<>();
+    private final Map<RequestId, TracedMessage> requests = new HashMap<>();
+    private final Map<String, Integer> lastByEndpoint = new HashMap<>();
+    private long startNanos;
+
+    private EventGraph(History<?> history, Trace trace) {
+        this.history = history;
+        this.trace = trace;
+    }
+
+    public static EventGraph of(History<?> history, Trace trace) {
+        var graph = new EventGraph(history, trace);
+        for (var operation : history.operations()) {
+            graph.historyByInvocation.put(operation.invocation().index(), operation);
+        }
+        trace.events().forEach(graph::add);
+        return graph;
+    }
+
+    public History<?> history() {
+        return history;
+    }
+
+    public Trace trace() {
+        return trace;
+    }
+
+    public int size() {
+        return vertices.size();
+    }
+
+    public Event event(int id) {
+        return vertices.get(id).event();
+    }
+
+    /** Returns the ids of all events of one type, in order. */
+    public IntStream idsOf(Class<? extends Event> type) {
+        return IntStream.range(0, size()).filter(id -> type.isInstance(event(id)));
+    }
+
+    /** Returns the time of an event on the history's clock, which starts when the nodes have been initialised. */
+    public long nanos(int id) {
+        return event(id).timeNanos() - startNanos;
+    }
+
+    /** Returns the node, service or client at which an event happens. Events in the network have none. */
+    public Optional<String> endpointOf(int id) {
+        return Optional.ofNullable(vertices.get(id).endpoint());
+    }
+
+    public Optional<TracedTask> taskOf(int id) {
+        return Optional.ofNullable(vertices.get(id).task());
+    }
+
+    /** Returns the message that an event sends, delivers, drops, delays or duplicates. */
+    public Optional<TracedMessage> messageOf(int id) {
+        return Optional.ofNullable(vertices.get(id).message());
+    }
+
+    /** Returns the source line of an event. */
+    public Optional<Place> placeOf(int id) {
+        return switch (event(id)) {
+            case Event.Sent sent -> message(sent.message()).place();
+            case Event.Changed changed -> Optional.ofNullable(changed.place());
+            case Event.Awaits awaits -> awaits.place();
+            case Event.Logged logged -> logged.place();
+            case Event.Threw threw -> threw.frames().stream().findFirst();
+            case Event.Ended ended -> ended.place();
+            default -> Optional.empty();
+        };
+    }
+
+    /** Returns all messages, in the order in which they were sent. */
+    public List<TracedMessage> messages() {
+        return List.copyOf(messages.values());
+    }
+
+    public TracedMessage message(int number) {
+        return messages.get(number);
+    }
+
+    /** Returns all tasks, in the order in which they started. */
+    public List<TracedTask> tasks() {
+        return List.copyOf(tasks.values());
+    }
+
+    /** Returns all client operations, in the order in which they were invoked. */
+    public List<TracedOperation> operations() {
+        return Collections.unmodifiableList(operations);
+    }
+
+    /** Returns the operation that a line of the history invokes or completes. */
+    public Optional<TracedOperation> operationAt(int historyLine) {
+        return Optional.ofNullable(operationsByLine.get(historyLine));
+    }
+
+    /** Returns an event and all events that happen before it. */
+    public BitSet past(int id) {
+        var past = new BitSet();
+        past.set(id);
+        for (int each = id; each >= 0; each = past.previousSetBit(each - 1)) {
+            predecessors(each).forEach(past::set);
+        }
+        return past;
+    }
+
+    /** Returns an event and all events that happen after it. */
+    public BitSet future(int id) {
+        var future = new BitSet();
+        future.set(id);
+        for (int each = id + 1; each < size(); each++) {
+            if (predecessors(each).anyMatch(future::get)) {
+                future.set(each);
+            }
+        }
+        return future;
+    }
+
+    public boolean happensBefore(int earlier, int later) {
+        return earlier < later && past(later).get(earlier);
+    }
+
+    /** Returns the direct predecessors of an event. */
+    public IntStream predecessors(int id) {
+        var vertex = vertices.get(id);
+        return IntStream.of(vertex.previous(), vertex.send(id)).filter(other -> other != NONE);
+    }
+
+    private void add(Event event) {
+        switch (event) {
+            case Event.Invoked invoked -> addInvocation(invoked);
+            case Event.Completed completed -> addCompletion(completed);
+            case Event.Sent sent -> addSend(sent);
+            case Event.Received received -> addDelivery(received);
+            case Event.Woke woke -> {
+                var task = new TracedTask(woke.task(), woke.node(), Optional.empty(), woke.setBy().map(tasks::get));
+                tasks.put(task.number(), task);
+                addStep(event, task.number());
+            }
+            case Event.Lost lost -> {
+                message(lost.message()).drop = Optional.of(new TracedMessage.Drop(size(), lost.act()));
+                link(event, null, null, message(lost.message()));
+            }
+            case Event.Befell befell -> {
+                message(befell.message()).fault = Optional.of(befell.act());
+                link(event, null, null, message(befell.message()));
+            }
+            case Event.Began began -> link(event, victim(began.act().effect()), null, null);
+            case Event.Over over -> link(event, victim(over.act().effect()), null, null);
+            case Event.Changed changed -> addStep(event, changed.task());
+            case Event.Awaits awaits -> addStep(event, awaits.task());
+            case Event.Resumes resumes -> addStep(event, resumes.task());
+            case Event.Signalled signalled -> addStep(event, signalled.task());
+            case Event.Threw threw -> addStep(event, threw.task());
+            case Event.Ended ended -> {
+                tasks.get(ended.task()).hasEnded = true;
+                tasks.get(ended.task()).lastPlace = ended.place();
+                addStep(event, ended.task());
+            }
+            case Event.Logged logged -> link(event, logged.node(), null, null);
+            default -> link(event, null, null, null);
+        }
+    }
+
+    private static String victim(Effect effect) {
+        return effect instanceof Effect.OfNode ofNode ? ofNode.node() : null;
+    }
+
+    private void addInvocation(Event.Invoked invoked) {
+        var recorded = historyByInvocation.get(invoked.op());
+        if (operations.isEmpty()) {
+            startNanos = invoked.timeNanos() - recorded.startNanos();
+        }
+        var operation = new TracedOperation(recorded, invoked.client(), invoked.server(), size());
+        operations.add(operation);
+        operationsByLine.put(invoked.op(), operation);
+        openByClient.put(invoked.client(), operation);
+        link(invoked, invoked.client(), null, null);
+    }
+
+    private void addCompletion(Event.Completed completed) {
+        var operation = openByClient.remove(completed.client());
+        if (operation != null) {
+            operation.completed = Optional.of(size());
+            operationsByLine.put(completed.op(), operation);
+        }
+        link(completed, completed.client(), null, null);
+    }
+
+    private void addSend(Event.Sent sent) {
+        var content = sent.content();
+        var sender = sent.task().map(tasks::get);
+        var message = new TracedMessage(sent.message(), size(), content, sender, sent.place());
+        messages.put(message.number(), message);
+        sender.ifPresent(task -> task.sent.add(message));
+        if (message.isReply()) {
+            var id = new RequestId(content.dest(), content.src(), content.inReplyTo());
+            message.request = Optional.ofNullable(requests.get(id));
+            message.request.ifPresent(request -> request.replies.add(message));
+            message.operation = message.request.flatMap(TracedMessage::operation);
+        } else if (message.expectsReply()) {
+            requests.put(new RequestId(content.src(), content.dest(), content.msgId()), message);
+            message.operation = Optional.ofNullable(openByClient.get(content.src()));
+            message.operation.ifPresent(operation -> operation.requests.add(message));
+        }
+        link(sent, content.src(), sender.orElse(null), message);
+    }
+
+    private void addDelivery(Event.Received received) {
+        var message = message(received.message());
+        var task = new TracedTask(received.task(), received.node(), Optional.of(message), Optional.empty());
+        tasks.put(task.number(), task);
+        message.deliveries.add(task);
+        link(received, received.node(), task, message);
+    }
+
+    private void addStep(Event event, int taskNumber) {
+        var task = tasks.get(taskNumber);
+        link(event, task.node(), task, null);
+    }
+
+    private void link(Event event, String endpoint, TracedTask task, TracedMessage message) {
+        int id = size();
+        int previous = lastByEndpoint.getOrDefault(endpoint, NONE);
+        if (endpoint != null) {
+            lastByEndpoint.put(endpoint, id);
+        }
+        if (task != null) {
+            task.events.add(id);
+        }
+        vertices.add(new Vertex(event, endpoint, task, message, previous));
+    }
+}

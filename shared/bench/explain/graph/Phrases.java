@@ -1,0 +1,194 @@
+package bench.explain.graph;
+
+import bench.history.Operation;
+import bench.trace.Event;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import node.Json;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Puts times, values, messages and state changes into words. */
+public final class Phrases {
+    private static final Set<String> PROTOCOL_FIELDS = Set.of("type", "msg_id", "in_reply_to");
+    private static final Set<String> STORE_FIELDS = Set.of("key", "value", "from", "to", "create_if_not_exists");
+
+    private Phrases() {}
+
+    /** Returns {@code 4.1 ms}, {@code 646 ms} or {@code 10.2 s}. */
+    public static String time(long nanos) {
+        double millis = nanos / 1e6;
+        if (millis < 100) {
+            return String.format(Locale.ROOT, "%.1f ms", millis);
+        }
+        if (millis < 10_000) {
+            return String.format(Locale.ROOT, "%.0f ms", millis);
+        }
+        return String.format(Locale.ROOT, "%.1f s", millis / 1000);
+    }
+
+    /** Returns {@code 1 read} or {@code 2 reads}. */
+    public static String count(long count, String noun) {
+        if (count == 1 || noun.equals("cas")) {
+            return count + " " + noun;
+        }
+        return count + " " + noun + (noun.matches(".*(s|sh|o)") ? "es" : "s");
+    }
+
+    /** Returns {@code n0}, {@code n0 and n1} or {@code n0, n1 and n2}. */
+    public static String list(List<String> items) {
+        if (items.size() < 2) {
+            return String.join("", items);
+        }
+        return String.join(", ", items.subList(0, items.size() - 1)) + " and " + items.getLast();
+    }
+
+    /** Returns {@code text}, cut off with an ellipsis if it is longer than {@code width}. */
+    public static String abbreviate(String text, int width) {
+        if (text.length() <= width) {
+            return text;
+        }
+        int end = Math.max(1, width - 1);
+        if (Character.isHighSurrogate(text.charAt(end - 1))) {
+            end--;
+        }
+        return text.substring(0, end).stripTrailing() + "…";
+    }
+
+    /** Returns the fields of a body without {@code type}, {@code msg_id} and {@code in_reply_to}. */
+    public static List<Map.Entry<String, JsonNode>> payload(ObjectNode body) {
+        return body.properties().stream()
+                .filter(field -> !PROTOCOL_FIELDS.contains(field.getKey()))
+                .toList();
+    }
+
+    /** Returns a message's type and payload: {@code broadcast 7}, {@code send key 9, msg 2}. */
+    public static String message(ObjectNode body) {
+        var type = body.path("type").asString("?");
+        if (type.equals("error")) {
+            return "error " + body.path("code") + ": " + body.path("text").asString("");
+        }
+        var fields = fields(body);
+        return fields.isEmpty() ? type : type + " " + fields;
+    }
+
+    /** Returns a reply's payload, or its type if it has none. */
+    public static String reply(ObjectNode body) {
+        var fields = fields(body);
+        return fields.isEmpty() || body.path("type").asString("").equals("error") ? message(body) : fields;
+    }
+
+    private static String fields(ObjectNode body) {
+        var fields = payload(body);
+        if (fields.size() == 1) {
+            return value(fields.getFirst().getValue());
+        }
+        if (body.has("key") && fields.stream().allMatch(field -> STORE_FIELDS.contains(field.getKey()))) {
+            return storeRequest(body);
+        }
+        return fields.stream()
+                .map(field -> field.getKey() + " " + value(field.getValue()))
+                .collect(Collectors.joining(", "));
+    }
+
+    private static String storeRequest(ObjectNode body) {
+        var key = value(body.get("key"));
+        if (body.has("from") && body.has("to")) {
+            return key + ": " + value(body.get("from")) + " → " + value(body.get("to"));
+        }
+        return body.has("value") ? key + " := " + value(body.get("value")) : key;
+    }
+
+    /** Returns JSON in a short notation: {@code [w 6 1] [r 7 nil]}. */
+    public static String value(JsonNode value) {
+        if (value.isString()) {
+            return value.stringValue().contains(" ") ? "\"" + value.stringValue() + "\"" : value.stringValue();
+        }
+        if (value.isArray()) {
+            return array(value);
+        }
+        if (value.isObject()) {
+            return value.properties().stream()
+                    .map(entry -> entry.getKey() + ": " + value(entry.getValue()))
+                    .collect(Collectors.joining(", ", "{", "}"));
+        }
+        return value.isNull() ? "nil" : value.toString();
+    }
+
+    /** An array of arrays or objects does without its outer brackets. */
+    private static String array(JsonNode array) {
+        var elements = array.valueStream()
+                .map(element -> element.isArray() && isNested(element) ? "[" + value(element) + "]" : value(element))
+                .collect(Collectors.joining(" "));
+        return isNested(array) ? elements : "[" + elements + "]";
+    }
+
+    private static boolean isNested(JsonNode array) {
+        return array.valueStream().anyMatch(JsonNode::isContainer);
+    }
+
+    /** Returns what a client did and saw, from the history alone: {@code assign [7 9]}, {@code txn [r 7 nil]}. */
+    public static String operation(Operation<?> operation) {
+        return operation(operation, null);
+    }
+
+    /** Like {@link #operation(Operation)}, but a result for several keys is narrowed to {@code key}, if not null. */
+    public static String operation(Operation<?> operation, Object key) {
+        var kind = operation.invocation().f();
+        JsonNode action = Json.MAPPER.valueToTree(operation.action());
+        if (key != null) {
+            retainKey(action, key instanceof String text ? text : Json.MAPPER.writeValueAsString(key));
+        }
+        var value = action.valueStream()
+                .filter(component -> !component.isNull())
+                .map(Phrases::value)
+                .collect(Collectors.joining(" "));
+        return value.startsWith(kind + " ") ? value : (kind + " " + value).strip();
+    }
+
+    private static void retainKey(JsonNode value, String key) {
+        if (value instanceof ObjectNode byKey && byKey.has(key)) {
+            byKey.retain(key);
+        } else {
+            value.forEach(part -> retainKey(part, key));
+        }
+    }
+
+    /** Returns a state change: {@code value: 3 → 6}, {@code seen gains 7}. */
+    public static String change(Event.Changed change) {
+        var field = change.field();
+        if (change.before() instanceof List<?> before && change.after() instanceof List<?> after) {
+            var gained = without(after, before);
+            var lost = without(before, after);
+            if (lost.isEmpty() != gained.isEmpty()) {
+                return field + (lost.isEmpty() ? " gains " + join(gained) : " loses " + join(lost));
+            }
+        }
+        if (change.before() == null) {
+            return field + " becomes " + state(change.after());
+        }
+        if (change.after() == null) {
+            return field + " loses " + state(change.before());
+        }
+        return field + ": " + state(change.before()) + " → " + state(change.after());
+    }
+
+    /** Returns the value of a field, as {@link Event.Changed} has it. */
+    public static String state(Object value) {
+        return value instanceof List<?> list ? "[" + join(list) + "]" : String.valueOf(value);
+    }
+
+    private static List<?> without(List<?> whole, List<?> part) {
+        var rest = new ArrayList<>(whole);
+        part.forEach(rest::remove);
+        return rest;
+    }
+
+    private static String join(List<?> values) {
+        return values.stream().map(String::valueOf).collect(Collectors.joining(", "));
+    }
+}
