@@ -301,9 +301,14 @@ public abstract class Node {
 
     /** Puts this node on a driver, before the first message. */
     public final void start(Driver driver) {
-        this.driver = driver;
         // An answer to an earlier life's request is none to this one's. There are nodes that read 32 bits.
-        this.lastMsgId = driver.random().nextLong(1L << 30);
+        start(driver, driver.random().nextLong(1L << 30) + 1);
+    }
+
+    /** As {@link #start(Driver)}, but the node numbers its requests from {@code firstMsgId}. */
+    public final void start(Driver driver, long firstMsgId) {
+        this.driver = driver;
+        this.lastMsgId = firstMsgId - 1;
     }
 
     /** Takes a message that comes from the network at this moment. A task of the driver's loop. */

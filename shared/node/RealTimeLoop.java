@@ -26,6 +26,7 @@ public final class RealTimeLoop extends Loop {
     private record Arrival(long atNanos, Runnable task) {}
 
     private final PriorityQueue<Timer> timers = new PriorityQueue<>();
+    private final long originNanos = System.nanoTime();
     private final Runnable flush;
     private long flushedNanos;
     private long timersSet;
@@ -82,7 +83,7 @@ public final class RealTimeLoop extends Loop {
 
     @Override
     public long nanoTime() {
-        return System.nanoTime();
+        return System.nanoTime() - originNanos;
     }
 
     @Override

@@ -111,7 +111,7 @@ public final class Children {
                 processes.stream().map(marks::get).filter(Objects::nonNull).toList();
         for (var process : processes) {
             var descendants = process.descendants().toList(); // before: afterwards they are nobody's
-            process.destroyForcibly();
+            process.toHandle().destroyForcibly(); // Process.destroyForcibly would discard its unread output
             descendants.forEach(ProcessHandle::destroyForcibly);
         }
         marked(marksOfThese).forEach(ProcessHandle::destroyForcibly);

@@ -2,17 +2,26 @@ package bench.run;
 
 import bench.checker.Anomaly;
 import bench.history.History;
+import bench.trace.Trace;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * One run of one seed, judged.
  *
  * @param opinion what is to be said of it
  * @param log what the nodes wrote, a line an entry
+ * @param trace what the judge saw on the wire in a run of processes; empty for any other run
  */
-public record Outcome(long seed, History<?> history, Judge.Opinion opinion, Stats stats, List<String> log) {
+public record Outcome(
+        long seed, History<?> history, Judge.Opinion opinion, Stats stats, List<String> log, Optional<Trace> trace) {
     /** The type of an anomaly that no history shows: a node did what none may do. */
     public static final String NODE_FAILURE = "node failure";
+
+    /** A run without a trace. */
+    public Outcome(long seed, History<?> history, Judge.Opinion opinion, Stats stats, List<String> log) {
+        this(seed, history, opinion, stats, log, Optional.empty());
+    }
 
     /**
      * What was counted.
@@ -61,7 +70,7 @@ public record Outcome(long seed, History<?> history, Judge.Opinion opinion, Stat
                 .anyMatch(anomaly -> anomaly.type().equals(type) && anomaly.severity() == Anomaly.Severity.FAILS);
     }
 
-    /** This run without its history, for those who run thousands. */
+    /** This run without its history and trace, for those who run thousands. */
     public Outcome withoutHistory() {
         return new Outcome(seed, new History<>(List.of()), opinion, stats, log);
     }
@@ -69,11 +78,16 @@ public record Outcome(long seed, History<?> history, Judge.Opinion opinion, Stat
     /** Returns this run with {@code kept} as its only anomalies. */
     public Outcome withOnly(List<Anomaly> kept) {
         var narrowed = new Judge.Opinion(opinion.findings(), kept, opinion.vacuous(), opinion.remarks());
-        return new Outcome(seed, history, narrowed, stats, log);
+        return new Outcome(seed, history, narrowed, stats, log, trace);
     }
 
     /** This run, of which {@code anomaly} is to be said as well. */
     public Outcome with(Anomaly anomaly) {
-        return new Outcome(seed, history, opinion.with(anomaly), stats, log);
+        return new Outcome(seed, history, opinion.with(anomaly), stats, log, trace);
+    }
+
+    /** Returns this run with {@code recorded} as its trace. */
+    Outcome with(Trace recorded) {
+        return new Outcome(seed, history, opinion, stats, log, Optional.of(recorded));
     }
 }

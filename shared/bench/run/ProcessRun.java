@@ -3,6 +3,8 @@ package bench.run;
 import bench.checker.Anomaly;
 import bench.history.Op;
 import bench.process.Children;
+import bench.trace.Trace;
+import bench.trace.WireListener;
 import bench.workload.Workload;
 import bench.world.ProcessHost;
 import bench.world.Randomness;
@@ -17,6 +19,7 @@ import node.RealTimeLoop;
 public final class ProcessRun {
     private static final long LOOK_EVERY_NANOS = 200_000_000;
     private static final long LATE_MILLIS = 20;
+    private static final long MAX_TRACE_BYTES = 200_000_000;
 
     private final RealTimeLoop loop;
     private final World world;
@@ -48,12 +51,36 @@ public final class ProcessRun {
      */
     public static <A> Optional<Outcome> unlessInterrupted(
             List<String> command, Workload<A> workload, Trial trial, long seed) {
+        return unlessInterrupted(command, workload, trial, seed, WireListener.NONE);
+    }
+
+    /** As above, and reports log lines and messages to {@code listener} as they happen. */
+    public static <A> Optional<Outcome> unlessInterrupted(
+            List<String> command, Workload<A> workload, Trial trial, long seed, WireListener listener) {
+        long limitBytes = Math.min(MAX_TRACE_BYTES, Runtime.getRuntime().maxMemory() / 8);
+        var trace = Trace.fromWire(limitBytes);
+        return run(command, workload, trial, seed, listener, trace).map(outcome -> outcome.with(trace));
+    }
+
+    /** As {@link #run}, but records no trace, which would slow down a measurement of throughput. */
+    public static <A> Outcome untraced(List<String> command, Workload<A> workload, Trial trial, long seed) {
+        var outcome = run(command, workload, trial, seed, WireListener.NONE, null);
+        Children.requireToLive();
+        return outcome.orElseThrow();
+    }
+
+    private static <A> Optional<Outcome> run(
+            List<String> command, Workload<A> workload, Trial trial, long seed, WireListener listener, Trace trace) {
         var loop = new RealTimeLoop(() -> {});
-        var world = new World(loop, trial.options(), new Randomness(seed));
+        if (trace != null) {
+            trace.keepTimeBy(loop::nanoTime);
+        }
+        var world = new World(loop, trial.options(), new Randomness(seed), trace);
+        world.network().listen(listener);
         var play = new Play<>(world, workload, trial, id -> {}); // all are started at once, below
         var run = new ProcessRun(loop, world, play);
         try {
-            if (run.start(command)) {
+            if (run.start(command, listener)) {
                 loop.submit(List.of(() -> run.watch(0), () -> {
                     play.run();
                     loop.close();
@@ -64,17 +91,19 @@ public final class ProcessRun {
             Thread.currentThread().interrupt();
             throw new IllegalStateException("interrupted while nodes were running", e);
         } finally {
+            loop.close();
             Children.kill(run.nodes.stream().map(ProcessHost::process).toList());
+            run.nodes.forEach(ProcessHost::finishLog);
         }
         return Children.areEnding()
                 ? Optional.empty()
                 : Optional.of(explainSilence(run.excuse(Judge.judge(seed, world, workload, trial, play))));
     }
 
-    private boolean start(List<String> command) {
+    private boolean start(List<String> command, WireListener listener) {
         for (var id : world.nodeIds()) {
             try {
-                nodes.add(new ProcessHost(world, loop, id, command));
+                nodes.add(new ProcessHost(world, loop, id, command, listener));
             } catch (IOException e) {
                 world.fail(id + " could not be started: " + e.getMessage());
                 return false;

@@ -40,6 +40,8 @@ public final class Trace {
     private final Map<Integer, Set<Place>> linesRun = new HashMap<>(); // by task
     private LongSupplier clock;
     private int tasks;
+    private MemoryBudget wireBudget; // null in the simulator
+    private boolean isComplete = true;
 
     public Trace() {
         this(MOST_LOOKED);
@@ -54,6 +56,50 @@ public final class Trace {
     /** One that notes no change of a node's state, and costs little. */
     public static Trace withoutStates() {
         return new Trace(0);
+    }
+
+    /**
+     * Returns a trace for a run of processes, of which the judge sees only messages and log lines. It has no states and
+     * no source lines. A process's {@code Received} has no {@code Ended}, and its {@code Sent} has no task.
+     *
+     * @param limitBytes the estimated size at which the trace stops recording
+     */
+    public static Trace fromWire(long limitBytes) {
+        var trace = withoutStates();
+        trace.wireBudget = new MemoryBudget(limitBytes);
+        return trace;
+    }
+
+    /** Whether this is a trace {@linkplain #fromWire from the wire}. */
+    public boolean isFromWire() {
+        return wireBudget != null;
+    }
+
+    /** Whether the trace covers the whole run. If not, it has every event up to its last, and none after that. */
+    public boolean isComplete() {
+        return isComplete;
+    }
+
+    private void add(Event event) {
+        isComplete = isComplete && (wireBudget == null || wireBudget.admit(event));
+        if (isComplete) {
+            events.add(event);
+        }
+    }
+
+    /** A message has no number if it was sent after the trace stopped recording. */
+    private int number(Object envelope) {
+        return isComplete ? messages.get(envelope) : -1;
+    }
+
+    private Optional<Place> here() {
+        return isFromWire() ? Optional.empty() : Place.here();
+    }
+
+    /** A message is delivered to a process. */
+    public void delivered(Object envelope, String node) {
+        tasks++;
+        add(new Event.Received(clock.getAsLong(), number(envelope), tasks, node));
     }
 
     /** @param nanoTime the world's clock; to be told before anything happens */
@@ -90,11 +136,11 @@ public final class Trace {
     }
 
     public void invoked(int op, String client, String server) {
-        events.add(new Event.Invoked(clock.getAsLong(), op, client, server));
+        add(new Event.Invoked(clock.getAsLong(), op, client, server));
     }
 
     public void completed(int op, String client) {
-        events.add(new Event.Completed(clock.getAsLong(), op, client));
+        add(new Event.Completed(clock.getAsLong(), op, client));
     }
 
     /**
@@ -102,35 +148,37 @@ public final class Trace {
      * @param content what it says, which nobody changes
      */
     public void sent(Object envelope, Message content) {
+        if (!isComplete) {
+            return;
+        }
         messages.put(envelope, messages.size());
-        events.add(new Event.Sent(
-                clock.getAsLong(), messages.get(envelope), content, task().map(Task::number), Place.here()));
+        add(new Event.Sent(clock.getAsLong(), number(envelope), content, task().map(Task::number), here()));
     }
 
     public void lost(Object envelope, Act act) {
-        events.add(new Event.Lost(clock.getAsLong(), messages.get(envelope), act));
+        add(new Event.Lost(clock.getAsLong(), number(envelope), act));
     }
 
     public void befell(Object envelope, Act act) {
-        events.add(new Event.Befell(clock.getAsLong(), messages.get(envelope), act));
+        add(new Event.Befell(clock.getAsLong(), number(envelope), act));
     }
 
     public void began(Act act) {
-        events.add(new Event.Began(clock.getAsLong(), act));
+        add(new Event.Began(clock.getAsLong(), act));
     }
 
     public void over(Act act) {
-        events.add(new Event.Over(clock.getAsLong(), act));
+        add(new Event.Over(clock.getAsLong(), act));
     }
 
     /** A task of {@code node} begins because of a message. It is the calling thread's until it {@linkplain #ended ends}. */
     public void received(Object envelope, String node) {
-        events.add(new Event.Received(clock.getAsLong(), messages.get(envelope), begin(node), node));
+        add(new Event.Received(clock.getAsLong(), number(envelope), begin(node), node));
     }
 
     /** A task of {@code node} begins because of a timer, and is the calling thread's. */
     public void woke(String node, Optional<Integer> setBy) {
-        events.add(new Event.Woke(clock.getAsLong(), begin(node), node, setBy));
+        add(new Event.Woke(clock.getAsLong(), begin(node), node, setBy));
     }
 
     private int begin(String node) {
@@ -185,7 +233,7 @@ public final class Trace {
 
     /** {@code node} writes a line to its log. */
     public void logged(String node, String line) {
-        events.add(new Event.Logged(clock.getAsLong(), node, line, Place.here()));
+        add(new Event.Logged(clock.getAsLong(), node, line, here()));
     }
 
     /** Records that the calling thread's task ends with {@code exception}. */
@@ -231,12 +279,12 @@ public final class Trace {
         look(task, lastPlaces.get(task.number));
         Probe.forget();
         var place = Optional.ofNullable(lastPlaces.remove(task.number));
-        events.add(new Event.Ended(clock.getAsLong(), task.number, task.node, place));
+        add(new Event.Ended(clock.getAsLong(), task.number, task.node, place));
     }
 
     /** The calling thread's task, if it has one that is traced, awaits something. */
     public void awaits() {
-        task().ifPresent(task -> events.add(new Event.Awaits(clock.getAsLong(), task.number, task.node, Place.here())));
+        task().ifPresent(task -> events.add(new Event.Awaits(clock.getAsLong(), task.number, task.node, here())));
     }
 
     /** The calling thread's task goes on. */

@@ -16,12 +16,20 @@ import tools.jackson.databind.node.StringNode;
  * A message on the network.
  *
  * @param message never changed: its sender keeps none of it, and of the records that receivers read from it nothing is its own
+ * @param id its number in the run, from 0, which the network assigns
  */
-public record Envelope(Message message) {
+public record Envelope(Message message, long id) {
+    private static final long NOT_SENT = -1;
+
     /** Far more than any workload asks for. A few longer ones would fill the memory. */
     static final int LONGEST_BYTES = 16_000_000;
 
     private static final int DEPTH_OF_BODY = 2; // inside the message's own braces
+
+    /** A message that has not been sent yet. */
+    public Envelope(Message message) {
+        this(message, NOT_SENT);
+    }
 
     /**
      * Makes of a message what it would be if it were written as JSON and read again. To do that with each message would be a
@@ -68,6 +76,13 @@ public record Envelope(Message message) {
 
     private static void requireWritable(int depth) {
         Json.MAPPER.tokenStreamFactory().streamWriteConstraints().validateNestingDepth(depth);
+    }
+
+    /** Returns the line that a process receives, without its line ending. It has Maelstrom's four fields. */
+    byte[] toLine() {
+        ObjectNode line =
+                Json.MAPPER.createObjectNode().put("id", id).put("src", src()).put("dest", dest());
+        return Json.MAPPER.writeValueAsBytes(line.set("body", message.body()));
     }
 
     public String src() {

@@ -1,6 +1,7 @@
 package bench.world;
 
 import bench.trace.Trace;
+import bench.trace.WireListener;
 import bench.world.faults.Act;
 import bench.world.faults.Cut;
 import bench.world.faults.Effect;
@@ -29,6 +30,7 @@ public final class Network {
     private final Deque<Link> lastLinks = new ArrayDeque<>(); // of the last messages between servers
     private final List<Act> current = new ArrayList<>();
     private final Trace trace; // null where nobody wants one
+    private WireListener listener = WireListener.NONE;
     private Fates fates; // null while none are drawn
     private final Map<String, Long> lastStruckNanos = new HashMap<>(); // by whose message it was
 
@@ -41,7 +43,11 @@ public final class Network {
     }
 
     void attach(String id, Inhabitant inhabitant) {
-        mailboxes.put(id, new Mailbox(loop, inhabitant, this::passes, () -> struck(id)));
+        Inhabitant observed = envelope -> {
+            listener.received(envelope.id(), envelope.message());
+            inhabitant.receive(envelope);
+        };
+        mailboxes.put(id, new Mailbox(loop, observed, this::passes, () -> struck(id)));
     }
 
     void detach(String id) {
@@ -52,8 +58,15 @@ public final class Network {
         return mailboxes.containsKey(id);
     }
 
-    void send(Envelope envelope) {
+    /** Reports every message to {@code listener}. Must be called before the first message is sent. */
+    public void listen(WireListener listener) {
+        this.listener = listener;
+    }
+
+    void send(Envelope unsent) {
+        var envelope = new Envelope(unsent.message(), traffic.all());
         traffic.sent(envelope);
+        listener.sent(envelope.id(), envelope.message());
         if (trace != null) trace.sent(envelope, envelope.message());
         if (!mailboxes.containsKey(envelope.dest())) whenNobody.accept(envelope);
         else if (fates == null || envelope.involvesClient()) carry(envelope, 0);

@@ -15,6 +15,7 @@ import node.Driver;
 import node.Loop;
 import node.Message;
 import node.Node;
+import node.RealTimeLoop;
 
 /** A {@link Node} that lives on the world's own loop: a node under test in the simulation, or a client. */
 final class NodeHost implements Driver, Inhabitant {
@@ -37,7 +38,11 @@ final class NodeHost implements Driver, Inhabitant {
         this.node = node;
         this.random = world.chanceOfLife(id);
         this.correspondence = Envelope.isClient(id) ? new Correspondence() : null;
-        node.start(this);
+        if (correspondence != null && world.loop() instanceof RealTimeLoop) {
+            node.start(this, 1); // as Maelstrom's clients do; only a process can see the numbers
+        } else {
+            node.start(this);
+        }
     }
 
     @Override

@@ -3,6 +3,7 @@ package bench.world;
 import bench.history.Installation;
 import bench.process.Children;
 import bench.source.Guard.NodeEnded;
+import bench.trace.WireListener;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -29,6 +30,7 @@ public final class ProcessHost implements Inhabitant {
     private static final long MOST_UNREAD_BYTES = 1 << 28;
     private static final int LOG_LINES_SHOWN = 20;
     private static final int LOG_LINES_KEPT = 50;
+    private static final int LOG_LINES_TRACED = 100_000; // of all nodes together
     private static final int SHOWN_CHARACTERS = 300;
     private static final Duration LAST_WORDS_TAKE_AT_MOST = Duration.ofSeconds(1);
     private static final Duration DEATH_TAKES_AT_MOST = Duration.ofSeconds(2);
@@ -40,10 +42,12 @@ public final class ProcessHost implements Inhabitant {
     private final RealTimeLoop loop;
     private final String id;
     private final Process process;
+    private volatile WireListener listener;
     private final BlockingQueue<byte[]> unread = new LinkedBlockingQueue<>();
     private final AtomicLong unreadBytes = new AtomicLong();
     private final ArrayDeque<String> lastLogLines = new ArrayDeque<>();
     private int logged; // by the thread of stderr
+    private int traced; // likewise
     private final Thread logReader;
     private final Thread messageReader;
     private final Thread messageWriter;
@@ -61,7 +65,9 @@ public final class ProcessHost implements Inhabitant {
      * @param command the program and its arguments, run in the folder for temporary files, as Maelstrom does
      * @throws IOException where it cannot be started
      */
-    public ProcessHost(World world, RealTimeLoop loop, String id, List<String> command) throws IOException {
+    public ProcessHost(World world, RealTimeLoop loop, String id, List<String> command, WireListener listener)
+            throws IOException {
+        this.listener = listener;
         this.world = world;
         this.loop = loop;
         this.id = id;
@@ -89,7 +95,10 @@ public final class ProcessHost implements Inhabitant {
             silentSinceNanos = loop.nanoTime();
             cpuWhenSuspected = null;
         }
-        var line = envelope.message().toBytes();
+        if (world.trace() != null) {
+            world.trace().delivered(envelope, id);
+        }
+        var line = envelope.toLine();
         unread.add(line);
         if (unreadBytes.addAndGet(line.length) > MOST_UNREAD_BYTES)
             end("does not read its stdin: " + (MOST_UNREAD_BYTES >> 20) + " MB of messages are waiting for it");
@@ -222,7 +231,31 @@ public final class ProcessHost implements Inhabitant {
     private void note(byte[] line) {
         var text = shown(line);
         remember(text);
-        if (Installation.isSaidBy(text) || logged++ < LOG_LINES_KEPT) loop.submit(List.of(() -> world.log(id, text)));
+        listener.logged(id, new String(line, StandardCharsets.UTF_8));
+        if (Installation.isSaidBy(text) || logged++ < LOG_LINES_KEPT)
+            loop.submit(List.of(() -> world.logUntraced(id, text)));
+        trace(text);
+    }
+
+    /** A node that logs a lot must not use up the space that the trace needs for messages. */
+    private void trace(String logLine) {
+        int limit = LOG_LINES_TRACED / world.nodeIds().size();
+        if (world.trace() == null || traced > limit) {
+            return;
+        }
+        var text = traced < limit ? logLine : "(the trace has only the first " + limit + " lines of this log)";
+        traced++;
+        loop.submit(List.of(() -> world.trace().logged(id, text)));
+    }
+
+    /** Passes the rest of stderr to the listener. Call it after the process has been killed. */
+    public void finishLog() {
+        try {
+            logReader.join(DEATH_TAKES_AT_MOST);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        listener = WireListener.NONE;
     }
 
     private synchronized void remember(String line) {

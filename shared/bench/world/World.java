@@ -306,6 +306,11 @@ public final class World {
 
     public void log(String id, String line) {
         if (trace != null) trace.logged(id, line);
+        logUntraced(id, line);
+    }
+
+    /** As {@link #log(String, String)}, but leaves the trace to the caller. */
+    void logUntraced(String id, String line) {
         if (nodeIds.contains(id)) stackTraces.read(id, line).forEach(this::warn);
         int life = lives.getOrDefault(id, 1);
         var installation = Installation.in(life == 1 ? id : id + " in incarnation " + life, line);
