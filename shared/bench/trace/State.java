@@ -27,6 +27,8 @@ final class State {
     /** How deep into a node's own objects. */
     private static final int DEEPEST = 5;
 
+    private static final int MAX_NESTING = 2;
+
     private static final ClassValue<Boolean> SAYS_WHAT_IT_IS = new ClassValue<>() {
         @Override
         protected Boolean computeValue(Class<?> type) {
@@ -42,6 +44,7 @@ final class State {
     private final Map<Record, String> words = new IdentityHashMap<>(); // of those that cannot change
     private Map<String, Object> known;
     private long looked;
+    private int nesting;
 
     State(Node node) {
         this.node = node;
@@ -155,9 +158,24 @@ final class State {
                 yield entries.toString();
             }
             case Record record -> word(record);
+            case Object array when array.getClass().isArray() -> word(elements(array));
             case Object other when isPlain(other) -> other.toString();
+            case Object own when isOfANode(own.getClass()) && !isCode(own) -> describe(own);
             default -> value.getClass().getSimpleName();
         };
+    }
+
+    /** Returns an object inside a collection with its fields. Objects may form cycles, so the nesting is limited. */
+    private String describe(Object own) {
+        var name = own.getClass().getSimpleName();
+        if (nesting >= MAX_NESTING) {
+            return name;
+        }
+        nesting++;
+        var fields = new LinkedHashMap<String, Object>();
+        fields(own, "", 0, fields);
+        nesting--;
+        return name + fields;
     }
 
     private String word(Record record) {
