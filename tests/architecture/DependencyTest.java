@@ -104,6 +104,20 @@ class DependencyTest {
         EXPLAIN_GRAPH(
                 "bench.explain.graph", "bench.trace", "bench.world.faults", "bench.checker", "bench.history", "node"),
         EXPLAIN_FINDING("bench.explain.finding", "bench.trace"),
+        EXPLAIN_EXPERIMENT(
+                "bench.explain.experiment",
+                "bench.explain.graph",
+                "bench.explain.finding",
+                "bench.shrink",
+                "bench.run",
+                "bench.trace",
+                "bench.source",
+                "bench.world",
+                "bench.world.faults",
+                "bench.workload",
+                "bench.checker",
+                "bench.history",
+                "node"),
         EXPLAIN(
                 "bench.explain",
                 "bench.explain..",

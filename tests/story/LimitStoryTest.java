@@ -2,7 +2,6 @@ package story;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import bench.explain.ExplanationText;
 import bench.explain.Explanation;
 import bench.explain.ExplanationText;
 import bench.gallery.Exhibit;
@@ -55,9 +54,7 @@ class LimitStoryTest {
               Replay:\s\
             """;
         assertEquals(
-                expected,
-                String.join(
-                        "\n", ExplanationText.of(story("tests/story/nodes/3d-tells-back", 30, 400))));
+                expected, String.join("\n", ExplanationText.of(story("tests/story/nodes/3d-tells-back", 30, 400))));
     }
 
     private static Explanation story(String node, double messages, double medianMillis) throws SourceProblem {

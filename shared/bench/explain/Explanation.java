@@ -48,7 +48,8 @@ public record Explanation(
      * @param runs how many runs the shrinking took
      * @param inPart whether shrinking stopped early to save time
      */
-    public record Shrunk(int nodes, List<String> operations, List<String> faults, long seed, int runs, boolean inPart) {}
+    public record Shrunk(
+            int nodes, List<String> operations, List<String> faults, long seed, int runs, boolean inPart) {}
 
     /**
      * A line of the timeline.

@@ -1,12 +1,56 @@
 package bench.explain;
 
 import bench.explain.Explanation.Line;
+import bench.explain.finding.Finding;
+import bench.explain.graph.Endpoints;
+import bench.explain.graph.EventGraph;
+import bench.explain.graph.FailedRun;
+import bench.explain.graph.FaultPhrases;
 import bench.explain.graph.Phrases;
+import bench.explain.graph.TracedMessage;
+import bench.explain.graph.TracedOperation;
 import bench.history.Operation;
+import bench.trace.Event;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
 
-/** The few events of a run that matter for a finding. */
+/**
+ * The few events of a run that matter for a finding, one per line. A request and its reply share a line, unless an
+ * event that the timeline shows at the replying node came between them.
+ */
 public final class Timeline {
-    private Timeline() {}
+    private static final int MAX_EVIDENCE_FIRST = 3;
+
+    private final EventGraph graph;
+    private final TreeSet<Integer> shown = new TreeSet<>();
+
+    private Timeline(EventGraph graph) {
+        this.graph = graph;
+    }
+
+    /** Returns at most {@code maxLines} lines: the checker's evidence, the finding's events, and then their context. */
+    static List<Line> of(FailedRun run, Finding finding, int maxLines) {
+        var timeline = new Timeline(run.graph());
+        var evidence = run.evidence().stream().map(Timeline::eventOf).toList();
+        Set<Integer> candidates =
+                new LinkedHashSet<>(evidence.subList(0, Math.min(MAX_EVIDENCE_FIRST, evidence.size())));
+        candidates.addAll(finding.events());
+        candidates.addAll(evidence);
+        candidates.addAll(timeline.context(List.copyOf(candidates)));
+        for (int candidate : candidates) {
+            int id = timeline.representative(candidate);
+            boolean isNew = timeline.shown.add(id);
+            if (isNew && timeline.lines().size() > maxLines) {
+                timeline.shown.remove(id);
+            }
+        }
+        return timeline.lines();
+    }
 
     /** Returns what a client did, from the history alone. A result for several keys is narrowed to {@code key}. */
     public static Line line(Operation<?> operation, Object key) {
@@ -14,5 +58,124 @@ public final class Timeline {
         var outcome = operation.isOk() ? "" : operation.isFailed() ? "failed" : "outcome unknown";
         var client = operation.invocation().client();
         return new Line(Phrases.time(nanos), nanos / 1e6, client, Phrases.operation(operation, key), outcome);
+    }
+
+    private static int eventOf(TracedOperation operation) {
+        return operation.requests().isEmpty()
+                ? operation.invoked()
+                : operation.requests().getFirst().sent();
+    }
+
+    /** Returns the ends of the faults that dropped the chosen messages, and the operations of a very small run. */
+    private List<Integer> context(List<Integer> chosen) {
+        var faults = chosen.stream()
+                .flatMap(id -> graph.messageOf(id).flatMap(TracedMessage::drop).stream())
+                .map(TracedMessage.Drop::fault)
+                .toList();
+        var ends = graph.idsOf(Event.Over.class)
+                .filter(id -> faults.contains(((Event.Over) graph.event(id)).act()))
+                .boxed();
+        var operations = graph.operations().stream()
+                .filter(operation -> operation.operation().invocation().index()
+                        < graph.history().finalPhase())
+                .map(Timeline::eventOf)
+                .toList();
+        return Stream.concat(operations.size() <= 4 ? operations.stream() : Stream.empty(), ends)
+                .toList();
+    }
+
+    /** Returns the event whose line shows {@code id}. For anything that happens to a message, that is its request. */
+    private int representative(int id) {
+        return graph.messageOf(id)
+                .map(message -> message.request().orElse(message).sent())
+                .orElse(id);
+    }
+
+    private List<Line> lines() {
+        var ids = new TreeSet<>(shown);
+        for (int id : shown) {
+            graph.messageOf(id).flatMap(this::separateReply).ifPresent(reply -> ids.add(reply.sent()));
+        }
+        var lines = new ArrayList<Line>();
+        ids.forEach(id -> line(id).ifPresent(lines::add));
+        return lines;
+    }
+
+    /** Returns the reply to a request if it needs a line of its own, because it could depend on a later line. */
+    private Optional<TracedMessage> separateReply(TracedMessage request) {
+        return request.replies().stream()
+                .findFirst()
+                .filter(reply -> !Phrases.payload(reply.body()).isEmpty())
+                .filter(reply ->
+                        shown.subSet(request.sent() + 1, reply.sent()).stream().anyMatch(id -> isInputOf(id, request)));
+    }
+
+    /** Returns whether an event at the replying endpoint, or a message to it, is the work of another request. */
+    private boolean isInputOf(int id, TracedMessage request) {
+        boolean isOwnWork =
+                graph.taskOf(id).filter(request.deliveries()::contains).isPresent();
+        var endpoint = graph.messageOf(id).map(TracedMessage::dest).or(() -> graph.endpointOf(id));
+        return !isOwnWork && endpoint.filter(request.dest()::equals).isPresent();
+    }
+
+    private Optional<Line> line(int id) {
+        var place = graph.placeOf(id).map(at -> "line " + at.line()).orElse("");
+        var who = graph.endpointOf(id).orElse("");
+        return Optional.ofNullable(
+                switch (graph.event(id)) {
+                    case Event.Sent sent -> {
+                        var message = graph.message(sent.message());
+                        var route = message.src() + " -> " + message.dest();
+                        yield line(id, route, Phrases.message(message.body()), fate(message));
+                    }
+                    case Event.Invoked invoked -> {
+                        var operation = graph.operationAt(invoked.op()).orElseThrow();
+                        yield line(id, who, Phrases.operation(operation.operation()), "");
+                    }
+                    case Event.Changed changed -> line(id, who, Phrases.change(changed), place);
+                    case Event.Awaits _ -> line(id, who, "awaits", place);
+                    case Event.Resumes _ -> line(id, who, "resumes after an await", "");
+                    case Event.Woke _ -> line(id, who, "a timer fires", "");
+                    case Event.Threw threw -> line(id, who, "throws " + simpleName(threw.type()), place);
+                    case Event.Logged logged -> line(id, who, "logs " + logged.line(), place);
+                    case Event.Ended _ -> line(id, who, "the task ends", place);
+                    case Event.Began began -> line(id, "", FaultPhrases.begin(began.act()), "");
+                    case Event.Over over -> line(id, "", FaultPhrases.end(over.act()), "");
+                    default -> null;
+                });
+    }
+
+    private Line line(int id, String who, String what, String note) {
+        long nanos = graph.nanos(id);
+        if (nanos < 0) {
+            return new Line("at init", nanos / 1e6, who, what, note);
+        }
+        return new Line(Phrases.time(nanos), nanos / 1e6, who, what, note);
+    }
+
+    private static String simpleName(String className) {
+        return className.substring(Math.max(className.lastIndexOf('.'), className.lastIndexOf('$')) + 1);
+    }
+
+    private String fate(TracedMessage message) {
+        if (message.drop().isPresent()) {
+            return FaultPhrases.dropNote(message.drop().get().fault(), message);
+        }
+        var notes = new ArrayList<String>();
+        message.fault().map(FaultPhrases::begin).ifPresent(notes::add);
+        if (message.replies().isEmpty()) {
+            if (message.expectsReply() && !message.deliveries().isEmpty()) {
+                notes.add("no reply");
+            }
+        } else if (separateReply(message).isEmpty()) {
+            notes.add(replyNote(message.replies().getFirst()));
+        }
+        return String.join("; ", notes);
+    }
+
+    private static String replyNote(TracedMessage reply) {
+        var verb = Endpoints.isService(reply.src()) ? " returns " : " replies ";
+        var note = reply.src() + verb + Phrases.reply(reply.body());
+        return reply.drop().isPresent() ? "reply lost: " + note : note;
     }
 }

@@ -2,8 +2,8 @@ package bench.report;
 
 import static java.util.stream.Collectors.toSet;
 
-import bench.checker.Anomaly.Severity;
 import bench.checker.Anomaly;
+import bench.checker.Anomaly.Severity;
 import bench.checker.Evidence;
 import bench.checker.Findings;
 import bench.checker.Models;

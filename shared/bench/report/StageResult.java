@@ -6,8 +6,8 @@ import bench.checker.Models;
 import bench.checker.Quantiles;
 import bench.checker.txn.ConsistencyModels;
 import bench.explain.Explanation;
-import bench.run.Outcome.Stats;
 import bench.run.Outcome;
+import bench.run.Outcome.Stats;
 import bench.run.Verdict;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonProperty;
@@ -34,7 +34,8 @@ import java.util.stream.Stream;
  */
 @JsonPropertyOrder({"stage", "file", "verdict", "seeds", "ops", "msgs_per_op", "anomalies"}) // what is read first
 public record StageResult(
-        String stage, String file, @JsonIgnore List<List<Outcome>> runs, Explanation story, double wallS) implements Result {
+        String stage, String file, @JsonIgnore List<List<Outcome>> runs, Explanation story, double wallS)
+        implements Result {
     private static final int LOG_ENTRIES = 3;
 
     public record Messages(double all, double servers) {}

@@ -1,12 +1,12 @@
 package bench.shrink;
 
-import bench.checker.Anomaly;
 import bench.checker.Anomaly.Severity;
 import bench.run.Failure;
 import bench.run.Outcome;
 import bench.run.Schedule;
 import bench.run.Script;
 import bench.run.Script.Cue;
+import bench.run.Symptom;
 import bench.run.Trial;
 import bench.trace.Event;
 import bench.trace.Trace;
@@ -24,9 +24,9 @@ import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
@@ -62,14 +62,13 @@ public final class Shrinker {
     /** Longer than an operation takes that waits for nobody; timers have rounder periods, and would go off at the same times. */
     private static final Duration APART = Duration.ofMillis(1070);
 
-    /** Which operations never succeed, and with which error: what says the same of others is another failure. */
-    private static final Pattern NEVER_OK = Pattern.compile("^no \\w+ succeeded(; the first error: error \\d+)?");
-
     private record Run(Trial trial, long seed) {}
 
     private final Runner runner;
     private final String anomaly;
-    private final String neverOk; // of the original; empty where it is not of that kind
+    private final Failure original;
+    private final Optional<Symptom> symptom; // the same anomaly with another symptom is another failure
+    private Optional<Boolean> failsThroughOneNode = Optional.empty(); // empty until it has been tried
     private final Set<Run> refuted = new HashSet<>(); // what does not fail need not be tried again
     private volatile boolean stopped;
     private boolean needsUndisturbed; // an operation has to fail that no fault was in the way of
@@ -82,11 +81,11 @@ public final class Shrinker {
     public Shrinker(Runner runner, String anomaly, Failure original) {
         this.runner = runner;
         this.anomaly = anomaly;
-        this.neverOk = original.outcome().anomalies().stream()
+        this.original = original;
+        this.symptom = original.outcome().anomalies().stream()
                 .filter(found -> found.type().equals(anomaly))
-                .map(Shrinker::neverOk)
                 .findFirst()
-                .orElse("");
+                .flatMap(Symptom::of);
         this.best = original;
     }
 
@@ -182,19 +181,39 @@ public final class Shrinker {
         var outcome = runner.run(trial, seed, trace);
         runs++;
         messages += outcome.stats().allMessages() + MESSAGES_WORTH_OF_A_RUN;
-        boolean fails = outcome.anomalies().stream()
-                .anyMatch(found -> found.type().equals(anomaly)
-                        && found.severity() == Severity.FAILS
-                        && neverOk(found).equals(neverOk));
+        boolean fails = hasSameAnomaly(outcome) && (trial.options().nodeCount() > 1 || failsThroughOneNode());
         if (fails && needsUndisturbed) fails = failsUndisturbed(outcome, trace);
         if (fails) best = new Failure(trial, outcome);
         else refuted.add(run);
         return fails;
     }
 
-    private static String neverOk(Anomaly found) {
-        var matcher = NEVER_OK.matcher(found.text());
-        return matcher.find() ? matcher.group() : "";
+    private boolean hasSameAnomaly(Outcome outcome) {
+        return outcome.anomalies().stream()
+                .anyMatch(found -> found.type().equals(anomaly)
+                        && found.severity() == Severity.FAILS
+                        && Symptom.of(found).equals(symptom));
+    }
+
+    /**
+     * Returns whether the original run also fails when all its clients talk to the same node. If not, the failure is
+     * between nodes, and a cluster of one node that fails has another bug, such as a division by the number of peers.
+     */
+    private boolean failsThroughOneNode() {
+        var options = original.trial().options();
+        int nodes = options.nodeCount();
+        if (nodes == 1 || original.trial().schedule().isPresent()) {
+            return true;
+        }
+        if (failsThroughOneNode.isEmpty()) {
+            var cues = Script.of(original.outcome().history(), options).cues().stream()
+                    .map(cue -> new Cue(cue.timeNanos(), cue.thread() / nodes * nodes, cue.action()))
+                    .toList();
+            var outcome = runner.run(original.trial().with(new Script(cues)), original.seed(), null);
+            runs++;
+            failsThroughOneNode = Optional.of(hasSameAnomaly(outcome));
+        }
+        return failsThroughOneNode.get();
     }
 
     private Options options() {
@@ -366,14 +385,28 @@ public final class Shrinker {
 
     /** One operation after the other: what fails then is no matter of who was faster. */
     private void spread() {
+        var spread = oneAfterAnother(best.trial(), best.trial().script().orElseThrow());
+        if (cues().size() > 1
+                && cues().size() <= FEW_CUES
+                && !spread.script().equals(best.trial().script())) failsStill(spread);
+    }
+
+    /** Returns a trial without a schedule in which the operations of {@code script} start about a second apart. */
+    public static Trial oneAfterAnother(Trial trial, Script script) {
         var cues = new ArrayList<Cue>();
-        for (var cue : cues()) cues.add(new Cue(cues.size() * APART.toNanos(), cue.thread(), cue.action()));
-        var options = options();
-        var end = Duration.ofNanos(cues.size() * APART.toNanos());
-        if (cues.size() > 1 && cues.size() <= FEW_CUES && !cues.equals(cues()))
-            failsStill(best.trial()
-                    .with(options.scaledTo(options.nodeCount(), options.concurrency(), options.rate(), end))
-                    .with(new Script(cues)));
+        for (var cue : script.cues()) {
+            cues.add(new Cue(cues.size() * APART.toNanos(), cue.thread(), cue.action()));
+        }
+        var options = trial.options();
+        var end = APART.multipliedBy(cues.size());
+        return new Trial(
+                options.scaledTo(options.nodeCount(), options.concurrency(), options.rate(), end),
+                trial.limits(),
+                Optional.of(new Script(cues)),
+                Optional.empty(),
+                trial.spared(),
+                trial.areStoresCurrent(),
+                trial.isStrict());
     }
 
     /** Less in each operation. */
@@ -395,6 +428,13 @@ public final class Shrinker {
     }
 
     private void nameValues() {
+        var actions = Recognisable.distinct(cues().stream().map(Cue::action).toList());
+        var distinct = IntStream.range(0, actions.size())
+                .mapToObj(i -> new Cue(cues().get(i).timeNanos(), cues().get(i).thread(), actions.get(i)))
+                .toList();
+        if (distinct.equals(cues()) || fails(best.trial().with(new Script(distinct)), best.seed())) {
+            return;
+        }
         var cues = cues().stream()
                 .map(cue -> new Cue(cue.timeNanos(), cue.thread(), Recognisable.of(cue.action())))
                 .toList();

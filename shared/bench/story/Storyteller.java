@@ -1,11 +1,11 @@
 package bench.story;
 
-import bench.checker.Anomaly.Severity;
 import bench.checker.Anomaly;
+import bench.checker.Anomaly.Severity;
 import bench.checker.Evidence;
 import bench.checker.set.SetAction;
-import bench.explain.Explanation.Shrunk;
 import bench.explain.Explanation;
+import bench.explain.Explanation.Shrunk;
 import bench.history.History;
 import bench.history.Op;
 import bench.history.Operation;

@@ -250,8 +250,8 @@ public final class Trace {
         }
         Optional<Integer> code = exception instanceof RpcError error ? Optional.of(error.code()) : Optional.empty();
         String type = exception.getClass().getName();
-        events.add(new Event.Threw(
-                clock.getAsLong(), task.number, task.node, type, messageOf(exception), code, frames));
+        events.add(
+                new Event.Threw(clock.getAsLong(), task.number, task.node, type, messageOf(exception), code, frames));
     }
 
     private static String messageOf(Throwable exception) {

@@ -64,7 +64,8 @@ public final class Recognisable {
                 new KvAction.Write(new KvAction.Keyed<>(write.key(), shiftedValue(write.value())));
             case KvAction.Cas(var cas) -> {
                 var change = new KvAction.Change(
-                        shiftedValue(cas.value().from()), shiftedValue(cas.value().to()));
+                        shiftedValue(cas.value().from()),
+                        shiftedValue(cas.value().to()));
                 yield new KvAction.Cas(new KvAction.Keyed<>(cas.key(), change));
             }
         };

@@ -5,6 +5,8 @@ import bench.history.Operation;
 import bench.trace.Event;
 import bench.trace.Place;
 import bench.trace.Trace;
+import bench.world.faults.Act;
+import bench.world.faults.Cut;
 import bench.world.faults.Effect;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -14,7 +16,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * The events of a traced run, ordered by happens-before. An event's id is its index in the trace, so an event has a
@@ -140,6 +144,22 @@ public final class EventGraph {
         return Optional.ofNullable(operationsByLine.get(historyLine));
     }
 
+    /** Returns the faults of the run, without partitions that dropped no message. */
+    public List<Act> effectiveFaults() {
+        var dropping = messages.values().stream()
+                .flatMap(message -> message.drop().stream())
+                .map(TracedMessage.Drop::fault)
+                .collect(Collectors.toSet());
+        return trace.events().stream()
+                .flatMap(event -> switch (event) {
+                    case Event.Began began -> Stream.of(began.act());
+                    case Event.Befell befell -> Stream.of(befell.act());
+                    default -> Stream.<Act>empty();
+                })
+                .filter(act -> !(act.effect() instanceof Cut) || dropping.contains(act))
+                .toList();
+    }
+
     /** Returns an event and all events that happen before it. */
     public BitSet past(int id) {
         var past = new BitSet();
@@ -179,7 +199,8 @@ public final class EventGraph {
             case Event.Sent sent -> addSend(sent);
             case Event.Received received -> addDelivery(received);
             case Event.Woke woke -> {
-                var task = new TracedTask(woke.task(), woke.node(), Optional.empty(), woke.setBy().map(tasks::get));
+                var task = new TracedTask(
+                        woke.task(), woke.node(), Optional.empty(), woke.setBy().map(tasks::get));
                 tasks.put(task.number(), task);
                 addStep(event, task.number());
             }

@@ -101,8 +101,8 @@ public final class FaultPhrases {
                 .filter(node -> !cut.separates(first, node) && !cut.separates(node, first))
                 .toList();
         group.forEach(others::remove);
-        boolean isComplete = group.stream()
-                .allMatch(a -> others.stream().allMatch(b -> cut.separates(a, b) && cut.separates(b, a)));
+        boolean isComplete =
+                group.stream().allMatch(a -> others.stream().allMatch(b -> cut.separates(a, b) && cut.separates(b, a)));
         return isComplete ? Optional.of(String.join(" ", group) + " | " + String.join(" ", others)) : Optional.empty();
     }
 

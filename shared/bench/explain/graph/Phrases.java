@@ -33,10 +33,15 @@ public final class Phrases {
 
     /** Returns {@code 1 read} or {@code 2 reads}. */
     public static String count(long count, String noun) {
+        return count + " " + noun(count, noun);
+    }
+
+    /** Returns {@code noun}, in the plural unless {@code count} is 1. */
+    public static String noun(long count, String noun) {
         if (count == 1 || noun.equals("cas")) {
-            return count + " " + noun;
+            return noun;
         }
-        return count + " " + noun + (noun.matches(".*(s|sh|o)") ? "es" : "s");
+        return noun + (noun.matches(".*(s|sh|o)") ? "es" : "s");
     }
 
     /** Returns {@code n0}, {@code n0 and n1} or {@code n0, n1 and n2}. */

@@ -53,7 +53,10 @@ public final class TracedOperation {
 
     /** Returns the first reply to the first request. */
     public Optional<TracedMessage> reply() {
-        return requests.stream().limit(1).flatMap(request -> request.replies().stream()).findFirst();
+        return requests.stream()
+                .limit(1)
+                .flatMap(request -> request.replies().stream())
+                .findFirst();
     }
 
     @Override

@@ -1,0 +1,91 @@
+package bench.explain;
+
+import bench.explain.Explanation.Culprit;
+import bench.explain.Explanation.Line;
+import bench.explain.Explanation.Quote;
+import bench.explain.Explanation.Shrunk;
+import bench.explain.experiment.Experiment;
+import bench.explain.finding.Cause;
+import bench.explain.finding.Finding;
+import bench.explain.finding.Overrun;
+import bench.explain.graph.FailedRun;
+import bench.explain.graph.Phrases;
+import bench.trace.Event;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Everything that is known about a failed run, before it is cut down to fit a screen.
+ *
+ * @param repair a sentence about a small change to the source that makes the run pass, if one was found
+ * @param quotes the source lines to look at, most suspect first
+ */
+record Diagnosis(
+        FailedRun run, Finding finding, List<Experiment> experiments, Optional<String> repair, List<Quote> quotes) {
+    /** The timeline gets the lines that the rest leaves of these, but no fewer than {@link #MIN_TIMELINE}. */
+    private static final int TARGET_LINES = 17;
+
+    private static final int MIN_TIMELINE = 5;
+    private static final int MAX_TIMELINE = 8;
+
+    /** What an explanation says about the original run and about its size. At most one of the last two is not null. */
+    record Heading(String subject, long seed, String replay, Shrunk shrunk, Overrun overrun) {}
+
+    Explanation explanation(Heading heading) {
+        int room = TARGET_LINES
+                - ExplanationText.of(explanation(heading, List.of())).size();
+        int least = heading.overrun() == null || heading.overrun().costs().isEmpty() ? MIN_TIMELINE : 0;
+        return explanation(heading, Timeline.of(run, finding, Math.clamp(room, least, MAX_TIMELINE)));
+    }
+
+    private Explanation explanation(Heading heading, List<Line> events) {
+        var cause = confirmedCause();
+        return new Explanation(
+                heading.subject(),
+                run.anomaly().type(),
+                heading.seed(),
+                heading.shrunk(),
+                heading.overrun(),
+                events,
+                cause.map(Cause::label).orElse(null),
+                finding.statement(),
+                Stream.concat(experiments.stream().map(Experiment::sentence), repair.stream())
+                        .toList(),
+                culprits(),
+                quotes,
+                cause.map(Cause::advice).orElse(null),
+                heading.replay());
+    }
+
+    /** A wrong cause is worse than none, so a cause goes if a re-run shows that the failure does not need its premise. */
+    private Optional<Cause> confirmedCause() {
+        return finding.cause()
+                .filter(cause -> experiments.stream()
+                        .noneMatch(experiment -> experiment.premise() == cause.premise() && !experiment.confirms()));
+    }
+
+    private List<Culprit> culprits() {
+        return finding.culprits().stream()
+                .map(id ->
+                        run.graph().messageOf(id).map(message -> message.sent()).orElse(id))
+                .distinct()
+                .sorted()
+                .flatMap(id -> culprit(id).stream())
+                .toList();
+    }
+
+    private Optional<Culprit> culprit(int id) {
+        double millis = run.graph().nanos(id) / 1e6;
+        if (run.graph().event(id) instanceof Event.Changed changed) {
+            return Optional.of(new Culprit(null, millis, changed.node(), Phrases.change(changed)));
+        }
+        return run.graph()
+                .messageOf(id)
+                .map(message -> new Culprit(
+                        message.number(),
+                        millis,
+                        message.src() + " -> " + message.dest(),
+                        Phrases.message(message.body())));
+    }
+}

@@ -1,0 +1,149 @@
+package bench.explain;
+
+import bench.checker.Anomaly;
+import bench.explain.Diagnosis.Heading;
+import bench.explain.experiment.Experiments;
+import bench.explain.experiment.Replays;
+import bench.explain.finding.Cause;
+import bench.explain.finding.Premise;
+import bench.explain.graph.EventGraph;
+import bench.explain.graph.FailedRun;
+import bench.run.Failure;
+import bench.run.Outcome;
+import bench.run.Script;
+import bench.shrink.Shrinker;
+import bench.source.NodeSource;
+import bench.source.SourceProblem;
+import bench.trace.Trace;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import node.Node;
+
+/**
+ * Explains the failure of a simulated node. It shrinks the run, replays it with probes, analyses the event graph, and
+ * tests the result with further runs.
+ */
+public final class Investigation {
+    /** An explanation, and the run that it is about. */
+    public record Found(Explanation explanation, Outcome outcome, Trace trace) {
+        /** Returns every event of that run. */
+        public List<String> transcript() {
+            return Transcript.of(outcome.history(), trace);
+        }
+    }
+
+    /** A run that failed went differently when it was repeated, so there is no run to explain. */
+    public static final class Unrepeatable extends RuntimeException {
+        private static final long serialVersionUID = 1;
+    }
+
+    /** A shrunk run, and what it took to find it. */
+    record ShrunkFailure(Failure failure, int runs, boolean isPartial) {}
+
+    private record TracedRun(Outcome outcome, Trace trace) {}
+
+    private final Replays replays;
+
+    /** @param nodes compiled from {@code source} */
+    public Investigation(NodeSource source, Supplier<Node> nodes, Runnable afterEachRun) {
+        this.replays = new Replays(source, nodes, afterEachRun);
+    }
+
+    /** Makes {@link #investigate} finish soon, with the smallest failure that it has. Any thread may call it. */
+    public void stop() {
+        replays.stop();
+    }
+
+    /**
+     * Explains a failure. A run that only exceeded a limit is explained as a whole, since a smaller one would not.
+     *
+     * @param subject what failed, for the headline
+     * @param failure is run again if its history was not kept
+     * @param replay the command that repeats all this
+     * @return nothing if it was stopped before it had a smaller run
+     * @throws Unrepeatable if the nodes are not deterministic
+     */
+    public Optional<Found> investigate(String subject, Failure failure, String replay) throws SourceProblem {
+        var original = withHistory(failure);
+        var shrunk = shrink(original);
+        if (replays.isStopped() && shrunk.failure() == original) {
+            return Optional.empty();
+        }
+        return Optional.of(explain(subject, original, shrunk, replay));
+    }
+
+    private Failure withHistory(Failure failure) {
+        if (!failure.outcome().history().ops().isEmpty()) {
+            return failure;
+        }
+        var again = replays.run(failure.trial(), failure.seed(), null);
+        var type = failure.outcome().gravest().type();
+        if (!isAlike(failure.outcome(), again, type)) {
+            throw new Unrepeatable();
+        }
+        return new Failure(failure.trial(), again.withOnly(failure.outcome().anomalies()));
+    }
+
+    ShrunkFailure shrink(Failure original) {
+        var shrinker = new Shrinker(
+                replays::runUnlessStopped, original.outcome().gravest().type(), original);
+        var shrunk = shrinker.shrink();
+        return new ShrunkFailure(shrunk, shrinker.runs(), shrinker.isCutShort());
+    }
+
+    Found explain(String subject, Failure original, ShrunkFailure shrunk, String replay) throws SourceProblem {
+        var type = original.outcome().gravest().type();
+        var traced = trace(shrunk.failure(), type);
+        var graph = EventGraph.of(traced.outcome().history(), traced.trace());
+        var idle = traced.trace().looksIntoNodes() ? idle(shrunk.failure()) : Optional.<EventGraph>empty();
+        var run = new FailedRun(anomaly(traced.outcome(), type), graph, idle);
+
+        var finding = Analyses.of(run);
+        var premise = finding.cause().map(Cause::premise).orElse(Premise.NONE);
+        var experiments = Experiments.on(shrunk.failure(), run, premise, replays);
+        var quotes = Quotes.of(finding.lines(), replays.source());
+        var diagnosis = new Diagnosis(run, finding, experiments, Optional.empty(), quotes);
+
+        var summary = ShrunkRuns.summary(shrunk.failure(), graph, shrunk.runs(), shrunk.isPartial());
+        var heading = new Heading(subject, original.seed(), replay, summary, null);
+        return new Found(diagnosis.explanation(heading), traced.outcome(), traced.trace());
+    }
+
+    private static Anomaly anomaly(Outcome outcome, String type) {
+        return outcome.anomalies().stream()
+                .filter(anomaly -> anomaly.type().equals(type) && anomaly.severity() == Anomaly.Severity.FAILS)
+                .findFirst()
+                .orElseThrow();
+    }
+
+    /** Probes can slow a busy handler down until it is taken for an endless loop. Then the run does without them. */
+    private TracedRun trace(Failure failure, String type) throws SourceProblem {
+        var full = new Trace();
+        var probed = replays.runProbed(failure.trial(), failure.seed(), full);
+        if (isAlike(failure.outcome(), probed, type)) {
+            return new TracedRun(probed, full);
+        }
+        var plain = Trace.withoutStates();
+        var unprobed = replays.run(failure.trial(), failure.seed(), plain);
+        if (isAlike(failure.outcome(), unprobed, type)) {
+            return new TracedRun(unprobed, plain);
+        }
+        throw new Unrepeatable();
+    }
+
+    /** How far a failing node gets before it is stopped can depend on the machine, so its counts may differ. */
+    private static boolean isAlike(Outcome once, Outcome again, String type) {
+        return again.failsFor(type) && (once.hasNodeFailure() || once.stats().equals(again.stats()));
+    }
+
+    /** Returns the same run without client operations. A schedule is valid only with its operations. */
+    private Optional<EventGraph> idle(Failure failure) throws SourceProblem {
+        if (failure.trial().schedule().isPresent()) {
+            return Optional.empty();
+        }
+        var trace = new Trace();
+        var outcome = replays.runProbed(failure.trial().with(new Script(List.of())), failure.seed(), trace);
+        return Optional.of(EventGraph.of(outcome.history(), trace));
+    }
+}

@@ -1,0 +1,31 @@
+package bench.explain;
+
+import bench.run.Outcome;
+import bench.run.Simulation;
+import bench.run.Symptom;
+import java.util.Optional;
+
+/** The failures that cannot be explained by looking at a run. */
+public final class Obstacles {
+    private Obstacles() {}
+
+    /** Returns why a failed run cannot be explained, or nothing if it can. */
+    public static Optional<String> of(Outcome outcome) {
+        var gravest = outcome.gravest();
+        if (gravest.type().equals(Outcome.NODE_FAILURE)) {
+            if (outcome.stats().invocations() == 0) {
+                return Optional.of("no client operation was recorded; see the line above");
+            }
+            if (Symptom.of(gravest).orElse(null) instanceof Symptom.Runaway) {
+                return Optional.of("shrinking would repeat this slow failure many times; see the line above");
+            }
+        }
+        if (outcome.anomalies().stream().anyMatch(anomaly -> anomaly.type().equals(Simulation.NOT_DETERMINISTIC))) {
+            return Optional.of("the node is not deterministic, so the failing run cannot be replayed");
+        }
+        if (Simulation.isOfTheSource(gravest)) {
+            return Optional.of("the problem is in the source file, not in a particular run");
+        }
+        return Optional.empty();
+    }
+}

@@ -1,0 +1,137 @@
+package bench.explain.experiment;
+
+import bench.explain.finding.Premise;
+import bench.explain.graph.EventGraph;
+import bench.explain.graph.FailedRun;
+import bench.explain.graph.FaultPhrases;
+import bench.explain.graph.Phrases;
+import bench.explain.graph.TracedOperation;
+import bench.run.Failure;
+import bench.run.Outcome;
+import bench.run.Script;
+import bench.run.Trial;
+import bench.run.Verdict;
+import bench.shrink.Shrinker;
+import bench.world.Mishap;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.LongStream;
+
+/**
+ * Tests what a failure needs by removing it and running again: the faults, a store's stale values, or the overlap of
+ * client operations.
+ */
+public final class Experiments {
+    /** A change to a run also shifts its timing, so one passing seed could be luck. */
+    private static final int SEEDS = 5;
+
+    /** Larger runs take too long to repeat on several seeds. */
+    private static final int MAX_MESSAGES_FOR_MORE_SEEDS = 20_000;
+
+    private static final Set<String> STALE_STORES = Set.of("seq-kv", "lww-kv");
+
+    private final Replays replays;
+    private final Failure failure;
+    private final FailedRun run;
+
+    private Experiments(Replays replays, Failure failure, FailedRun run) {
+        this.replays = replays;
+        this.failure = failure;
+        this.run = run;
+    }
+
+    /**
+     * Returns the experiments that apply to a run and have a clear result.
+     *
+     * @param claimed the premise of the suspected cause
+     */
+    public static List<Experiment> on(Failure failure, FailedRun run, Premise claimed, Replays replays) {
+        var experiments = new Experiments(replays, failure, run);
+        var results = new ArrayList<Experiment>();
+        try {
+            experiments.withoutFaults().ifPresent(results::add);
+            experiments.withCurrentStores().ifPresent(results::add);
+            // Moving the operations also moves them away from the faults, which would pass for the wrong reason.
+            if (claimed == Premise.RACE || run.graph().effectiveFaults().isEmpty()) {
+                experiments.withoutOverlap().ifPresent(results::add);
+            }
+        } catch (Shrinker.Abandoned _) {
+            return results;
+        }
+        return results;
+    }
+
+    private Optional<Experiment> withoutFaults() {
+        var faults = run.graph().effectiveFaults();
+        if (faults.isEmpty()) {
+            return Optional.empty();
+        }
+        var trial = failure.trial();
+        var calm = trial.schedule()
+                .map(schedule -> trial.with(schedule.with(new Mishap.None())))
+                .orElseGet(() -> trial.with(trial.options().struckBy(false, Set.of())));
+        var nouns = faults.stream()
+                .map(act -> FaultPhrases.noun(act.fault()))
+                .distinct()
+                .toList();
+        var removed = nouns.size() > 1 ? "faults" : Phrases.noun(faults.size(), nouns.getFirst());
+        return test(Premise.FAULT, calm, "without the " + removed);
+    }
+
+    private Optional<Experiment> withCurrentStores() {
+        var stores = run.graph().messages().stream()
+                .map(message -> message.dest())
+                .filter(STALE_STORES::contains)
+                .distinct()
+                .toList();
+        if (stores.isEmpty() || failure.trial().areStoresCurrent()) {
+            return Optional.empty();
+        }
+        var condition = "when reads of " + Phrases.list(stores) + " are never stale";
+        return test(Premise.STALE_STORE, failure.trial().withCurrentStores(), condition);
+    }
+
+    private Optional<Experiment> withoutOverlap() {
+        var trial = failure.trial();
+        boolean hasMishap = trial.schedule()
+                .filter(schedule -> !(schedule.mishap() instanceof Mishap.None))
+                .isPresent();
+        if (trial.script().isEmpty() || hasMishap || !hasOverlap(run.graph())) {
+            return Optional.empty();
+        }
+        Script script = trial.script().get();
+        return test(Premise.RACE, Shrinker.oneAfterAnother(trial, script), "when the operations do not overlap");
+    }
+
+    private static boolean hasOverlap(EventGraph graph) {
+        int busyUntil = -1;
+        for (TracedOperation operation : graph.operations()) {
+            if (operation.operation().invocation().index() >= graph.history().finalPhase()) {
+                break;
+            }
+            if (operation.invoked() < busyUntil) {
+                return true;
+            }
+            busyUntil = operation.completed().orElse(Integer.MAX_VALUE);
+        }
+        return false;
+    }
+
+    /** Returns nothing if the changed run fails in another way, since that neither confirms nor refutes anything. */
+    private Optional<Experiment> test(Premise premise, Trial changed, String condition) {
+        boolean isSmall = failure.outcome().stats().allMessages() <= MAX_MESSAGES_FOR_MORE_SEEDS;
+        int seeds = isSmall && changed.schedule().isEmpty() ? SEEDS : 1;
+        List<Outcome> outcomes = LongStream.range(0, seeds)
+                .mapToObj(offset -> replays.runUnlessStopped(changed, failure.seed() + offset, null))
+                .toList();
+        if (outcomes.stream().anyMatch(outcome -> outcome.failsFor(run.anomaly().type()))) {
+            return Optional.of(new Experiment(premise, false, "These operations can also fail " + condition + "."));
+        }
+        if (outcomes.stream().anyMatch(outcome -> outcome.verdict() == Verdict.FAIL)) {
+            return Optional.empty();
+        }
+        return Optional.of(new Experiment(premise, true, "This run passes " + condition + "."));
+    }
+}

@@ -1,0 +1,81 @@
+package bench.explain.experiment;
+
+import bench.run.Outcome;
+import bench.run.Simulation;
+import bench.run.Trial;
+import bench.shrink.Shrinker;
+import bench.source.NodeSource;
+import bench.source.SourceProblem;
+import bench.trace.Trace;
+import bench.workload.Workloads;
+import java.util.function.Supplier;
+import node.Loop;
+import node.Node;
+
+/** Makes the simulated runs that an explanation needs. */
+public final class Replays {
+    private final NodeSource source;
+    private final Supplier<Node> nodes;
+    private final Runnable afterEachRun;
+    private Supplier<Node> probedNodes;
+    private volatile boolean stopped;
+    private volatile Loop optionalRun;
+
+    /** @param nodes compiled from {@code source} */
+    public Replays(NodeSource source, Supplier<Node> nodes, Runnable afterEachRun) {
+        this.source = source;
+        this.nodes = nodes;
+        this.afterEachRun = afterEachRun;
+    }
+
+    public NodeSource source() {
+        return source;
+    }
+
+    /** Abandons the run of {@link #runUnlessStopped} that is in progress, and later ones. Any thread may call it. */
+    public void stop() {
+        stopped = true;
+        var loop = optionalRun;
+        if (loop != null) {
+            loop.cancel(new Shrinker.Abandoned());
+        }
+    }
+
+    public boolean isStopped() {
+        return stopped;
+    }
+
+    /** Makes a run, and records its events in {@code trace} unless that is null. */
+    public Outcome run(Trial trial, long seed, Trace trace) {
+        afterEachRun.run();
+        return Simulation.run(nodes, Workloads.named(trial.options().workload()), trial, seed, trace);
+    }
+
+    /** Makes a run in which the nodes report each line that they execute and each change of their state. */
+    public Outcome runProbed(Trial trial, long seed, Trace trace) throws SourceProblem {
+        if (probedNodes == null) {
+            probedNodes = source.loadProbed();
+        }
+        afterEachRun.run();
+        return Simulation.run(probedNodes, Workloads.named(trial.options().workload()), trial, seed, trace);
+    }
+
+    /**
+     * Like {@link #run}, for a run that an explanation can do without.
+     *
+     * @throws Shrinker.Abandoned after {@link #stop}
+     */
+    public Outcome runUnlessStopped(Trial trial, long seed, Trace trace) {
+        afterEachRun.run();
+        try {
+            return Simulation.run(nodes, Workloads.named(trial.options().workload()), trial, seed, trace, loop -> {
+                optionalRun = loop;
+                if (stopped) {
+                    throw new Shrinker.Abandoned();
+                }
+            });
+        } finally {
+            optionalRun = null;
+        }
+    }
+}
