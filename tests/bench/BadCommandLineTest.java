@@ -275,7 +275,7 @@ final class BadCommandLineTest {
 
     @Test
     void faultsAreNotForMaelstrom() {
-        Check.run("maelstrom", "3c", "--faults", "loss").isRefusedWith("--faults works only in the simulator");
+        Check.run("maelstrom", "3c", "--faults", "loss").isRefusedWith("Maelstrom injects only --nemesis partition");
     }
 
     @Test

@@ -2,6 +2,7 @@ package bench.cli;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -26,6 +27,18 @@ final class SilenceTest {
     @ParameterizedTest
     @ValueSource(strings = {"--faults pause", "--latency 100"})
     void isOnlyRemarkedWhereSomethingWas(String options) {
-        passesWith("--strict " + options, "add operations timed out, possibly because of faults or latency");
+        passesWith(options, "add operations timed out, possibly because of faults or latency");
+    }
+
+    /** The node is still silent long after the pauses, and latency cannot explain that it never replies again. */
+    @ParameterizedTest
+    @ValueSource(strings = {"--faults pause", "--latency 100"})
+    void failsUnderStrictBecauseItNeverRecovers(String options) {
+        Check.run((CHECK + "--strict --no-story " + options).split(" ")).failsWith("unresponsive");
+    }
+
+    @Test
+    void passesUnderStrictIfRoundTripsAreTooSlowToTell() {
+        passesWith("--strict --latency 500", "add operations timed out, possibly because of faults or latency");
     }
 }

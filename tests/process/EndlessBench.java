@@ -14,7 +14,8 @@ final class EndlessBench {
     public static void main(String[] command) {
         var main = Thread.currentThread();
         Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().unstarted(() -> joinForAMoment(main)));
-        var options = Arguments.parse("-w echo --node-count 3 --time-limit 3600", List.of());
+        var arguments = System.getProperty("arguments", "--node-count 3");
+        var options = Arguments.parse("-w echo --time-limit 3600 " + arguments, List.of());
         var outcome = ProcessRun.run(List.of(command), new Ping.Load(), new Trial(options, Limits.NONE), 1);
         System.out.println(outcome.verdict() + " " + outcome.anomalies());
     }

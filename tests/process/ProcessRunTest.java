@@ -240,6 +240,7 @@ class ProcessRunTest {
     @Order(Integer.MAX_VALUE)
     void aNodeThatNeverAnswersInitIsNamed() {
         assertTells(mute.join(), "n0 could not be initialised", "10000 ms");
+        assertEquals(1, mute.join().anomalies().size(), "it used no CPU, so a busy machine is not the cause");
     }
 
     /** As one does that does not flush, or waits for its own answer. */

@@ -22,6 +22,7 @@ import bench.report.Table;
 import bench.run.Arguments;
 import bench.run.DefaultSeeds;
 import bench.run.Outcome;
+import bench.run.ProcessFaults;
 import bench.run.Simulation;
 import bench.run.Stage;
 import bench.run.Trial;
@@ -278,14 +279,24 @@ final class CheckCommand implements Callable<Integer> {
         if (!processes) {
             return NodeCheck.simulated(target, NodeSource.read(target.file()), trials);
         }
-        if (!trials.getFirst().options().faults().isEmpty())
-            throw new UserError("--faults works only in the simulator. With --processes, use --nemesis partition.");
         if (program == null && target.isAnswer()) NodeCheck.load(target, NodeSource.read(target.file()));
         var command = BinCommand.command(target.nodeOr(program));
         var hazards = program != null
                 ? List.<String>of()
                 : NodeSource.read(target.file()).hazardsAsProcess();
-        return NodeCheck.processes(target, command, hazards, trials);
+        return NodeCheck.processes(
+                target,
+                command,
+                hazards,
+                trials.stream().map(this::forProcesses).toList());
+    }
+
+    private Trial forProcesses(Trial trial) {
+        try {
+            return ProcessFaults.restrict(trial, given);
+        } catch (IllegalArgumentException e) {
+            throw new UserError(e.getMessage());
+        }
     }
 
     /** The same job, whose first outcome says too why a stock JBang would fail with the file. */

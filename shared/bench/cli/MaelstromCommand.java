@@ -115,7 +115,7 @@ final class MaelstromCommand implements Callable<Integer> {
         var trials = target.trials(given);
         Target.requireMeaning(given, trials);
         if (!trials.getFirst().options().faults().isEmpty())
-            throw new UserError("--faults works only in the simulator. With Maelstrom, use --nemesis partition.");
+            throw new UserError("Maelstrom injects only --nemesis partition. For other faults, use check.");
     }
 
     private int judge(Target target, List<String> given, Maelstrom maelstrom) throws SourceProblem {

@@ -6,6 +6,10 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -14,6 +18,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The processes that the bench has started, and what those have started. None outlives it, however it ends: a shutdown hook kills
@@ -114,7 +119,10 @@ public final class Children {
             process.toHandle().destroyForcibly(); // Process.destroyForcibly would discard its unread output
             descendants.forEach(ProcessHandle::destroyForcibly);
         }
-        marked(marksOfThese).forEach(ProcessHandle::destroyForcibly);
+        var killed = new HashSet<ProcessHandle>();
+        while (killed.addAll(marked(marksOfThese))) { // one may have started another just before it died
+            killed.forEach(ProcessHandle::destroyForcibly);
+        }
         try {
             for (var process : processes) process.waitFor(DEATH_TAKES_AT_MOST_SECONDS, TimeUnit.SECONDS);
         } catch (InterruptedException e) {
@@ -122,6 +130,43 @@ public final class Children {
         }
         processes.forEach(marks::remove);
         if (!processes.isEmpty()) tellWatcher(); // their ids may soon be somebody else's
+    }
+
+    /** Whether {@link #pause} works on this system. */
+    public static boolean canPause() {
+        return Files.isExecutable(SHELL);
+    }
+
+    /** Sends SIGSTOP to {@code process} and to everything that it has started. */
+    public static void pause(Process process) throws IOException {
+        var stopped = new LinkedHashSet<ProcessHandle>();
+        while (stopped.addAll(family(process))) { // one may have started another just before it stopped
+            signal("STOP", stopped);
+        }
+    }
+
+    /** Sends SIGCONT to {@code process} and to everything that it has started. */
+    public static void resume(Process process) throws IOException {
+        signal("CONT", family(process).reversed());
+    }
+
+    /** Returns those that are alive of {@code process} and its descendants, the process itself first. */
+    private static List<ProcessHandle> family(Process process) {
+        var family = new LinkedHashSet<>(List.of(process.toHandle()));
+        process.descendants().forEach(family::add);
+        family.addAll(marked(Stream.ofNullable(marks.get(process)).toList()));
+        return family.stream().filter(ProcessHandle::isAlive).toList();
+    }
+
+    /** Java can send only SIGTERM and SIGKILL, so a shell sends the others. It skips a process that has just exited. */
+    private static void signal(String name, Collection<ProcessHandle> processes) throws IOException {
+        var command = new ArrayList<>(List.of(SHELL.toString(), "-c", "kill -s \"$0\" \"$@\"", name));
+        processes.forEach(process -> command.add(Long.toString(process.pid())));
+        var shell = new ProcessBuilder(command)
+                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                .redirectError(ProcessBuilder.Redirect.DISCARD)
+                .start();
+        shell.onExit().join();
     }
 
     private static List<ProcessHandle> marked(List<String> marks) {

@@ -80,13 +80,15 @@ public final class Arguments {
     @Option(
             names = "--nemesis",
             paramLabel = "FAULTS",
-            description = "Maelstrom's fault injection. The only value is partition.")
+            description =
+                    "Faults that come and go at the pace of --nemesis-interval, separated by commas: partition, as in"
+                            + " Maelstrom, kill, pause, or any other value of --faults.")
     private String nemesis = "";
 
     @Option(
             names = "--nemesis-interval",
             paramLabel = "SECONDS",
-            description = "Mean duration of a partition, and of the time between two partitions.")
+            description = "Mean duration of a fault of --nemesis, and of the time between two.")
     @Range(least = 0.001, most = 86_400)
     private double nemesisIntervalSeconds = 10;
 
@@ -94,10 +96,9 @@ public final class Arguments {
             names = "--faults",
             paramLabel = "FAULTS",
             split = ",",
-            description =
-                    "More faults to inject, in the simulator only: `all` for every fault that the stage must survive,"
-                        + " or a comma-separated list from ${COMPLETION-CANDIDATES}. These partitions are shorter than"
-                        + " those of --nemesis, and replace them.",
+            description = "More faults to inject: `all` for every fault that the stage must survive,"
+                    + " or a comma-separated list from ${COMPLETION-CANDIDATES}. These partitions are shorter than"
+                    + " those of --nemesis, and replace them. Processes cannot have slow or clock.",
             completionCandidates = FaultNames.class)
     private List<String> faults = List.of();
 
@@ -242,8 +243,11 @@ public final class Arguments {
                 "--workload",
                 workload,
                 "one of " + String.join(", ", Workloads.names()));
-        require(nemesis.isEmpty() || nemesis.equals("partition"), "--nemesis", nemesis, "partition");
         var faults = faults();
+        var nemesisFaults = nemesisFaults();
+        boolean partition = nemesisFaults.contains(Fault.PARTITION) && !faults.contains(Fault.PARTITION);
+        nemesisFaults.remove(Fault.PARTITION);
+        faults.addAll(nemesisFaults);
         return new Options(
                 workload,
                 judgedBy.nodeCount,
@@ -252,9 +256,10 @@ public final class Arguments {
                 seconds(timeLimitSeconds),
                 latencyMillis,
                 latencyDist,
-                nemesis.equals("partition") && !faults.contains(Fault.PARTITION),
+                partition,
                 seconds(nemesisIntervalSeconds),
                 faults,
+                nemesisFaults,
                 fraction(),
                 judgedBy.consistencyModels.stream().map(String::trim).toList(),
                 topology,
@@ -263,12 +268,28 @@ public final class Arguments {
                 maxWritesPerKey);
     }
 
+    private Set<Fault> nemesisFaults() {
+        var named = EnumSet.noneOf(Fault.class);
+        if (nemesis.isEmpty()) {
+            return named;
+        }
+        for (String word : nemesis.split(",", -1)) {
+            Optional<Fault> fault = Fault.named(word.strip());
+            require(
+                    fault.isPresent(),
+                    "--nemesis",
+                    nemesis,
+                    "a comma-separated list from " + String.join(",", new FaultNames()) + ",kill");
+            named.add(fault.orElseThrow());
+        }
+        return named;
+    }
+
     private Set<Fault> faults() {
         if (faults.equals(List.of("all"))) return EnumSet.allOf(Fault.class);
         var named = EnumSet.noneOf(Fault.class);
         for (var word : faults) {
-            var fault =
-                    Stream.of(Fault.values()).filter(f -> f.word().equals(word)).findFirst();
+            var fault = Fault.named(word);
             require(
                     fault.isPresent(),
                     "--faults",

@@ -43,6 +43,7 @@ final class Crew<A> {
     private final int[] clientsOpened; // by each node and each thread
     private int finalPhase = Integer.MAX_VALUE;
     private final Map<String, Long> excused = new TreeMap<>();
+    private final Liveness liveness;
     private Anomaly malformed; // the answers that were none, told by the first; null where there was none
 
     /**
@@ -85,6 +86,7 @@ final class Crew<A> {
         this.world = world;
         this.workload = workload;
         this.options = options;
+        this.liveness = new Liveness(world, options.latencyMillis());
         this.generator = workload.generator(options, world.randomness().stream("generator"));
         this.random = world.randomness().stream("crew");
         this.clientsOpened = new int[options.nodeCount() + options.concurrency()];
@@ -282,12 +284,24 @@ final class Crew<A> {
         return excused;
     }
 
+    Liveness liveness() {
+        return liveness;
+    }
+
+    /** Whether {@code clientId} runs operations at present, as opposed to setting up a node. */
+    boolean isWorker(String clientId) {
+        return workers.stream().anyMatch(worker -> worker.clientId.equals(clientId));
+    }
+
     private void invoke(Worker worker, Op<A> invocation) {
         var action = invocation.action();
         long begunNanos = world.loop().nanoTime();
         try {
             record(worker, Op.Type.OK, worker.client.invoke(worker.server, action), null);
+            liveness.record(worker.server, invocation, begunNanos, false);
         } catch (RpcError e) {
+            boolean timedOut = e.code() == RpcError.TIMEOUT && world.isWaitingFor(worker.clientId, worker.server);
+            liveness.record(worker.server, invocation, begunNanos, timedOut);
             if (e.isMalformedReply())
                 malformed = malformed != null ? malformed.again() : malformed(worker.server, invocation, e);
             boolean failed = e.isDefinite() && worker.client.believesErrors() || worker.client.changesNothing(action);

@@ -12,9 +12,11 @@ import bench.workload.Workload;
 import bench.world.World;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -106,6 +108,8 @@ public final class Judge {
                     world.network().damage().hasHeldUp() || trial.options().latencyMillis() > SHORT_HOP_MILLIS;
             if (mayBeHeldUp) remarks = asRemarks(mostlyUnanswered(history));
             else anomalies.addAll(mostlyUnanswered(history));
+            play.unresponsive(reportedAsFailing(history, !mayBeHeldUp)).ifPresent(anomalies::add);
+            remarks = Stream.concat(remarks.stream(), play.remarks().stream()).toList();
         }
         var spared = play.spared();
         var vacuous = spared != null
@@ -246,6 +250,22 @@ public final class Judge {
                     "mostly unanswered", silent.size(), text, Anomaly.Severity.WARNS, Evidence.of(silent.getFirst())));
         });
         return anomalies;
+    }
+
+    /** Returns the types of operation that are reported as {@code never ok} or as {@code mostly unanswered}. */
+    private static Set<String> reportedAsFailing(History<?> history, boolean warnsOfMostlyUnanswered) {
+        var types = new HashSet<String>();
+        history.ops().stream().filter(op -> op.error() != null).forEach(op -> types.add(op.f()));
+        if (!types.isEmpty()) {
+            history.ops().stream().filter(op -> op.type() == Op.Type.OK).forEach(op -> types.remove(op.f()));
+        }
+        if (warnsOfMostlyUnanswered) {
+            for (Anomaly anomaly : mostlyUnanswered(history)) {
+                types.add(
+                        history.ops().get(anomaly.evidence().lines().getFirst()).f());
+            }
+        }
+        return types;
     }
 
     /** A right node too may have to wait. */

@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import node.Node;
 import node.RealTimeLoop;
@@ -17,7 +18,7 @@ import node.RpcError;
 
 /** One run from the first message to the last, in Maelstrom's phases: init, set-up, work under faults, quiet, the end. */
 final class Play<A> {
-    private static final Duration INIT_TIMEOUT = Duration.ofSeconds(10);
+    static final Duration INIT_TIMEOUT = Duration.ofSeconds(10);
     private static final Duration QUIET = Duration.ofSeconds(10);
 
     private static final double SLOW_MILLIS = 500; // with such a latency a message may take as long as clients wait
@@ -30,6 +31,8 @@ final class Play<A> {
     private final Consumer<String> nodes;
     private final Saboteur saboteur;
     private Crew<A> crew;
+    private List<String> remarks = List.of();
+    private boolean hasInitTimedOut;
     private boolean isPlayed; // to its end
 
     /** @param nodes starts a node of this id, anew after a crash */
@@ -62,7 +65,9 @@ final class Play<A> {
         }
         work();
         if (crew.hasFinalPhase()) {
+            var growth = world.network().measureGrowth(QUIET);
             pause(QUIET);
+            remarks = growth.remark().stream().toList();
             crew.finish();
         }
         isPlayed = true;
@@ -102,6 +107,7 @@ final class Play<A> {
         try {
             sendInit(node, clientId);
         } catch (RpcError e) {
+            hasInitTimedOut |= e.code() == RpcError.TIMEOUT;
             boolean mayHoldBack = e.code() == RpcError.TIMEOUT && world.loop() instanceof RealTimeLoop;
             world.fail(node + " could not be initialised: " + e.getMessage()
                     + (mayHoldBack
@@ -128,7 +134,7 @@ final class Play<A> {
             sendInit(node, crew.nextClientId(node));
             crew.setUp(node);
         } catch (RpcError e) {
-            if (e.code() != RpcError.TIMEOUT)
+            if (e.code() != RpcError.TIMEOUT && !world.isKilled(node))
                 world.fail(node + " could not be initialised after a crash: " + e.getMessage());
         }
         world.isBack(node);
@@ -140,9 +146,28 @@ final class Play<A> {
         passed.get();
     }
 
+    boolean hasInitTimedOut() {
+        return hasInitTimedOut;
+    }
+
     /** Whether all nodes have started and been told who they are. */
     boolean isAtWork() {
         return crew != null;
+    }
+
+    /** Whether {@code clientId} runs operations at present, as opposed to setting up a node. */
+    boolean isWorker(String clientId) {
+        return crew != null && crew.isWorker(clientId);
+    }
+
+    /** Returns observations about the run that do not affect its verdict. */
+    List<String> remarks() {
+        return remarks;
+    }
+
+    /** See {@link Liveness#anomaly}. */
+    Optional<Anomaly> unresponsive(Set<String> reported) {
+        return crew == null ? Optional.empty() : crew.liveness().anomaly(reported);
     }
 
     History<A> history() {

@@ -6,31 +6,31 @@ import bench.process.Children;
 import bench.trace.Trace;
 import bench.trace.WireListener;
 import bench.workload.Workload;
-import bench.world.ProcessHost;
+import bench.world.ProcessNode;
 import bench.world.Randomness;
 import bench.world.World;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import node.RealTimeLoop;
 
 /** Runs a trial in real time, on nodes that are processes. Everything else is as in {@link Simulation}. */
-public final class ProcessRun {
+public final class ProcessRun<A> {
     private static final long LOOK_EVERY_NANOS = 200_000_000;
     private static final long LATE_MILLIS = 20;
     private static final long MAX_TRACE_BYTES = 200_000_000;
 
     private final RealTimeLoop loop;
     private final World world;
-    private final Play<?> play;
-    private final List<ProcessHost> nodes = new ArrayList<>();
+    private final Play<A> play;
+    private final List<ProcessNode> nodes = new ArrayList<>();
+    private final SlowStart slowStart = new SlowStart(nodes);
     private long latestNanos; // how much later than asked for the bench's own timer went off
 
-    private ProcessRun(RealTimeLoop loop, World world, Play<?> play) {
+    private ProcessRun(RealTimeLoop loop, World world, Workload<A> workload, Trial trial) {
         this.loop = loop;
         this.world = world;
-        this.play = play;
+        this.play = new Play<>(world, workload, trial, this::startAgain);
     }
 
     /**
@@ -77,39 +77,47 @@ public final class ProcessRun {
         }
         var world = new World(loop, trial.options(), new Randomness(seed), trace);
         world.network().listen(listener);
-        var play = new Play<>(world, workload, trial, id -> {}); // all are started at once, below
-        var run = new ProcessRun(loop, world, play);
+        var run = new ProcessRun<>(loop, world, workload, trial);
+        var play = run.play;
+        Optional<Anomaly> lateInit = Optional.empty();
         try {
             if (run.start(command, listener)) {
                 loop.submit(List.of(() -> run.watch(0), () -> {
+                    loop.after(Play.INIT_TIMEOUT.toNanos() / 2, run.slowStart::sample);
                     play.run();
                     loop.close();
                 }));
                 loop.run();
+                lateInit = play.hasInitTimedOut() ? run.slowStart.warning() : Optional.empty();
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IllegalStateException("interrupted while nodes were running", e);
         } finally {
             loop.close();
-            Children.kill(run.nodes.stream().map(ProcessHost::process).toList());
-            run.nodes.forEach(ProcessHost::finishLog);
+            ProcessNode.shutDown(run.nodes);
         }
-        return Children.areEnding()
-                ? Optional.empty()
-                : Optional.of(explainSilence(run.excuse(Judge.judge(seed, world, workload, trial, play))));
+        if (Children.areEnding()) {
+            return Optional.empty();
+        }
+        var outcome = explainSilence(run.excuse(Judge.judge(seed, world, workload, trial, play)));
+        return Optional.of(lateInit.map(outcome::with).orElse(outcome));
     }
 
     private boolean start(List<String> command, WireListener listener) {
         for (var id : world.nodeIds()) {
-            try {
-                nodes.add(new ProcessHost(world, loop, id, command, listener));
-            } catch (IOException e) {
-                world.fail(id + " could not be started: " + e.getMessage());
+            nodes.add(new ProcessNode(world, loop, id, command, listener, play::isWorker));
+            nodes.getLast().start();
+            if (!world.failures().isEmpty()) {
                 return false;
             }
         }
         return true;
+    }
+
+    /** Has no effect unless the node has been killed. */
+    private void startAgain(String id) {
+        nodes.get(world.nodeIds().indexOf(id)).start();
     }
 
     /**
@@ -118,7 +126,7 @@ public final class ProcessRun {
      * @param lateNanos how much later than asked for this was called: what nodes have printed may have to wait as long for us
      */
     private void watch(long lateNanos) {
-        if (lateNanos < LOOK_EVERY_NANOS) nodes.forEach(ProcessHost::look);
+        if (lateNanos < LOOK_EVERY_NANOS) nodes.forEach(ProcessNode::checkProgress);
         long dueNanos = loop.nanoTime() + LOOK_EVERY_NANOS;
         boolean isAtWork = play.isAtWork(); // to start nodes makes any machine busy
         if (!world.failures().isEmpty()) loop.close();

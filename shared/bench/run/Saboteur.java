@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.ToLongFunction;
 import java.util.random.RandomGenerator;
+import node.RealTimeLoop;
 
 /** Jepsen's nemesis, and worse ones: lets each fault that is asked for happen and end, in turn, at random times. */
 final class Saboteur {
@@ -64,13 +65,32 @@ final class Saboteur {
         }
         if (options.faults().isEmpty()) return;
         world.network().tempt(fates);
+        if (world.loop() instanceof RealTimeLoop) {
+            world.loop().after(options.timeLimit().toNanos(), this::endNodeFaults);
+        }
         double runNanos = options.timeLimit().toNanos();
         double mostStrikeNanos = Math.min(MOST_STRIKE * runNanos, MOST_STRIKE_NANOS);
         ToLongFunction<RandomGenerator> strikeNanos =
                 random -> (long) Chance.logUniform(LEAST_STRIKE * runNanos, mostStrikeNanos, random);
         ToLongFunction<RandomGenerator> restNanos =
                 random -> (long) Chance.logUniform(LEAST_REST * runNanos, MOST_REST * runNanos, random);
-        for (var fault : options.faults()) new Nemesis(fault, fault.word(), strikeNanos, restNanos, true).rest();
+        for (var fault : options.faults()) {
+            if (options.nemesisFaults().contains(fault)) {
+                new Nemesis(fault, fault.word(), this::pacedNanos, this::pacedNanos, true).rest();
+            } else {
+                new Nemesis(fault, fault.word(), strikeNanos, restNanos, true).rest();
+            }
+        }
+    }
+
+    /**
+     * Draws how long another fault of {@code --nemesis} lasts, or the gap before it. In a short run the mean is less
+     * than {@code --nemesis-interval}, so that the first fault always begins and ends while clients are at work.
+     */
+    private long pacedNanos(RandomGenerator random) {
+        long meanNanos = Math.min(
+                options.nemesisInterval().toNanos(), options.timeLimit().toNanos() / 5);
+        return 1 + (long) (random.nextDouble() * 2 * meanNanos);
     }
 
     /** Draws how long a partition of {@code --nemesis partition} lasts, or the pause after it. */
@@ -179,6 +199,15 @@ final class Saboteur {
         if (!current.remove(act)) return;
         world.end(act);
         if (act.effect() instanceof Effect.Crash(var node)) world.loop().after(0, () -> restart.accept(node));
+    }
+
+    /** Otherwise the last clients of a stopped process would spend five real seconds waiting for their timeouts. */
+    private void endNodeFaults() {
+        for (Act act : List.copyOf(current)) {
+            if (act.effect() instanceof Effect.OfNode) {
+                end(act);
+            }
+        }
     }
 
     /** Ends all that goes on, for good. The time is up. */

@@ -18,6 +18,7 @@ import java.util.Set;
  * @param partition whether the network is cut now and then
  * @param nemesisInterval mean time between two acts of the nemesis
  * @param faults what goes wrong besides; of our own, since Maelstrom knows no more than partitions
+ * @param nemesisFaults those of {@code faults} that {@code --nemesis} names, which follow {@code nemesisInterval}
  * @param availability the least fraction of operations that must be ok; null for none
  * @param consistencyModels what transactions must satisfy
  * @param topology which neighbours a broadcast node is told of
@@ -36,6 +37,7 @@ public record Options(
         boolean partition,
         Duration nemesisInterval,
         Set<Fault> faults,
+        Set<Fault> nemesisFaults,
         Double availability,
         List<String> consistencyModels,
         Topology topology,
@@ -92,6 +94,7 @@ public record Options(
                 partition,
                 nemesisInterval,
                 faults,
+                nemesisFaults,
                 availability,
                 consistencyModels,
                 topology,

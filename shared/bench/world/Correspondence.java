@@ -14,9 +14,16 @@ import node.Message;
 final class Correspondence {
     private final Map<Long, String> asked = new HashMap<>(); // whom, by message id
     private final Set<Long> answered = new HashSet<>();
+    private Long lastMsgId;
 
     void sent(Message message) {
         if (message.msgId() != null) asked.put(message.msgId(), message.dest());
+        lastMsgId = message.msgId();
+    }
+
+    /** Returns the id of the client's latest request, if that went to {@code server} and has had no reply. */
+    Optional<Long> openRequestTo(String server) {
+        return Optional.ofNullable(lastMsgId).filter(id -> server.equals(asked.get(id)) && !answered.contains(id));
     }
 
     /** Notes what the client gets; gives what is wrong with it. */

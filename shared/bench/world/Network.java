@@ -8,6 +8,7 @@ import bench.world.faults.Effect;
 import bench.world.faults.Fates;
 import bench.world.faults.Fault;
 import bench.world.faults.Link;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -16,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import node.Loop;
+import node.RealTimeLoop;
 
 /** Carries messages to mailboxes, late and out of order, and does to them what goes wrong at the moment. */
 public final class Network {
@@ -31,6 +33,8 @@ public final class Network {
     private final List<Act> current = new ArrayList<>();
     private final Trace trace; // null where nobody wants one
     private WireListener listener = WireListener.NONE;
+    private TrafficGrowth growth; // null until clients are quiet
+    private long disturbedUntilNanos = Long.MIN_VALUE; // by faults that are over, or hold back one message
     private Fates fates; // null while none are drawn
     private final Map<String, Long> lastStruckNanos = new HashMap<>(); // by whose message it was
 
@@ -66,6 +70,9 @@ public final class Network {
     void send(Envelope unsent) {
         var envelope = new Envelope(unsent.message(), traffic.all());
         traffic.sent(envelope);
+        if (growth != null) {
+            growth.count(envelope, loop.nanoTime());
+        }
         listener.sent(envelope.id(), envelope.message());
         if (trace != null) trace.sent(envelope, envelope.message());
         if (!mailboxes.containsKey(envelope.dest())) whenNobody.accept(envelope);
@@ -89,6 +96,9 @@ public final class Network {
         befall(envelope, act);
         var delaysNanos = act.effect() instanceof Effect.Fate fate ? fate.delaysNanos() : List.of(0L);
         if (delaysNanos.isEmpty()) lose(envelope, act);
+        if (act.fault() != Fault.DUPLICATION) {
+            disturbUntil(loop.nanoTime() + (delaysNanos.isEmpty() ? 0 : delaysNanos.getFirst()));
+        }
         for (long delayNanos : delaysNanos) carry(envelope, delayNanos);
     }
 
@@ -107,6 +117,21 @@ public final class Network {
     /** Whether a message from or to {@code id} was lost, doubled or held back, by itself, from {@code sinceNanos} on. */
     boolean wasStruck(String id, long sinceNanos) {
         return lastStruckNanos.getOrDefault(id, Long.MIN_VALUE) >= sinceNanos;
+    }
+
+    private void disturbUntil(long nanos) {
+        disturbedUntilNanos = Math.max(disturbedUntilNanos, nanos);
+    }
+
+    /** Whether a fault that has affected a message or a node was active at any time from {@code sinceNanos} on. */
+    boolean wasDisturbedSince(long sinceNanos) {
+        return disturbedUntilNanos >= sinceNanos || current.stream().anyMatch(damage::hasBeenDoneBy);
+    }
+
+    /** Starts to measure the traffic of a period in which clients send nothing. */
+    public TrafficGrowth measureGrowth(Duration quietPeriod) {
+        growth = new TrafficGrowth(loop.nanoTime(), quietPeriod);
+        return growth;
     }
 
     private void lose(Envelope envelope, Act act) {
@@ -156,12 +181,17 @@ public final class Network {
         return passes;
     }
 
-    private static boolean keepsBack(Effect effect, Envelope envelope) {
+    private boolean keepsBack(Effect effect, Envelope envelope) {
         return switch (effect) {
             case Cut cut -> cut.separates(envelope.src(), envelope.dest());
-            case Effect.Crash(var node) -> node.equals(envelope.dest());
+            case Effect.Crash(var node) -> node.equals(envelope.dest()) && !waitsForRestart(envelope);
             default -> false;
         };
+    }
+
+    /** A {@link ProcessNode} keeps a client's request until it has restarted. */
+    private boolean waitsForRestart(Envelope envelope) {
+        return loop instanceof RealTimeLoop && Envelope.isClient(envelope.src());
     }
 
     void begin(Act act) {
@@ -173,6 +203,9 @@ public final class Network {
 
     void end(Act act) {
         current.remove(act);
+        if (damage.hasBeenDoneBy(act)) {
+            disturbUntil(loop.nanoTime());
+        }
         if (trace != null) trace.over(act);
     }
 

@@ -12,10 +12,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import node.Driver;
+import node.Json;
 import node.Loop;
 import node.Message;
 import node.Node;
 import node.RealTimeLoop;
+import node.RpcError;
 
 /** A {@link Node} that lives on the world's own loop: a node under test in the simulation, or a client. */
 final class NodeHost implements Driver, Inhabitant {
@@ -97,6 +99,22 @@ final class NodeHost implements Driver, Inhabitant {
     /** After a pause: what has come is done, as fast as the node can. */
     void resume() {
         runHeldSoon();
+    }
+
+    /** Whether this is a client whose latest request went to {@code server} and has had no reply. */
+    boolean isWaitingFor(String server) {
+        return correspondence != null && correspondence.openRequestTo(server).isPresent();
+    }
+
+    /** Ends this client's open request to {@code server} with an indefinite error, as a broken connection would. */
+    void disconnect(String server) {
+        var error = Json.MAPPER
+                .createObjectNode()
+                .put("type", "error")
+                .put("in_reply_to", correspondence.openRequestTo(server).orElseThrow())
+                .put("code", RpcError.CRASH)
+                .put("text", "the judge killed " + server + " before it replied");
+        node.receive(new Message(server, id, error));
     }
 
     /** A client answers nobody. */

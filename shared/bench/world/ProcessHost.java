@@ -25,7 +25,7 @@ import node.RealTimeLoop;
  * A node that is a process: messages on its stdin and stdout, its log on stderr. Each of the three has a thread of its own, so
  * that a node which does not read, or prints faster than anybody could, holds up nobody but itself.
  */
-public final class ProcessHost implements Inhabitant {
+final class ProcessHost implements Inhabitant {
     private static final int LONGEST_LOG_LINE_BYTES = 1 << 28;
     private static final long MOST_UNREAD_BYTES = 1 << 28;
     private static final int LOG_LINES_SHOWN = 20;
@@ -54,12 +54,13 @@ public final class ProcessHost implements Inhabitant {
 
     // What the node does while it owes an answer; used by the loop's tasks only.
     private boolean hasSpoken;
+    private boolean isKilled;
     private boolean owes;
     private long silentSinceNanos;
     private Duration cpuWhenSuspected;
 
     /**
-     * Starts the process and puts it on the network.
+     * Starts the process.
      *
      * @param loop the world's
      * @param command the program and its arguments, run in the folder for temporary files, as Maelstrom does
@@ -73,7 +74,6 @@ public final class ProcessHost implements Inhabitant {
         this.id = id;
         this.process =
                 Children.start(new ProcessBuilder(command).directory(new File(System.getProperty("java.io.tmpdir"))));
-        world.network().attach(id, this);
         this.logReader = thread("stderr", this::readLog);
         this.messageReader = thread("stdout", this::readMessages);
         this.messageWriter = thread("stdin", this::writeMessages);
@@ -86,6 +86,16 @@ public final class ProcessHost implements Inhabitant {
 
     public Process process() {
         return process;
+    }
+
+    boolean hasSpoken() {
+        return hasSpoken;
+    }
+
+    /** Kills the process as a fault. Messages that the judge has not read yet are lost, and its exit is no failure. */
+    void kill() {
+        isKilled = true;
+        Children.kill(List.of(process));
     }
 
     @Override
@@ -188,6 +198,9 @@ public final class ProcessHost implements Inhabitant {
     }
 
     private void send(Envelope envelope) {
+        if (isKilled) {
+            return;
+        }
         hasSpoken = true;
         owes = false;
         var message = envelope.message();
@@ -210,7 +223,7 @@ public final class ProcessHost implements Inhabitant {
     /** A node may pass on a request in its client's name, as Maelstrom's own Raft does, but the client may have gone. */
     private void disown(Envelope envelope) {
         if (!world.wasOnceClient(envelope.src())) end("sent a message as " + envelope.src() + ", which does not exist");
-        else
+        else if (!world.wasDisconnected(envelope.src()))
             world.warn(new Warning(
                     "late request",
                     id
@@ -304,7 +317,7 @@ public final class ProcessHost implements Inhabitant {
     }
 
     /** The processor time that the process and all that it started have used, where the system tells. */
-    private Duration cpu() {
+    Duration cpu() {
         return Stream.concat(Stream.of(process.toHandle()), process.descendants())
                 .map(handle -> handle.info().totalCpuDuration())
                 .flatMap(Optional::stream)
@@ -312,6 +325,9 @@ public final class ProcessHost implements Inhabitant {
     }
 
     private void end(String why) {
+        if (isKilled) {
+            return;
+        }
         world.fail(id + " " + why);
         world.loop().close();
     }

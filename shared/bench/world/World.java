@@ -44,6 +44,8 @@ public final class World {
     private final Network network;
     private final List<String> nodeIds;
     private final Map<String, NodeHost> hosts = new HashMap<>();
+    private final Map<String, ProcessNode> processes = new HashMap<>(); // empty in a simulation
+    private final Set<String> disconnectedClients = new HashSet<>();
     private final Map<String, Long> clockOffsetsNanos = new HashMap<>(); // this and the next two outlast a node's life
     private final Map<String, Long> pacesNanos = new HashMap<>();
     private final Set<String> paused = new HashSet<>();
@@ -123,6 +125,7 @@ public final class World {
         if (!wasOnceClient(lost.dest()))
             fail(lost.src() + " sent a message to " + lost.dest() + ", which does not exist");
         else if (!wasOut(lost.src(), sinceNanos)
+                && !wasDisconnected(lost.dest())
                 && !slownesses.since(lost.src(), sinceNanos)
                 && !network.wasStruck(lost.src(), sinceNanos))
             warn(new Warning(
@@ -144,11 +147,49 @@ public final class World {
 
     /** Puts {@code node} on the network: a node under test in a simulation, after a crash once more, or a client. */
     public void settle(String id, Node node) {
-        lives.merge(id, 1, Integer::sum);
+        countIncarnation(id);
         if (trace != null && nodeIds.contains(id)) trace.watch(id, node);
         var host = new NodeHost(this, id, node);
         hosts.put(id, host);
         network.attach(id, host);
+    }
+
+    /** Puts a node that runs as a process on the network. */
+    void add(String id, ProcessNode process) {
+        processes.put(id, process);
+        network.attach(id, process);
+    }
+
+    void countIncarnation(String id) {
+        lives.merge(id, 1, Integer::sum);
+    }
+
+    /** Whether {@code id} is a process that has been killed and not restarted yet. */
+    public boolean isKilled(String id) {
+        return processes.containsKey(id) && processes.get(id).isDown();
+    }
+
+    /** Whether the latest request of {@code client} went to {@code server} and has had no reply. */
+    public boolean isWaitingFor(String client, String server) {
+        return hosts.containsKey(client) && hosts.get(client).isWaitingFor(server);
+    }
+
+    /** Tells the clients that are waiting for {@code server} that its process is gone. */
+    void disconnectClientsOf(String server) {
+        hosts.keySet().stream()
+                .filter(client -> isWaitingFor(client, server))
+                .toList()
+                .forEach(client -> disconnect(client, server));
+    }
+
+    void disconnect(String client, String server) {
+        disconnectedClients.add(client);
+        hosts.get(client).disconnect(server);
+    }
+
+    /** Such a client gave up early, so a node that still replies to it is not late. */
+    boolean wasDisconnected(String client) {
+        return disconnectedClients.contains(client);
     }
 
     /** Takes {@code id} off the network and ends all that it does. */
@@ -168,10 +209,17 @@ public final class World {
             case Effect.Pause(var id) -> {
                 outages.begin(id);
                 paused.add(id);
+                if (processes.containsKey(id)) {
+                    processes.get(id).pause();
+                }
             }
             case Effect.Crash(var id) -> {
                 outages.begin(id);
-                hosts.get(id).stop();
+                if (processes.containsKey(id)) {
+                    processes.get(id).kill();
+                } else {
+                    hosts.get(id).stop();
+                }
             }
             case Effect.Clock(var id, long offsetNanos) -> clockOffsetsNanos.put(id, offsetNanos);
             default -> {}
@@ -188,9 +236,15 @@ public final class World {
             }
             case Effect.Pause(var id) -> {
                 paused.remove(id);
-                hosts.get(id).resume();
+                if (processes.containsKey(id)) {
+                    processes.get(id).resume();
+                } else {
+                    hosts.get(id).resume();
+                }
                 outages.end(id, loop.nanoTime());
             }
+            case Effect.Crash(var id)
+            when processes.containsKey(id) -> processes.get(id).allowRestart();
             case Effect.Clock(var id, long offset) -> clockOffsetsNanos.remove(id);
             default -> {}
         }
@@ -199,6 +253,14 @@ public final class World {
     /** Notes that a node which has crashed is itself again. */
     public void isBack(String id) {
         outages.end(id, loop.nanoTime());
+        if (processes.containsKey(id)) {
+            processes.get(id).finishSetUp();
+        }
+    }
+
+    /** Whether a fault may have held up any message or node at any time from {@code sinceNanos} on. */
+    public boolean wasDisturbedSince(long sinceNanos) {
+        return network.wasDisturbedSince(sinceNanos) || nodeIds.stream().anyMatch(id -> wasOut(id, sinceNanos));
     }
 
     /** Whether {@code id} was down or paused at any time from {@code sinceNanos} on. */

@@ -16,7 +16,8 @@ import node.RpcError;
 
 /** Why was an operation refused, or not answered at all? */
 final class Unanswered {
-    private static final List<String> TYPES = List.of("unavailable", "never ok", "unanswered", "mostly unanswered");
+    private static final List<String> TYPES =
+            List.of("unavailable", "never ok", "unanswered", "mostly unanswered", "unresponsive");
     private static final Duration HALF_A_CLIENTS_PATIENCE = Duration.ofMillis(2_500);
     private static final String DO_NOT_WAIT =
             "Who must always answer cannot wait for others: answer from what is there, and tell the others afterwards.";

@@ -1,6 +1,7 @@
 package bench.world.faults;
 
 import java.util.Locale;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The kinds of things that go wrong. The first ones befall messages between servers, the others nodes. */
@@ -35,6 +36,14 @@ public enum Fault {
     /** As on a command line. */
     public String word() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    /** Returns the fault that a command line calls {@code word}. Jepsen's name for a crash, kill, works too. */
+    public static Optional<Fault> named(String word) {
+        if (word.equals("kill")) {
+            return Optional.of(CRASH);
+        }
+        return Stream.of(values()).filter(fault -> fault.word().equals(word)).findFirst();
     }
 
     /** All words, in the order above. */

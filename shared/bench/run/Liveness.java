@@ -1,0 +1,129 @@
+package bench.run;
+
+import bench.checker.Anomaly;
+import bench.checker.Evidence;
+import bench.history.Op;
+import bench.world.World;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Finds nodes that leave clients waiting although no fault is active, separately for each type of operation.
+ *
+ * <p>Availability cannot show this. A blocked client waits five seconds, so a deadlocked node fails only a few
+ * operations while the other nodes complete thousands.
+ */
+public final class Liveness {
+    /** The name of the anomaly. */
+    public static final String UNRESPONSIVE = "unresponsive";
+
+    /** How long nodes may take to recover from a fault, for example to elect a leader or to retry. */
+    private static final Duration RECOVERY = Duration.ofSeconds(5);
+
+    /** How long clients must have waited in total. Those of lin-kv give up after a second, most others after five. */
+    private static final Duration MIN_WAIT = Duration.ofSeconds(5);
+
+    /** Up to this latency, the network cannot explain a timeout. */
+    private static final double LOW_LATENCY_MILLIS = 5;
+
+    /** From this latency on, a few round trips take as long as a client waits. */
+    private static final double HIGH_LATENCY_MILLIS = 500;
+
+    /** Between the two, a node must have stopped for good, with at least this many timeouts. */
+    private static final int MIN_TIMEOUTS_WITH_LATENCY = 3;
+
+    private record Key(String node, String operation) {}
+
+    /** The operations of one type at one node. */
+    private static final class Tally {
+        /** The invocations that timed out with no fault to blame. */
+        private final List<Op<?>> timeouts = new ArrayList<>();
+
+        private long total;
+        private long waitedNanos;
+        private int lastReplyIndex = -1; // of the latest invocation that got a reply
+
+        private Op<?> firstTimeout() {
+            return timeouts.stream().min(Comparator.comparingInt(Op::index)).orElseThrow();
+        }
+
+        /** Whether the node replied to no operation that began after the first one that timed out. */
+        private boolean hasStopped() {
+            return lastReplyIndex < firstTimeout().index();
+        }
+    }
+
+    private final World world;
+    private final double latencyMillis;
+    private final Map<Key, Tally> tallies = new LinkedHashMap<>();
+
+    Liveness(World world, double latencyMillis) {
+        this.world = world;
+        this.latencyMillis = latencyMillis;
+    }
+
+    /**
+     * Records an operation that has just ended. An error counts as a reply.
+     *
+     * @param startNanos when it began, on the world's clock
+     */
+    void record(String node, Op<?> invocation, long startNanos, boolean timedOut) {
+        Tally tally = tallies.computeIfAbsent(new Key(node, invocation.f()), _ -> new Tally());
+        tally.total++;
+        if (!timedOut) {
+            tally.lastReplyIndex = Math.max(tally.lastReplyIndex, invocation.index());
+        } else if (!world.wasDisturbedSince(startNanos - RECOVERY.toNanos())) {
+            tally.timeouts.add(invocation);
+            tally.waitedNanos += world.loop().nanoTime() - startNanos;
+        }
+    }
+
+    /**
+     * Returns a warning about the node that became unresponsive first. Its count includes the timeouts at all others.
+     *
+     * @param reported types of operation whose timeouts another anomaly reports already
+     */
+    Optional<Anomaly> anomaly(Set<String> reported) {
+        List<Map.Entry<Key, Tally>> unresponsive = tallies.entrySet().stream()
+                .filter(entry -> !reported.contains(entry.getKey().operation()) && isUnresponsive(entry.getValue()))
+                .sorted(Comparator.comparingInt(
+                        entry -> entry.getValue().firstTimeout().index()))
+                .toList();
+        if (unresponsive.isEmpty()) {
+            return Optional.empty();
+        }
+        long count = unresponsive.stream()
+                .mapToLong(entry -> entry.getValue().timeouts.size())
+                .sum();
+        Tally first = unresponsive.getFirst().getValue();
+        String text = describe(unresponsive.getFirst().getKey(), first);
+        return Optional.of(
+                new Anomaly(UNRESPONSIVE, count, text, Anomaly.Severity.WARNS, Evidence.of(first.firstTimeout())));
+    }
+
+    private boolean isUnresponsive(Tally tally) {
+        if (tally.waitedNanos < MIN_WAIT.toNanos() || latencyMillis >= HIGH_LATENCY_MILLIS) {
+            return false;
+        }
+        return latencyMillis <= LOW_LATENCY_MILLIS
+                || tally.hasStopped() && tally.timeouts.size() >= MIN_TIMEOUTS_WITH_LATENCY;
+    }
+
+    private static String describe(Key key, Tally tally) {
+        String since = String.format(Locale.ROOT, "%.3f s", tally.firstTimeout().timeNanos() / 1e9);
+        int timeouts = tally.timeouts.size();
+        if (tally.hasStopped() && timeouts > 1) {
+            return key.node() + " completed no " + key.operation() + " that began at " + since + " or later: "
+                    + timeouts + " timed out while no fault was active";
+        }
+        return timeouts + " of " + tally.total + " " + key.operation() + " operations at " + key.node()
+                + " timed out while no fault was active; the first began at " + since;
+    }
+}

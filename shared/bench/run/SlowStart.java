@@ -1,0 +1,60 @@
+package bench.run;
+
+import bench.checker.Anomaly;
+import bench.world.ProcessNode;
+import java.lang.management.ManagementFactory;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Decides whether a busy machine is the likely cause of a missing reply to {@code init}.
+ *
+ * <p>A node that forgets to flush, or waits for something, uses no CPU time. A node that is starved is still computing
+ * when the time runs out, while more programs want to run than there are cores.
+ */
+final class SlowStart {
+    private static final Duration MIN_CPU_TIME = Duration.ofMillis(100);
+
+    private final List<ProcessNode> nodes;
+    private final Map<ProcessNode, Duration> cpuTimesAtHalfTime = new LinkedHashMap<>();
+
+    SlowStart(List<ProcessNode> nodes) {
+        this.nodes = nodes;
+    }
+
+    /** Call this when half of the time for {@code init} has passed. */
+    void sample() {
+        for (ProcessNode node : nodes) {
+            if (node.isSilent()) {
+                cpuTimesAtHalfTime.put(node, node.cpuTime());
+            }
+        }
+    }
+
+    /** Call this after {@code init} has timed out, while the processes are still running. */
+    Optional<Anomaly> warning() {
+        List<String> computing = cpuTimesAtHalfTime.keySet().stream()
+                .filter(node -> node.isSilent() && hasComputed(node))
+                .map(ProcessNode::id)
+                .toList();
+        int cores = Runtime.getRuntime().availableProcessors();
+        // The load average covers a minute, so it shows little of nodes that have only just started.
+        double load = Math.max(ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage(), computing.size());
+        if (computing.isEmpty() || load <= cores) {
+            return Optional.empty();
+        }
+        String text = "the machine's load is the likely cause: " + computing.getFirst()
+                + " was still using the CPU when init timed out, and about " + Math.round(Math.ceil(load))
+                + " threads were competing for " + cores + (cores == 1 ? " core" : " cores")
+                + ". Close other programs, or run fewer nodes at a time";
+        return Optional.of(Anomaly.warns("busy machine", computing.size(), text));
+    }
+
+    /** The total falls when a child process exits, which shows activity too. */
+    private boolean hasComputed(ProcessNode node) {
+        return node.cpuTime().minus(cpuTimesAtHalfTime.get(node)).abs().compareTo(MIN_CPU_TIME) >= 0;
+    }
+}

@@ -1,0 +1,155 @@
+package faults;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import bench.checker.Anomaly;
+import bench.cli.Check;
+import bench.run.Arguments;
+import bench.run.Limits;
+import bench.run.Liveness;
+import bench.run.Outcome;
+import bench.run.Simulation;
+import bench.run.Trial;
+import bench.run.Verdict;
+import bench.workload.Workloads;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import node.Node;
+import node.Request;
+import node.RpcError;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A node that leaves clients waiting is reported, unless a fault or the network's latency can explain that. */
+class LivenessTest {
+    private static final String DEADLOCK = "check tests/faults/nodes/5c-deadlock.java --seed 1 --no-story";
+
+    private record Echo(String echo) implements Request<EchoOk> {}
+
+    private record EchoOk(String echo) {}
+
+    private record Probe() implements Request<ProbeOk> {}
+
+    private record ProbeOk() {}
+
+    /** Runs {@link #beforeReply} for each request to n1. The other nodes reply at once. */
+    private abstract static class EchoNode extends Node {
+        private int requests;
+
+        EchoNode() {
+            on(Probe.class, _ -> new ProbeOk());
+            on(Echo.class, request -> {
+                requests++;
+                if (id().equals("n1")) {
+                    beforeReply(requests);
+                }
+                return new EchoOk(request.echo());
+            });
+        }
+
+        abstract void beforeReply(int requestNumber);
+    }
+
+    private static Node blockingFrom(int first, int last) {
+        return new EchoNode() {
+            @Override
+            void beforeReply(int requestNumber) {
+                if (requestNumber >= first && requestNumber <= last) {
+                    promise().get();
+                }
+            }
+        };
+    }
+
+    private static Outcome run(Supplier<Node> nodes, String arguments) {
+        String line = "-w echo --node-count 2 --rate 20 --time-limit 30 " + arguments;
+        var trial = new Trial(Arguments.parse(line.strip(), List.of()), Limits.NONE);
+        return Simulation.run(nodes, Workloads.named("echo"), trial, 1);
+    }
+
+    private static Optional<Anomaly> unresponsive(Outcome outcome) {
+        return outcome.anomalies().stream()
+                .filter(anomaly -> anomaly.type().equals(Liveness.UNRESPONSIVE))
+                .findFirst();
+    }
+
+    private static boolean hasTimeouts(Outcome outcome) {
+        return outcome.history().ops().stream().anyMatch(op -> op.isError(RpcError.TIMEOUT));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "--latency 100", "--nemesis partition"})
+    void warnsOfANodeThatStopsReplying(String arguments) {
+        Anomaly anomaly = unresponsive(run(() -> blockingFrom(4, Integer.MAX_VALUE), arguments))
+                .orElseThrow();
+        assertEquals(Anomaly.Severity.WARNS, anomaly.severity());
+        assertTrue(anomaly.text().startsWith("n1 completed no echo that began at 0."), anomaly.text());
+        assertEquals(6, anomaly.count());
+    }
+
+    @Test
+    void warnsOfASingleMissingReplyOnlyAtLowLatency() {
+        String text =
+                unresponsive(run(() -> blockingFrom(4, 4), "")).orElseThrow().text();
+        assertTrue(text.matches("1 of \\d+ echo operations at n1 timed out while no fault was active; .*"), text);
+        assertEquals(Optional.empty(), unresponsive(run(() -> blockingFrom(4, 4), "--latency 100")));
+    }
+
+    @Test
+    void anErrorIsAReplyEvenIfItsCodeMeansTimeout() {
+        Outcome outcome = run(
+                () -> new EchoNode() {
+                    @Override
+                    void beforeReply(int requestNumber) {
+                        sleep(Duration.ofSeconds(3));
+                        throw new RpcError(RpcError.TIMEOUT, "gave up");
+                    }
+                },
+                "");
+        assertTrue(hasTimeouts(outcome));
+        assertEquals(Optional.empty(), unresponsive(outcome));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"--nemesis partition", "--faults loss", "--nemesis kill", "--nemesis pause"})
+    void aNodeMayWaitWhileAFaultIsActive(String fault) {
+        Outcome outcome = run(
+                () -> new EchoNode() {
+                    @Override
+                    void beforeReply(int requestNumber) {
+                        retry(() -> rpc("n0", new Probe(), Duration.ofSeconds(5)));
+                    }
+                },
+                "--time-limit 100 " + fault);
+        assertTrue(hasTimeouts(outcome));
+        assertEquals(Optional.empty(), unresponsive(outcome));
+    }
+
+    /** Nearly all operations succeed, because the clients of the deadlocked node spend their time waiting. */
+    @Test
+    @Tag("long")
+    void aLogWithOneDeadlockedNodeFailsUnderStrict() {
+        String command = DEADLOCK + " --availability 0.99";
+        Check lenient = Check.run(command.split(" "));
+        assertEquals(0, lenient.exit(), lenient::toString);
+        assertTrue(lenient.out().contains("warning: unresponsive (8): n1 completed no send"), lenient.out());
+
+        Check strict = Check.run((command + " --strict").split(" "));
+        assertEquals(1, strict.exit(), strict::toString);
+        assertTrue(strict.out().contains("unresponsive (8): n1 completed no send"), strict.out());
+        assertFalse(strict.out().contains("warning"), strict.out());
+    }
+
+    @Test
+    void aNodeThatAlwaysRepliesPassesWithoutWarnings() {
+        Outcome outcome = run(() -> blockingFrom(0, 0), "");
+        assertEquals(Verdict.PASS, outcome.verdict());
+        assertEquals(List.of(), outcome.anomalies());
+    }
+}
