@@ -175,8 +175,11 @@ class DependencyTest {
                 "bench.history",
                 "node"),
         SUPPORT("bench.support", "node"),
+        STORE("bench.store", "bench.run", "bench.trace", "bench.workload", "bench.edn", "bench.history"),
         CHECK(
                 "bench.check",
+                "bench.store",
+                "bench.trace",
                 "bench.support",
                 "bench.report",
                 "bench.story",

@@ -181,8 +181,8 @@ final class BadCommandLineTest {
     @Test
     void optionsThatExcludeEachOther() {
         Check.run("check", "3c", "--seed", "1", "--seeds", "3").isRefusedWith("--seed", "--seeds");
-        Check.run("check", "3c", "--bin", "./node").isRefusedWith("--bin", "--processes");
-        Check.run("check", "--processes", "--bin", "./node").isRefusedWith("--bin", "one stage");
+        Check.run("check", "3c", "--seeds", "2", "--test-count", "3").isRefusedWith("--seeds", "--test-count");
+        Check.run("check", "3b", "3c", "--bin", "./node").isRefusedWith("--bin", "one stage");
     }
 
     @Test

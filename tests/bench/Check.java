@@ -10,6 +10,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import picocli.CommandLine.Model.ArgSpec;
+import picocli.CommandLine.Model.OptionSpec;
 
 /**
  * What a command line came to.
@@ -24,10 +26,17 @@ public record Check(int exit, String out, String err) {
         var out = new StringWriter();
         var err = new StringWriter();
         int exit = Bench.commandLine()
+                .setDefaultValueProvider(Check::defaultValue)
                 .setOut(new PrintWriter(out))
                 .setErr(new PrintWriter(err))
                 .execute(arguments);
         return new Check(exit, out.toString(), err.toString());
+    }
+
+    /** Keeps the results folders of process runs out of the repository. */
+    private static String defaultValue(ArgSpec argument) {
+        boolean isStore = argument instanceof OptionSpec option && option.longestName().equals("--store");
+        return isStore ? TemporaryStore.PATH.toString() : null;
     }
 
     /** A run of {@code stage}, or of a file, that takes few seeds and little time. */

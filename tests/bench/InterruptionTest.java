@@ -46,7 +46,8 @@ final class InterruptionTest {
         var told = endCheck(
                 "1",
                 MANY_SEEDS,
-                "--processes",
+                "--jobs=1",
+                "--store=" + folder.resolve("store"),
                 "--bin",
                 program.toString(),
                 "--node-count",

@@ -5,7 +5,6 @@ import bench.report.StageResult;
 import bench.report.Table;
 import bench.run.Judge;
 import bench.run.Outcome;
-import bench.run.ProcessRun;
 import bench.run.Seeds;
 import bench.run.Simulation;
 import bench.run.Trial;
@@ -18,6 +17,7 @@ import bench.workload.Workloads;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * A target that is ready to be judged. This is the entry point for running a node over several seeds and explaining a
@@ -50,13 +50,15 @@ public final class NodeCheck {
     private final List<Trial> trials;
     private final Runner runner;
     private final Optional<Simulated> simulated;
+    private final int seedsAtOnce;
     private volatile boolean stopped;
 
-    private NodeCheck(Target target, List<Trial> trials, Runner runner, Optional<Simulated> simulated) {
+    private NodeCheck(Target target, List<Trial> trials, Runner runner, Optional<Simulated> simulated, int seedsAtOnce) {
         this.target = target;
         this.trials = List.copyOf(trials);
         this.runner = runner;
         this.simulated = simulated;
+        this.seedsAtOnce = seedsAtOnce;
     }
 
     /**
@@ -71,29 +73,18 @@ public final class NodeCheck {
                 isFirstSeed
                         ? Simulation.runTwice(nodes, workload, trial, seed)
                         : Simulation.run(nodes, workload, trial, seed));
-        return new NodeCheck(target, trials, runner, Optional.of(new Simulated(source, nodes)));
+        int cores = Runtime.getRuntime().availableProcessors();
+        return new NodeCheck(target, trials, runner, Optional.of(new Simulated(source, nodes)), cores);
     }
 
-    /**
-     * Starts each node as a process with {@code command}.
-     *
-     * @param hazards warnings about the node's source, if there is one
-     */
-    public static NodeCheck processes(Target target, List<String> command, List<String> hazards, List<Trial> trials) {
-        return realTime(
-                target,
-                trials,
-                (workload, trial, seed, isFirstSeed) -> Judge.withinMemory(
-                                seed,
-                                workload,
-                                trial,
-                                () -> ProcessRun.unlessInterrupted(command, workload, trial, seed))
-                        .map(outcome -> isFirstSeed ? Simulation.withHazards(outcome, hazards, trial) : outcome));
+    /** Starts each node as a process, and runs up to {@code seedsAtOnce} seeds side by side. */
+    public static NodeCheck processes(Target target, ProcessRunner runner, List<Trial> trials, int seedsAtOnce) {
+        return new NodeCheck(target, trials, runner, Optional.empty(), seedsAtOnce);
     }
 
     /** Runs in real time: one seed at a time, and without explanations. */
     public static NodeCheck realTime(Target target, List<Trial> trials, Runner runner) {
-        return new NodeCheck(target, trials, runner, Optional.empty());
+        return new NodeCheck(target, trials, runner, Optional.empty(), 1);
     }
 
     /**
@@ -115,18 +106,18 @@ public final class NodeCheck {
     public NodeCheck reporting(Anomaly anomaly) {
         Runner amended = (workload, trial, seed, isFirstSeed) -> runner.run(workload, trial, seed, isFirstSeed)
                 .map(outcome -> isFirstSeed && trial == trials.getFirst() ? outcome.with(anomaly) : outcome);
-        return new NodeCheck(target, trials, amended, simulated);
+        return new NodeCheck(target, trials, amended, simulated, seedsAtOnce);
     }
 
     /** Returns a check that makes other runs of the same node, without compiling it again. */
     public NodeCheck with(List<Trial> otherTrials) {
-        return new NodeCheck(target, otherTrials, runner, simulated);
+        return new NodeCheck(target, otherTrials, runner, simulated, seedsAtOnce);
     }
 
     /** Returns a check that treats its first seed like any other, for a node that has had those checks already. */
     public NodeCheck withoutFirstSeedChecks() {
         Runner plain = (workload, trial, seed, _) -> runner.run(workload, trial, seed, false);
-        return new NodeCheck(target, trials, plain, simulated);
+        return new NodeCheck(target, trials, plain, simulated, seedsAtOnce);
     }
 
     public Target target() {
@@ -197,17 +188,20 @@ public final class NodeCheck {
 
     private List<Outcome> run(Trial trial, SeedPlan plan, Runnable afterEachRun) {
         var workload = Workloads.named(trial.options().workload());
-        int atOnce = simulated.isPresent() ? Runtime.getRuntime().availableProcessors() : 1;
+        var lowestFailingSeed = new AtomicLong(Long.MAX_VALUE);
         var outcomes = Seeds.eachWithRoom(
                 plan.seeds(),
-                atOnce,
+                seedsAtOnce,
                 seed -> {
                     var outcome = runner.run(
                             workload, trial, seed, seed == plan.seeds().getFirst());
                     if (outcome.isEmpty()) {
                         stop();
                     }
-                    return outcome.map(plan::trimmed);
+                    if (outcome.isPresent() && outcome.get().verdict() == Verdict.FAIL) {
+                        lowestFailingSeed.accumulateAndGet(seed, Math::min);
+                    }
+                    return outcome.map(judged -> plan.trimmed(judged, lowestFailingSeed.get()));
                 },
                 outcome -> stopped || isLastNeeded(trial, plan, outcome.orElseThrow()),
                 outcome -> !stopped && Judge.wasOverfull(outcome.orElseThrow()),

@@ -17,6 +17,12 @@ public record SeedPlan(List<Long> seeds, boolean stopsAtFailure, Histories histo
         /** Saves the explanation from running the seed again. */
         OF_FAILURES,
 
+        /**
+         * For runs that cannot be repeated, and whose traces are large: the first seed, and each failure unless a lower
+         * seed has failed already.
+         */
+        OF_DECISIVE_RUNS,
+
         ALL
     }
 
@@ -36,10 +42,12 @@ public record SeedPlan(List<Long> seeds, boolean stopsAtFailure, Histories histo
         return new SeedPlan(seeds.subList(0, outcomes.size()), true, histories);
     }
 
-    Outcome trimmed(Outcome outcome) {
+    /** @param lowestFailingSeed among the runs that have finished, including this one */
+    Outcome trimmed(Outcome outcome, long lowestFailingSeed) {
         boolean keepsHistory = switch (histories) {
             case NONE -> false;
             case OF_FAILURES -> outcome.verdict() == Verdict.FAIL;
+            case OF_DECISIVE_RUNS -> outcome.seed() == seeds.getFirst() || outcome.seed() == lowestFailingSeed;
             case ALL -> true;
         };
         return keepsHistory ? outcome : outcome.withoutHistory();

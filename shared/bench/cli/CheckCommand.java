@@ -22,7 +22,6 @@ import bench.report.Table;
 import bench.run.Arguments;
 import bench.run.DefaultSeeds;
 import bench.run.Outcome;
-import bench.run.ProcessFaults;
 import bench.run.Simulation;
 import bench.run.Stage;
 import bench.run.Trial;
@@ -72,6 +71,8 @@ import picocli.CommandLine.Spec;
 final class CheckCommand implements Callable<Integer> {
     private static final int DEFAULT_SEEDS = 20;
     private static final String INTERRUPTED = "Interrupted. These results cover only the runs that finished.";
+    private static final String INEXACT_REPLAY =
+            "    a replay of processes is not exact: the seed fixes the requests and the faults, but not the timing";
 
     @Spec
     private CommandSpec spec;
@@ -89,9 +90,15 @@ final class CheckCommand implements Callable<Integer> {
             paramLabel = "N",
             description =
                     "Number of seeds to run, from 1 up. Skips seeds in which --nemesis partition would separate no"
-                            + " nodes. Default: up to 20, stopping at the first that fails; 1 with --processes and for"
-                            + " stage 7.")
+                            + " nodes. Default: up to 20, stopping at the first that fails; with processes as many"
+                            + " as --jobs; 1 for stage 7.")
     private Integer seedCount;
+
+    @Option(
+            names = "--test-count",
+            paramLabel = "N",
+            description = "Run up to N seeds, and stop at the first that fails, as Maelstrom does.")
+    private Integer testCount;
 
     @Option(
             names = "--seed",
@@ -116,14 +123,11 @@ final class CheckCommand implements Callable<Integer> {
             description = "Also write the command and the table, without the time column, to this file.")
     private Path text;
 
-    @Option(names = "--processes", description = "Run the nodes as real processes in real time, not in the simulator.")
-    private boolean processes;
+    @Mixin
+    private ProcessOptions processes;
 
-    @Option(
-            names = "--bin",
-            paramLabel = "PROGRAM",
-            description = "With --processes: an executable to run as the node, in any language.")
-    private Path program;
+    @Mixin
+    private StoreOption store;
 
     @Option(names = "--strict", description = "Treat warnings as failures.")
     private boolean strict;
@@ -163,7 +167,8 @@ final class CheckCommand implements Callable<Integer> {
             BrokerCheck.requireApplicable(
                     words, options.stream().map(OptionSpec::longestName).toList());
         }
-        searching.require(processes, seedCount != null, seed != null, history != null);
+        processes.read(words);
+        searching.require(processes.isOn(), seedCount != null || testCount != null, seed != null, history != null);
         requireValidSeeds();
         if (isBroker()) {
             requireSingleRunForHistory(1);
@@ -171,9 +176,8 @@ final class CheckCommand implements Callable<Integer> {
         } else {
             for (var target : targets()) jobs.add(warned(prepare(target)));
         }
-        Target.requireMeaning(
-                given, jobs.stream().flatMap(job -> job.trials().stream()).toList());
-        var nodes = jobs.stream().map(job -> job.target().nodeOr(program)).toList();
+        processes.requireMeaning(jobs.stream().flatMap(job -> job.trials().stream()).toList());
+        var nodes = jobs.stream().map(job -> job.target().file()).toList();
         var results = new Output("--json", json, nodes);
         var operations = new Output("--history", history, nodes);
         var lines = new Output("--text", text, nodes);
@@ -192,6 +196,7 @@ final class CheckCommand implements Callable<Integer> {
             results.write(Output.json(Map.of("runs", runs)));
             lines.write(out -> out.write(text(stamp, jobs, runs).getBytes(UTF_8)));
         }
+        store.requireComplete();
         if (runs.stream().anyMatch(Result::failed)) return Bench.FAIL;
         return runs.stream().anyMatch(Result::showsNothing) ? Bench.VACUOUS : Bench.PASS;
     }
@@ -224,18 +229,28 @@ final class CheckCommand implements Callable<Integer> {
     private void requireValidSeeds() {
         if (seed != null && seedCount != null)
             throw new UserError("--seed runs one seed and --seeds runs several. Use only one of them.");
-        UserError.unlessBetween("--seeds", numberOfSeeds(), 1, 1_000_000);
+        if (testCount != null && (seed != null || seedCount != null)) {
+            throw new UserError("--test-count chooses the seeds. Do not combine it with --seed or --seeds.");
+        }
+        UserError.unlessBetween(testCount != null ? "--test-count" : "--seeds", numberOfSeeds(), 1, 1_000_000);
     }
 
     private int numberOfSeeds() {
         if (seedCount != null) {
             return seedCount;
         }
-        return seed != null || processes || isBroker() ? 1 : DEFAULT_SEEDS;
+        if (testCount != null) {
+            return testCount;
+        }
+        return seed != null || processes.isOn() || isBroker() ? 1 : DEFAULT_SEEDS;
     }
 
     private List<Long> seeds(List<Trial> trials) {
-        return seed != null ? List.of(seed) : DefaultSeeds.first(numberOfSeeds(), trials);
+        if (seed != null) {
+            return List.of(seed);
+        }
+        boolean fillsTheCores = processes.isOn() && seedCount == null && testCount == null && history == null;
+        return DefaultSeeds.first(fillsTheCores ? processes.seedsAtOnce(trials) : numberOfSeeds(), trials);
     }
 
     private long firstSeed(List<Trial> trials) {
@@ -247,17 +262,13 @@ final class CheckCommand implements Callable<Integer> {
     }
 
     private List<Target> targets() {
-        if (program != null && !processes)
-            throw new UserError("--bin runs a program as a real process. Add --processes.");
         if (text != null && searching.isAsked())
             throw new UserError("--text cannot write the results of --search. Use --json, or remove --search.");
         if (trace && noStory)
             throw new UserError("--trace shows the shrunk run, which --no-story skips. Remove one of them.");
-        if (program != null && words.size() != 1 && !isProgramOnly())
-            throw new UserError("--bin needs exactly one stage (check 3c --processes --bin PROGRAM), or a --workload.");
         var all = words.isEmpty() ? Stage.ALL.stream().map(Stage::id).toList() : words;
-        if (trace && processes) throw new UserError("--trace works only in the simulator. Remove --processes.");
-        var targets = isProgramOnly() ? List.of(Target.of(program)) : Target.allNamed(all, given);
+        if (trace && processes.isOn()) throw new UserError("--trace works only in the simulator.");
+        var targets = processes.program().isPresent() ? List.of(processes.programTarget()) : Target.allNamed(all, given);
         requireSingleRunForHistory(targets.size());
         return targets;
     }
@@ -267,41 +278,19 @@ final class CheckCommand implements Callable<Integer> {
             throw new UserError("--history writes a single run. Name one stage and a --seed.");
     }
 
-    /** Whether the options say by what the program is to be judged, as they do to Maelstrom. */
-    private boolean isProgramOnly() {
-        return program != null && words.isEmpty() && given.contains("--workload");
-    }
-
     private NodeCheck prepare(Target target) throws SourceProblem {
-        var trials = searching.runs(target, target.trials(given)).stream()
+        var trials = searching.runs(target, processes.trials(target)).stream()
                 .map(trial -> strict ? trial.strict() : trial)
                 .toList();
-        if (!processes) {
+        if (!processes.isOn()) {
             return NodeCheck.simulated(target, NodeSource.read(target.file()), trials);
         }
-        if (program == null && target.isAnswer()) NodeCheck.load(target, NodeSource.read(target.file()));
-        var command = BinCommand.command(target.nodeOr(program));
-        var hazards = program != null
-                ? List.<String>of()
-                : NodeSource.read(target.file()).hazardsAsProcess();
-        return NodeCheck.processes(
-                target,
-                command,
-                hazards,
-                trials.stream().map(this::forProcesses).toList());
-    }
-
-    private Trial forProcesses(Trial trial) {
-        try {
-            return ProcessFaults.restrict(trial, given);
-        } catch (IllegalArgumentException e) {
-            throw new UserError(e.getMessage());
-        }
+        return processes.check(target, trials, store);
     }
 
     /** The same job, whose first outcome says too why a stock JBang would fail with the file. */
     private NodeCheck warned(NodeCheck job) throws SourceProblem {
-        if (program != null) return job;
+        if (processes.program().isPresent()) return job;
         var shared = Repository.root().resolve("shared");
         var refusals = NodeSource.read(job.target().file()).refusedByJBang(shared);
         if (refusals.isEmpty()) return job;
@@ -337,20 +326,28 @@ final class CheckCommand implements Callable<Integer> {
 
     private StageResult judge(NodeCheck job, Table table, Output operations) throws SourceProblem {
         var plan = new SeedPlan(seeds(job.trials()), seedCount == null, histories());
+        if (processes.isOn()) {
+            store.open(job.trials());
+        }
         StageResult result;
-        try (var progress = table.progress(
-                job.target().name(), (long) plan.seeds().size() * job.trials().size())) {
+        long runs = (long) plan.seeds().size() * job.trials().size();
+        try (var progress = processes.printsLogs() ? Table.Progress.HIDDEN : table.progress(job.target().name(), runs)) {
             result = job.run(plan, progress::step);
         }
         interrupted |= job.wasStopped();
-        return report(job, result, table, operations);
+        StageResult reported = report(job, result, table, operations);
+        store.finish(job.trials(), reported, replay(job.target(), searching.schedule()));
+        return reported;
     }
 
     private Histories histories() {
         if (history != null) {
             return Histories.ALL;
         }
-        return seedCount == null && !processes && !noStory ? Histories.OF_FAILURES : Histories.NONE;
+        if (processes.isOn()) {
+            return Histories.OF_DECISIVE_RUNS;
+        }
+        return seedCount == null && !noStory ? Histories.OF_FAILURES : Histories.NONE;
     }
 
     private StageResult report(NodeCheck job, StageResult result, Table table, Output operations) throws SourceProblem {
@@ -367,7 +364,10 @@ final class CheckCommand implements Callable<Integer> {
             table.print(List.of(INTERRUPTED));
             return result;
         }
-        if (processes && result.failed()) table.print(List.of(noStory(job.target())));
+        if (processes.isOn() && result.failed()) {
+            table.print(List.of(INEXACT_REPLAY));
+        }
+        if (processes.isOn() && result.failed()) table.print(List.of(noStory(job.target())));
         return job.simulated().isPresent() ? explain(job, result, table) : result;
     }
 
@@ -375,7 +375,7 @@ final class CheckCommand implements Callable<Integer> {
     private String noStory(Target target) {
         var missing = Explainer.NO_STORY
                 + "with --processes the judge records only the clients' operations, not the messages between nodes";
-        if (program != null) return missing;
+        if (processes.program().isPresent()) return missing;
         var simulated = new StringBuilder(command(target));
         for (var word : given) simulated.append(' ').append(Shell.quoted(word));
         return missing + ". To get one, use the simulator: " + simulated;
@@ -407,15 +407,14 @@ final class CheckCommand implements Callable<Integer> {
     private String replay(Target target, String schedule) {
         var command = new StringBuilder(command(target));
         if (strict) command.append(" --strict");
-        if (processes) command.append(" --processes");
-        if (program != null) command.append(" --bin ").append(Shell.quoted(program.toString()));
+        command.append(processes.forReplay());
         for (var word : given) command.append(' ').append(Shell.quoted(word));
         if (schedule != null) command.append(" --schedule ").append(Shell.quoted(schedule));
         return command.append(" --seed ").toString();
     }
 
     private String command(Target target) {
-        if (isProgramOnly()) return Repository.launcher() + " check";
+        if (processes.program().isPresent() && target.stage().isEmpty()) return Repository.launcher() + " check";
         return Repository.launcher() + " check " + target.words();
     }
 }

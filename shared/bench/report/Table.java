@@ -46,6 +46,9 @@ public final class Table {
 
     /** Shows on a terminal how far a stage is; elsewhere nothing. */
     public static final class Progress implements AutoCloseable {
+        /** For when other output would garble the bar. */
+        public static final Progress HIDDEN = new Progress(null);
+
         private final ProgressBar bar;
 
         private Progress(ProgressBar bar) {

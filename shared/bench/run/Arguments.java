@@ -265,7 +265,8 @@ public final class Arguments {
                 topology,
                 keyCount,
                 maxTxnLength,
-                maxWritesPerKey);
+                maxWritesPerKey,
+                List.of());
     }
 
     private Set<Fault> nemesisFaults() {

@@ -5,7 +5,6 @@ import bench.world.Randomness;
 import bench.world.faults.Cut;
 import java.util.List;
 import java.util.random.RandomGenerator;
-import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
 /**
@@ -41,9 +40,7 @@ public final class DefaultSeeds {
 
     /** Makes the same draws as the {@link Saboteur}: a partition, its duration, and the pause until the next one. */
     private static boolean separatesNodes(Options options, long seed) {
-        var nodes = IntStream.range(0, options.nodeCount())
-                .mapToObj(number -> "n" + number)
-                .toList();
+        var nodes = options.nodeIds();
         RandomGenerator random = new Randomness(seed).stream(Saboteur.NEMESIS_STREAM);
         long startNanos = 0;
         while (startNanos < options.timeLimit().toNanos()) {

@@ -83,7 +83,7 @@ public final class Compilation {
                     throw new SourceProblem(source.file() + " needs " + dependency
                             + ", but a simulated node can use only the JDK, shared/node, shared/kv and"
                             + " Jackson. Remove the //DEPS line, or export a program with JBang and judge it"
-                            + " with: check --processes --bin PROGRAM");
+                            + " with: check --bin PROGRAM");
     }
 
     /**

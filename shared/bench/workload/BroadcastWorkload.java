@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
-import java.util.stream.IntStream;
 import node.Request;
 
 /** What one node is told, all are to know in the end. */
@@ -21,9 +20,7 @@ final class BroadcastWorkload implements Workload<SetAction> {
 
     @Override
     public Client<SetAction> client(Options options) {
-        var nodes =
-                IntStream.range(0, options.nodeCount()).mapToObj(i -> "n" + i).toList();
-        return new BroadcastClient(Neighbours.in(options.topology(), nodes));
+        return new BroadcastClient(Neighbours.in(options.topology(), options.nodeIds()));
     }
 
     @Override

@@ -4,6 +4,7 @@ import bench.world.faults.Fault;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.IntStream;
 
 /**
  * What a run is to be, in Maelstrom's words.
@@ -25,6 +26,7 @@ import java.util.Set;
  * @param keyCount keys in use at once; null for the workload's own number
  * @param maxTxnLength the most micro-operations of a transaction
  * @param maxWritesPerKey after so many writes a key is retired for a new one
+ * @param nodeNames the names that the user gave to the nodes; empty for n0, n1 and so on
  */
 public record Options(
         String workload,
@@ -43,7 +45,8 @@ public record Options(
         Topology topology,
         Integer keyCount,
         int maxTxnLength,
-        int maxWritesPerKey) {
+        int maxWritesPerKey,
+        List<String> nodeNames) {
     public enum LatencyDist {
         CONSTANT,
         UNIFORM,
@@ -57,6 +60,37 @@ public record Options(
         TREE2,
         TREE3,
         TREE4
+    }
+
+    /** Returns the nodes' ids. A run that was scaled beyond its names uses the default ones. */
+    public List<String> nodeIds() {
+        if (nodeNames.size() >= nodeCount) {
+            return nodeNames.subList(0, nodeCount);
+        }
+        return IntStream.range(0, nodeCount).mapToObj(number -> "n" + number).toList();
+    }
+
+    /** Returns the same run with these names for its nodes. */
+    public Options withNodeNames(List<String> names) {
+        return new Options(
+                workload,
+                nodeCount,
+                concurrency,
+                rate,
+                timeLimit,
+                latencyMillis,
+                latencyDist,
+                partition,
+                nemesisInterval,
+                faults,
+                nemesisFaults,
+                availability,
+                consistencyModels,
+                topology,
+                keyCount,
+                maxTxnLength,
+                maxWritesPerKey,
+                List.copyOf(names));
     }
 
     /** The same run on another scale. */
@@ -100,6 +134,7 @@ public record Options(
                 topology,
                 keyCount,
                 maxTxnLength,
-                maxWritesPerKey);
+                maxWritesPerKey,
+                nodeNames);
     }
 }

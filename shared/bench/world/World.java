@@ -21,7 +21,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.random.RandomGenerator;
-import java.util.stream.IntStream;
 import node.Loop;
 import node.Node;
 
@@ -79,8 +78,7 @@ public final class World {
         this.beganNanos = loop.nanoTime();
         this.mostAtOnce = mostAtOnce(options);
         this.network = new Network(loop, latency, this::blame, trace);
-        this.nodeIds =
-                IntStream.range(0, options.nodeCount()).mapToObj(i -> "n" + i).toList();
+        this.nodeIds = options.nodeIds();
         for (var id : SERVICES) offer(id);
     }
 

@@ -1,0 +1,33 @@
+package bench.check;
+
+import bench.run.Trial;
+import bench.workload.Options;
+import java.util.List;
+
+/**
+ * Estimates how many runs of processes a machine can make at the same time. Such a run mostly waits, so one core can
+ * serve several. The estimate is cautious, because a busy machine makes a correct node look slow.
+ */
+public final class SideBySide {
+    /** Each run holds its trace in memory. */
+    private static final int MAX_RUNS = 4;
+
+    private static final double NODES_PER_CORE = 10;
+    private static final double OPERATIONS_PER_SECOND_PER_CORE = 1_000;
+
+    private SideBySide() {}
+
+    /** Returns a number from 1 to {@value #MAX_RUNS} that suits the heaviest of the trials. */
+    public static int runs(List<Trial> trials, int cores) {
+        double coresPerRun = trials.stream()
+                .map(Trial::options)
+                .mapToDouble(SideBySide::coresNeeded)
+                .max()
+                .orElseThrow();
+        return Math.clamp((long) (cores / coresPerRun), 1, MAX_RUNS);
+    }
+
+    private static double coresNeeded(Options options) {
+        return options.nodeCount() / NODES_PER_CORE + options.rate() / OPERATIONS_PER_SECOND_PER_CORE;
+    }
+}

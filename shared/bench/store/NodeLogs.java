@@ -1,0 +1,87 @@
+package bench.store;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import bench.trace.WireListener;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/** Writes each node's stderr to {@code NODE.log}. Lines are not buffered, so a log survives a killed judge. */
+public final class NodeLogs implements WireListener, AutoCloseable {
+    /** Keeps a node that logs in an endless loop from filling the disk. */
+    static final long MAX_BYTES = 100_000_000;
+
+    private final Map<String, Log> logs = new HashMap<>();
+    private final long maxBytes;
+    private final Consumer<IOException> onProblem;
+
+    /** @param onProblem called from any thread if a log cannot be written; the run goes on without that log */
+    public NodeLogs(Path folder, List<String> nodes, long maxBytes, Consumer<IOException> onProblem) {
+        this.maxBytes = maxBytes;
+        this.onProblem = onProblem;
+        try {
+            Files.createDirectories(folder);
+            for (String node : nodes) {
+                logs.put(node, new Log(Files.newOutputStream(folder.resolve(node + ".log"))));
+            }
+        } catch (IOException e) {
+            onProblem.accept(e);
+        }
+    }
+
+    @Override
+    public void logged(String node, String line) {
+        Log log = logs.get(node);
+        if (log != null) {
+            log.append(line);
+        }
+    }
+
+    @Override
+    public void close() {
+        logs.values().forEach(Log::close);
+    }
+
+    private final class Log {
+        private final OutputStream out;
+        private long size;
+        private boolean isClosed;
+
+        Log(OutputStream out) {
+            this.out = out;
+        }
+
+        synchronized void append(String line) {
+            if (isClosed) {
+                return;
+            }
+            byte[] bytes = (line + "\n").getBytes(UTF_8);
+            size += bytes.length;
+            try {
+                if (size <= maxBytes) {
+                    out.write(bytes);
+                    return;
+                }
+                out.write(("(The judge keeps only the first " + maxBytes + " bytes of a log.)\n").getBytes(UTF_8));
+            } catch (IOException e) {
+                onProblem.accept(e);
+            }
+            close();
+        }
+
+        synchronized void close() {
+            isClosed = true;
+            try {
+                out.close();
+            } catch (IOException e) {
+                onProblem.accept(e);
+            }
+        }
+    }
+}
