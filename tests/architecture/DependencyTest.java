@@ -104,6 +104,15 @@ class DependencyTest {
         EXPLAIN_GRAPH(
                 "bench.explain.graph", "bench.trace", "bench.world.faults", "bench.checker", "bench.history", "node"),
         EXPLAIN_FINDING("bench.explain.finding", "bench.trace"),
+        EXPLAIN_FLOW(
+                "bench.explain.flow",
+                "bench.explain.graph",
+                "bench.explain.finding",
+                "bench.trace",
+                "bench.world.faults",
+                "bench.checker..",
+                "bench.history",
+                "node"),
         EXPLAIN_EXPERIMENT(
                 "bench.explain.experiment",
                 "bench.explain.graph",

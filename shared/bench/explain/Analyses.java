@@ -1,6 +1,7 @@
 package bench.explain;
 
 import bench.explain.finding.Finding;
+import bench.explain.flow.DataFlow;
 import bench.explain.graph.FailedRun;
 import bench.explain.graph.TracedOperation;
 import bench.trace.Place;
@@ -11,7 +12,7 @@ import java.util.function.Function;
 /** Chooses the analysis for an anomaly. */
 final class Analyses {
     /** Each returns nothing for an anomaly that is not of its kind. */
-    private static final List<Function<FailedRun, Optional<Finding>>> ALL = List.of();
+    private static final List<Function<FailedRun, Optional<Finding>>> ALL = List.of(DataFlow::analyse);
 
     private static final String NO_FINDING =
             "The judge could not trace this failure to a cause. The timeline shows the operations that prove it.";

@@ -4,6 +4,50 @@ import java.util.Locale;
 
 /** The general patterns of mistakes, each with its advice. */
 public enum Cause {
+    NOT_SENT(
+            Premise.NONE,
+            "Nodes share no memory. Every update must reach every node that serves reads, in a message or through a"
+                    + " store. Check who is meant to send this one, and to whom."),
+    NOT_STORED(
+            Premise.NONE,
+            "The value arrived, so the mistake is in the code that handles it. Check the condition that decides whether"
+                    + " an update is new."),
+    OVERWRITTEN(
+            Premise.NONE,
+            "Merge an update into the existing state instead of replacing that state, and remove only what is no longer"
+                    + " needed."),
+    LEFT_OUT(
+            Premise.NONE,
+            "The value was stored, so the mistake is between the state and the reply. Check which field, key and range"
+                    + " the reply is built from."),
+    LOST_IN_RESTART(
+            Premise.FAULT,
+            "A node's fields do not survive a crash. Save what must last in a store or on a peer before replying, and"
+                    + " load it after a restart."),
+    APPLIED_TWICE(
+            Premise.NONE,
+            "Retries and the network can both repeat an update. Make it idempotent: send totals instead of increments,"
+                    + " or give each update an id and ignore repeats."),
+    STALE_READ(
+            Premise.STALE_STORE,
+            "seq-kv and lww-kv may return an old value. With seq-kv, write a new value first, which brings this node's"
+                    + " view up to date. Otherwise use lin-kv."),
+    STALE_COPY(
+            Premise.NONE,
+            "A replica lags behind the node that accepted a write. If a read must see that write, replicate it before"
+                    + " replying, or send both through one node or store."),
+    INTERLEAVED(
+            Premise.RACE,
+            "Other requests run while a handler waits, so what it read earlier may be out of date. Read and write"
+                    + " without waiting in between, or write with cas and start over if that fails."),
+    WRONG_OUTCOME(
+            Premise.NONE,
+            "A reply must match what happened. Acknowledge only a write that is known to have succeeded, and send a"
+                    + " definite error only if nothing took effect. After a timeout, neither is known."),
+    UNCOORDINATED(
+            Premise.NONE,
+            "Nodes that decide separately need a rule that keeps them consistent: disjoint ranges, one owner per key, or"
+                    + " versions that every node orders in the same way."),
     NOT_RESENT(
             Premise.FAULT,
             "A fault can outlast any deadline. Resend until the receiver acknowledges, or let the nodes compare their"

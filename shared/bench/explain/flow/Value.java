@@ -1,0 +1,39 @@
+package bench.explain.flow;
+
+import bench.explain.graph.Endpoints;
+import bench.explain.graph.Phrases;
+import bench.explain.graph.TracedMessage;
+import node.Json;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** What a client wrote, and how to recognise it in messages and cells. {@code toString} names it in a sentence. */
+interface Value {
+    /** Returns how many times a message contains the value. */
+    int countIn(TracedMessage message);
+
+    /** Returns how many times a cell with this content contains the value. */
+    int countIn(Cell cell, JsonNode content);
+
+    /** Returns the data in a message: no message ids, and of a cas to a store only the new value. */
+    static JsonNode payload(TracedMessage message) {
+        if (Endpoints.isService(message.dest())) {
+            return labelled(Memory.keyOf(message), Memory.valueOf(message));
+        }
+        if (Endpoints.isService(message.src()) && message.request().isPresent()) {
+            return labelled(
+                    Memory.keyOf(message.request().get()), message.body().path("value"));
+        }
+        ObjectNode payload = Json.MAPPER.createObjectNode();
+        if (!message.isError()) {
+            Phrases.payload(message.body()).forEach(field -> payload.set(field.getKey(), field.getValue()));
+        }
+        return payload;
+    }
+
+    /** Returns a cell's content under the cell's name, because the name may contain a key or the value itself. */
+    static JsonNode labelled(Cell cell, JsonNode content) {
+        ObjectNode labelled = Json.MAPPER.createObjectNode();
+        return content.isMissingNode() ? labelled : labelled.set(cell.name(), content);
+    }
+}
