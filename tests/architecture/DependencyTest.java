@@ -127,6 +127,17 @@ class DependencyTest {
                 "bench.checker",
                 "bench.history",
                 "node"),
+        EXPLAIN_MUTATION("bench.explain.lines.mutation", "bench.source", "bench.trace", "node", "kv"),
+        EXPLAIN_LINES(
+                "bench.explain.lines",
+                "bench.explain.lines.mutation",
+                "bench.explain.graph",
+                "bench.run",
+                "bench.source",
+                "bench.trace",
+                "bench.workload",
+                "bench.checker",
+                "node"),
         EXPLAIN(
                 "bench.explain",
                 "bench.explain..",

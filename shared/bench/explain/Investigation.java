@@ -2,12 +2,14 @@ package bench.explain;
 
 import bench.checker.Anomaly;
 import bench.explain.Diagnosis.Heading;
+import bench.explain.experiment.Experiment;
 import bench.explain.experiment.Experiments;
 import bench.explain.experiment.Replays;
 import bench.explain.finding.Cause;
 import bench.explain.finding.Premise;
 import bench.explain.graph.EventGraph;
 import bench.explain.graph.FailedRun;
+import bench.explain.lines.SuspectLines;
 import bench.run.Failure;
 import bench.run.Outcome;
 import bench.run.Script;
@@ -102,8 +104,11 @@ public final class Investigation {
         var finding = Analyses.of(run);
         var premise = finding.cause().map(Cause::premise).orElse(Premise.NONE);
         var experiments = Experiments.on(shrunk.failure(), run, premise, replays);
-        var quotes = Quotes.of(finding.lines(), replays.source());
-        var diagnosis = new Diagnosis(run, finding, experiments, Optional.empty(), quotes);
+        boolean hasCause = finding.cause().isPresent() && experiments.stream().allMatch(Experiment::confirms);
+        var clues = new SuspectLines.Clues(original, shrunk.failure(), run, finding.lines(), hasCause);
+        var suspects = SuspectLines.find(replays.source(), clues, replays::isStopped);
+        var quotes = Quotes.of(suspects.lines(), replays.source());
+        var diagnosis = new Diagnosis(run, finding, experiments, suspects.repair(), quotes);
 
         var summary = ShrunkRuns.summary(shrunk.failure(), graph, shrunk.runs(), shrunk.isPartial());
         var heading = new Heading(subject, original.seed(), replay, summary, null);

@@ -181,16 +181,21 @@ public final class Guard {
      * @param probed whether the code is also to tell of its steps: see {@link Probe}
      */
     static byte[] guard(byte[] classFile, Map<String, byte[]> classes, boolean probed) {
+        var file = classFileContext(classes);
+        var parsed = file.parse(classFile);
+        var guards = new Guards(parsed, classes);
+        return file.transformClass(parsed, probed ? Probe.in(parsed).andThen(guards) : guards);
+    }
+
+    /** Returns a context that can compute stack maps for code that uses {@code classes}. */
+    static ClassFile classFileContext(Map<String, byte[]> classes) {
         var resolver = ClassHierarchyResolver.ofResourceParsing((ClassDesc name) -> {
                     var bytes = classes.get(binaryName(name));
                     return bytes == null ? null : new ByteArrayInputStream(bytes);
                 })
                 .orElse(ClassHierarchyResolver.ofResourceParsing(Guard.class.getClassLoader()))
                 .orElse(ClassHierarchyResolver.defaultResolver());
-        var file = ClassFile.of(ClassHierarchyResolverOption.of(resolver));
-        var parsed = file.parse(classFile);
-        var guards = new Guards(parsed, classes);
-        return file.transformClass(parsed, probed ? Probe.in(parsed).andThen(guards) : guards);
+        return ClassFile.of(ClassHierarchyResolverOption.of(resolver));
     }
 
     static String binaryName(ClassDesc name) {

@@ -1,0 +1,156 @@
+package explain;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import bench.explain.graph.EventGraph;
+import bench.explain.graph.FailedRun;
+import bench.explain.lines.SuspectLines;
+import bench.explain.lines.SuspectLines.Clues;
+import bench.run.Arguments;
+import bench.run.Failure;
+import bench.run.Limits;
+import bench.run.Outcome;
+import bench.run.Simulation;
+import bench.run.Trial;
+import bench.shrink.Shrinker;
+import bench.source.NodeSource;
+import bench.source.Nodes;
+import bench.source.SourceProblem;
+import bench.trace.Place;
+import bench.trace.Trace;
+import bench.workload.Workloads;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
+import node.Node;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Each test puts one slip into a solution, and checks what the judge says about that line. */
+class SuspectLinesTest {
+    private static final long SEED = 1;
+
+    /** A solution with one fragment replaced, on the line {@code place}. */
+    private record Slip(NodeSource source, Place place, Trial trial) {
+        static Slip in(String stage, String right, String wrong) throws SourceProblem {
+            NodeSource solution = NodeSource.read(Path.of("challenges", stage + ".java"));
+            int start = solution.text().indexOf(right);
+            assertTrue(start >= 0, () -> stage + ".java no longer contains " + right);
+            String before = solution.text().substring(0, start);
+            String text = before + wrong + solution.text().substring(start + right.length());
+            Place place = new Place(stage + ".java", before.split("\n", -1).length);
+            Trial trial = new Trial(Arguments.parse(arguments(stage), List.of()), Limits.NONE).strict();
+            return new Slip(new NodeSource(solution.file(), text), place, trial);
+        }
+
+        private static String arguments(String stage) {
+            return switch (stage.charAt(0)) {
+                case '2' -> "-w unique-ids --node-count 3 --time-limit 1 --rate 50";
+                case '3' -> "-w broadcast --node-count 3 --time-limit 2 --rate 20";
+                case '4' -> "-w g-counter --node-count 3 --time-limit 2 --rate 20";
+                case '5' -> "-w kafka --node-count " + (stage.equals("5a") ? 1 : 2) + " --time-limit 1 --rate 200";
+                default -> "-w txn-rw-register --node-count 1 --time-limit 1 --rate 100";
+            };
+        }
+
+        Clues clues() throws SourceProblem {
+            Nodes nodes = source.load();
+            Failure original = new Failure(trial, run(nodes, trial, SEED, null));
+            String anomaly = original.outcome().gravest().type();
+            Failure shrunk =
+                    new Shrinker((small, seed, trace) -> run(nodes, small, seed, trace), anomaly, original).shrink();
+            Trace trace = new Trace();
+            Outcome traced = run(source.loadProbed(), shrunk.trial(), shrunk.seed(), trace);
+            FailedRun run = new FailedRun(traced.gravest(), EventGraph.of(traced.history(), trace), Optional.empty());
+            return new Clues(original, shrunk, run, List.of(), false);
+        }
+
+        SuspectLines suspects() throws SourceProblem {
+            return SuspectLines.find(source, clues(), () -> false);
+        }
+    }
+
+    private static Outcome run(Supplier<Node> nodes, Trial trial, long seed, Trace trace) {
+        return Simulation.run(nodes, Workloads.named(trial.options().workload()), trial, seed, trace);
+    }
+
+    private static void assertRepaired(Slip slip, String change) throws SourceProblem {
+        SuspectLines suspects = slip.suspects();
+        String sentence = suspects.repair().orElse("no repair");
+        assertTrue(sentence.startsWith("With " + change + " on line " + slip.place().line() + ", "), sentence);
+        assertEquals(slip.place(), suspects.lines().getFirst());
+    }
+
+    @Test
+    void namesTheChangeThatRepairsASlip() throws SourceProblem {
+        Slip slip = Slip.in("2", "counter++", "counter = 1");
+        SuspectLines suspects = slip.suspects();
+        String sentence = "With += in place of = on line %d, the failing run and 4 shorter ones pass.";
+        assertEquals(Optional.of(sentence.formatted(slip.place().line())), suspects.repair());
+        assertEquals(slip.place(), suspects.lines().getFirst());
+    }
+
+    @Tag("long")
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock = """
+            3d | !neighbour.equals(source)       | neighbour.equals(source)         | the condition negated
+            3e | id().equals(hub())              | id() == hub()                    | equals() in place of ==
+            4  | Math::max                       | Math::min                        | ::max in place of ::min
+            4  | sum() + delta                   | sum() + 1                        | delta in place of 1
+            5a | Math.clamp(offset, 0            | Math.clamp(offset + 1, 0         | 0 in place of 1
+            5c | clock * nodes().size()          | clock * peers().size()           | nodes() in place of peers()
+            5c | List.copyOf(peer.unsentAppends) | peer.unsentAppends   | a copy of the List passed to new Sync()
+            6a | put(op.key(), op.value())       | put(op.value(), op.key())        | the arguments of put() swapped
+            """)
+    void repairsOrdinarySlips(String stage, String right, String wrong, String change) throws SourceProblem {
+        assertRepaired(Slip.in(stage, right, wrong), change);
+    }
+
+    /** Mutants of this loop never end, and double the list or the string in each round. */
+    @Test
+    void endsMutantsThatLoopOrGrow() throws SourceProblem {
+        String loop = "var list = new java.util.ArrayList<>(nodes()); String text = id();"
+                + " for (int i = 0; i < 2; i++) { list.addAll(list); text = text + text; }";
+        assertRepaired(Slip.in("2", "counter++;", loop + " counter = 1;"), "+= in place of =");
+    }
+
+    @Test
+    void citesTheLinesThatRanWhenNoSmallChangeHelps() throws SourceProblem {
+        Slip slip = Slip.in("6a", "buffer.getOrDefault(op.key(), read(op.key()))", "read(op.key())");
+        SuspectLines suspects = slip.suspects();
+        assertEquals(Optional.empty(), suspects.repair());
+        assertTrue(suspects.lines().contains(slip.place()), suspects::toString);
+    }
+
+    @Tag("long")
+    @Test
+    void givesTheSameResultEachTime() throws SourceProblem {
+        Slip slip = Slip.in("5c", "Math.min(stableTime", "Math.max(stableTime");
+        assertEquals(slip.suspects(), slip.suspects());
+    }
+
+    @Test
+    void claimsNoRepairOnceStopped() throws SourceProblem {
+        Slip slip = Slip.in("2", "counter++", "counter = 1");
+        AtomicInteger checks = new AtomicInteger();
+        SuspectLines suspects = SuspectLines.find(slip.source(), slip.clues(), () -> checks.incrementAndGet() > 50);
+        assertEquals(Optional.empty(), suspects.repair());
+        assertTrue(suspects.lines().contains(slip.place()));
+    }
+
+    @Test
+    void doesNotMutateANodeThatUsesFiles() throws SourceProblem {
+        Slip slip = Slip.in("2", "counter++", "counter = 1; new java.io.File(id()).getName()");
+        SuspectLines suspects = slip.suspects();
+        assertEquals(Optional.empty(), suspects.repair());
+        assertFalse(suspects.lines().isEmpty());
+    }
+}
