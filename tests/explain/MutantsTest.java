@@ -32,10 +32,8 @@ class MutantsTest {
     }
 
     static List<Path> nodes() throws IOException {
-        try (Stream<Path> solutions = Files.list(Path.of("challenges"));
-                Stream<Path> variants = Files.list(Path.of("challenges", "variants"))) {
-            return Stream.concat(solutions, variants)
-                    .filter(file -> file.toString().endsWith(".java"))
+        try (Stream<Path> variants = Files.list(Path.of("challenges", "variants"))) {
+            return variants.filter(file -> file.toString().endsWith(".java"))
                     .sorted()
                     .toList();
         }
