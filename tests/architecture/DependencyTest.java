@@ -235,6 +235,8 @@ class DependencyTest {
         WORKSHOP_JUDGE(
                 "bench.workshop.judge",
                 "bench.workshop.exercise",
+                "bench.store",
+                "bench.trace",
                 "bench.check",
                 "bench.report",
                 "bench.score",
@@ -253,6 +255,7 @@ class DependencyTest {
                 "bench.workshop",
                 "bench.workshop.exercise",
                 "bench.workshop.judge",
+                "class bench.check.Program",
                 "bench.report",
                 "bench.score",
                 "bench.run",

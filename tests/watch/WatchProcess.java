@@ -45,8 +45,13 @@ final class WatchProcess implements AutoCloseable {
     }
 
     static WatchProcess onPipes(String... arguments) throws IOException {
+        return onPipesIn(Path.of("").toAbsolutePath(), arguments);
+    }
+
+    static WatchProcess onPipesIn(Path workingDirectory, String... arguments) throws IOException {
         var output = new StringBuffer();
-        return new WatchProcess(new ProcessBuilder(command(arguments)), output::append, output::toString);
+        var builder = new ProcessBuilder(command(arguments)).directory(workingDirectory.toFile());
+        return new WatchProcess(builder, output::append, output::toString);
     }
 
     static String shellCommand(String... arguments) {

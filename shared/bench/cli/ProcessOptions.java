@@ -2,6 +2,7 @@ package bench.cli;
 
 import bench.check.NodeCheck;
 import bench.check.ProcessRunner;
+import bench.check.Program;
 import bench.check.SideBySide;
 import bench.check.Target;
 import bench.run.Arguments;
@@ -208,7 +209,7 @@ final class ProcessOptions {
     String forReplay() {
         var text = new StringBuilder();
         if (program().isPresent()) {
-            text.append(' ').append(ProgramOptions.quoted(program().get(), programOptions.arguments()));
+            text.append(' ').append(new Program(program().get(), programOptions.arguments()).asOptions());
         } else if (processes) {
             text.append(" --processes");
         }

@@ -1,6 +1,5 @@
 package bench.cli;
 
-import bench.support.Shell;
 import bench.support.UserError;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -66,13 +65,6 @@ final class ProgramOptions {
             }
         }
         return List.of();
-    }
-
-    /** Returns these options as a shell needs them. More options may follow. */
-    static String quoted(Path program, List<String> arguments) {
-        var text = new StringBuilder("--bin ").append(Shell.quoted(program.toString()));
-        arguments.forEach(argument -> text.append(" --bin-arg ").append(Shell.quoted(argument)));
-        return text.toString();
     }
 
     /** Takes the next word even if it looks like one of our options. */

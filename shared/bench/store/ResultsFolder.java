@@ -13,9 +13,11 @@ import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
 
 /**
  * The files that one check of processes leaves in a {@link Store}. Each run writes its node logs and its history to a
@@ -87,6 +89,17 @@ public final class ResultsFolder {
     /** Makes this folder the store's latest, and returns the shortest way to name it. */
     public Path markAsLatest() {
         return store.markAsLatest(folder);
+    }
+
+    /** Deletes this folder, as far as possible. Links in it are not followed. */
+    public void delete() {
+        try (Stream<Path> paths = Files.walk(folder)) {
+            for (Path path : paths.sorted(Comparator.reverseOrder()).toList()) {
+                Files.delete(path);
+            }
+        } catch (IOException e) {
+            recordProblem(e);
+        }
     }
 
     public Path path() {

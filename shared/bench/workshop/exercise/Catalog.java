@@ -87,6 +87,11 @@ public final class Catalog {
         return exercises;
     }
 
+    /** Returns the exercises that can be solved in any language. The others ask for a bug in a Java file. */
+    public Catalog withoutFindTheBug() {
+        return new Catalog(exercises.stream().filter(exercise -> !exercise.isFindTheBug()).toList(), anomalyHints);
+    }
+
     public List<String> ids() {
         return exercises.stream().map(Exercise::id).toList();
     }

@@ -49,8 +49,12 @@ record RunPlan(List<String> options, Trial trial) {
         if (operations() < OPERATIONS_WORTH_SHORTENING) {
             return Optional.empty();
         }
+        return Optional.of(cutTo(Math.max(1, trial.options().timeLimit().toSeconds() / SHORT_RUN_DIVISOR)));
+    }
+
+    /** Returns this run with a shorter time limit, and without limits on its cost. */
+    RunPlan cutTo(long seconds) {
         Options run = trial.options();
-        long seconds = Math.max(1, run.timeLimit().toSeconds() / SHORT_RUN_DIVISOR);
         Options shortRun = run.scaledTo(run.nodeCount(), run.concurrency(), run.rate(), Duration.ofSeconds(seconds));
         var shortOptions = new ArrayList<>(options);
         int given = shortOptions.indexOf(TIME_LIMIT);
@@ -58,7 +62,7 @@ record RunPlan(List<String> options, Trial trial) {
             shortOptions.subList(given, given + 2).clear();
         }
         shortOptions.addAll(List.of(TIME_LIMIT, Long.toString(seconds)));
-        return Optional.of(new RunPlan(shortOptions, new Trial(shortRun, Limits.NONE).strict()));
+        return new RunPlan(shortOptions, new Trial(shortRun, Limits.NONE).strict());
     }
 
     /** Returns, for example, "5 nodes, 10 operations/s for 20 s, with partitions". */

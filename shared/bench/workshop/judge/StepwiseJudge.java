@@ -10,10 +10,8 @@ import bench.report.Excerpt;
 import bench.run.Failure;
 import bench.run.Outcome;
 import bench.run.Simulation;
-import bench.run.Stage;
 import bench.run.Verdict;
 import bench.score.Cost;
-import bench.source.Compilation;
 import bench.source.NodeSource;
 import bench.source.SourceProblem;
 import bench.story.Investigation;
@@ -46,7 +44,7 @@ public final class StepwiseJudge {
 
     private static final String NO_EXPLANATION = "No explanation: ";
 
-    private final Submission submission;
+    private final Candidate candidate;
     private final Consumer<JudgeEvent.Progressed> progress;
     private final Target target;
     private final Map<RunPlan, List<Outcome>> outcomes = new LinkedHashMap<>();
@@ -58,11 +56,13 @@ public final class StepwiseJudge {
 
     /** @param progress called from any thread */
     public StepwiseJudge(Submission submission, Consumer<JudgeEvent.Progressed> progress) {
-        this.submission = submission;
+        this(new JavaCandidate(submission), progress);
+    }
+
+    StepwiseJudge(Candidate candidate, Consumer<JudgeEvent.Progressed> progress) {
+        this.candidate = candidate;
         this.progress = progress;
-        Path file = Path.of(submission.file());
-        Stage stage = Stage.find(submission.stage()).orElseThrow();
-        this.target = new Target(String.valueOf(file.getFileName()), file, Optional.of(stage));
+        this.target = candidate.target();
     }
 
     /** Judges {@code file} as a solution of {@code exercise}. */
@@ -76,14 +76,15 @@ public final class StepwiseJudge {
 
     /** Call this once. */
     public Judgement judge() {
-        List<RunPlan> plans = RunPlan.of(target, submission.options());
+        List<RunPlan> plans = candidate.plans();
+        progress.accept(new JudgeEvent.Progressed(Step.COMPILE, 0, 1));
         try {
-            compile();
+            check = candidate.build();
         } catch (SourceProblem e) {
             return new Judgement.NotRunnable(e.getMessage());
         }
         List<RunPlan> shortPlans =
-                plans.stream().flatMap(plan -> plan.shortened().stream()).toList();
+                plans.stream().flatMap(plan -> candidate.shortened(plan).stream()).toList();
         failedRun = runStep(Step.SHORT_RUN, shortPlans)
                 .or(() -> runStep(Step.OFFICIAL_RUN, plans))
                 .or(() -> runStep(Step.MORE_SEEDS, plans));
@@ -92,29 +93,25 @@ public final class StepwiseJudge {
 
     /** Whether the node may have left a thread running or the heap full. */
     boolean mayHaveDamagedJvm() {
-        return mayHaveDamagedJvm;
+        return mayHaveDamagedJvm || candidate.mayHaveDamagedJvm();
     }
 
-    private void compile() throws SourceProblem {
-        progress.accept(new JudgeEvent.Progressed(Step.COMPILE, 0, 1));
-        NodeSource source = submission.source();
-        Compilation.of(source);
-        mayHaveDamagedJvm = true; // Loading runs the node's constructor, which may never return.
-        check = NodeCheck.simulated(target, source, List.of());
-        mayHaveDamagedJvm = !check.simulated().orElseThrow().nodes().hazards().isEmpty();
+    /** The run that {@link #judge} found to fail, if there is one. */
+    Optional<Failure> failure() {
+        return failedRun.map(run -> new Failure(run.plan().trial(), run.outcome()));
     }
 
     private Optional<FailedRun> runStep(Step step, List<RunPlan> plans) {
-        if (plans.isEmpty()) {
+        int runs = plans.stream().mapToInt(plan -> candidate.seeds(step, plan).size()).sum();
+        if (runs == 0) {
             return Optional.empty();
         }
-        int runs = plans.stream().mapToInt(plan -> seeds(step, plan).size()).sum();
         var runsDone = new AtomicInteger();
         progress.accept(new JudgeEvent.Progressed(step, 0, runs));
         Runnable afterEachRun =
                 () -> progress.accept(new JudgeEvent.Progressed(step, runsDone.incrementAndGet(), runs));
         for (RunPlan plan : plans) {
-            for (Outcome outcome : run(plan, seeds(step, plan), afterEachRun)) {
+            for (Outcome outcome : run(plan, candidate.seeds(step, plan), afterEachRun)) {
                 mayHaveDamagedJvm |= outcome.hasNodeFailure();
                 List<Anomaly> anomalies = outcome.anomalies().stream()
                         .filter(anomaly -> step != Step.SHORT_RUN || !NEED_A_FULL_RUN.contains(anomaly.type()))
@@ -126,11 +123,6 @@ public final class StepwiseJudge {
             }
         }
         return Optional.empty();
-    }
-
-    private static List<Long> seeds(Step step, RunPlan plan) {
-        List<Long> seeds = plan.seeds();
-        return step == Step.MORE_SEEDS ? seeds.subList(1, seeds.size()) : seeds.subList(0, 1);
     }
 
     /** The very first run is the cheapest, so only that one runs twice to check that the node is deterministic. */
@@ -186,7 +178,7 @@ public final class StepwiseJudge {
         var words = new ArrayList<>(List.of("--strict"));
         words.addAll(run.plan().options());
         words.addAll(List.of("--seed", Long.toString(run.outcome().seed())));
-        return Repository.launcher() + " check " + target.words() + " "
+        return Repository.launcher() + " check " + candidate.words() + " "
                 + String.join(" ", words.stream().map(Shell::quoted).toList());
     }
 
@@ -201,6 +193,9 @@ public final class StepwiseJudge {
         Optional<String> obstacle = Storyteller.whyNone(outcome);
         if (obstacle.isPresent()) {
             return List.of(NO_EXPLANATION + obstacle.get() + ".");
+        }
+        if (check.simulated().isEmpty()) {
+            return List.of(NO_EXPLANATION + "the nodes ran as processes.");
         }
         NodeCheck.Simulated node = check.simulated().orElseThrow();
         try {

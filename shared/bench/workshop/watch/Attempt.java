@@ -10,12 +10,15 @@ import java.util.Optional;
 /** One saved version of an exercise, and what the judge has said about it so far. */
 final class Attempt {
     private final Exercise exercise;
-    private final String fingerprint;
+    private String fingerprint = "";
     private Optional<Judgement> judgement = Optional.empty();
     private List<Line> explanation = List.of();
 
-    Attempt(Exercise exercise, String fingerprint) {
+    Attempt(Exercise exercise) {
         this.exercise = exercise;
+    }
+
+    void setFingerprint(String fingerprint) {
         this.fingerprint = fingerprint;
     }
 

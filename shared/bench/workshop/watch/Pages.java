@@ -4,7 +4,6 @@ import bench.workshop.ChapterLink;
 import bench.workshop.ExerciseSource;
 import bench.workshop.Status;
 import bench.workshop.exercise.Exercise;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -12,13 +11,13 @@ import java.util.List;
 final class Pages {
     private Pages() {}
 
-    static List<Line> task(Exercise exercise, Path file) {
+    static List<Line> task(Exercise exercise, String instruction) {
         var lines = new ArrayList<Line>();
         lines.add(Line.heading("Your task"));
         lines.addAll(Line.allOf(exercise.task()));
         lines.add(Line.BLANK);
         lines.add(Line.aside("The chapter begins with the full specification: " + ChapterLink.of(exercise)));
-        lines.add(Line.aside("Edit " + file + ". Every save is judged."));
+        lines.add(Line.aside(instruction));
         return lines;
     }
 
@@ -47,7 +46,7 @@ final class Pages {
         if (log.isEmpty()) {
             return List.of(
                     Line.heading("The log is empty"),
-                    Line.plain("Call log(\"...\") in a handler, and the first lines of a run appear here."));
+                    Line.plain("Call log(\"...\") or write to stderr, and the first lines of a run appear here."));
         }
         var lines = new ArrayList<Line>();
         lines.add(Line.heading("The first lines that the nodes logged in the run"));

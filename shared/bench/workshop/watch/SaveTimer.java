@@ -27,7 +27,7 @@ public final class SaveTimer implements AutoCloseable {
     /** Starts a session, and waits for the verdict on the exercise that it opens. */
     public SaveTimer(Workspace workspace) throws InterruptedException {
         this.workspace = workspace;
-        var session = new WatchSession(workspace, judge, new VerdictsOnly());
+        var session = new WatchSession(workspace, new JavaSolutions(workspace, judge), new VerdictsOnly());
         Thread.ofPlatform().daemon().name("watch").start(() -> {
             try {
                 session.run();

@@ -1,17 +1,12 @@
 package bench.workshop.watch;
 
-import bench.source.NodeSource;
 import bench.support.UserError;
 import bench.workshop.CarryForward;
-import bench.workshop.Fingerprint;
 import bench.workshop.Status;
 import bench.workshop.Workspace;
 import bench.workshop.exercise.Exercise;
 import bench.workshop.judge.JudgeEvent;
 import bench.workshop.judge.Judgement;
-import bench.workshop.judge.Submission;
-import bench.workshop.judge.WarmJudge;
-import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Reader;
 import java.util.ArrayList;
@@ -27,32 +22,31 @@ import java.util.concurrent.TimeUnit;
  */
 public final class WatchSession {
     private final Workspace workspace;
-    private final WarmJudge judge;
+    private final Solutions solutions;
     private final Screen screen;
     private final BlockingQueue<Runnable> tasks = new LinkedBlockingQueue<>();
 
     private Exercise exercise;
-    private SaveWatcher watcher;
     private Attempt attempt;
     private Checklist checklist = Checklist.START;
     private boolean areHintsInView;
     private boolean isExplanationAwaited;
     private boolean hasQuit;
 
-    WatchSession(Workspace workspace, WarmJudge judge, Screen screen) {
+    WatchSession(Workspace workspace, Solutions solutions, Screen screen) {
         this.workspace = workspace;
-        this.judge = judge;
+        this.solutions = solutions;
         this.screen = screen;
     }
 
     /** Returns a session that takes over the terminal, or nothing if there is no terminal. */
-    public static Optional<WatchSession> onTerminal(Workspace workspace, WarmJudge judge) {
-        return TerminalScreen.open().map(screen -> new WatchSession(workspace, judge, screen));
+    public static Optional<WatchSession> onTerminal(Workspace workspace, Solutions solutions) {
+        return TerminalScreen.open().map(screen -> new WatchSession(workspace, solutions, screen));
     }
 
     /** Returns a session that prints plain lines, and reads a command per line. */
-    public static WatchSession plain(Workspace workspace, WarmJudge judge, Reader in, PrintWriter out) {
-        return new WatchSession(workspace, judge, new PlainScreen(in, out));
+    public static WatchSession plain(Workspace workspace, Solutions solutions, Reader in, PrintWriter out) {
+        return new WatchSession(workspace, solutions, new PlainScreen(in, out));
     }
 
     /** Returns when the learner quits. */
@@ -85,16 +79,18 @@ public final class WatchSession {
     }
 
     private void open(Exercise opened) {
+        solutions.watch(opened);
         exercise = opened;
-        watcher = new SaveWatcher(workspace.file(exercise));
         showHeader();
         var introduction = new ArrayList<Line>();
         if (workspace.status(exercise) != Status.PASSED) {
-            introduction.addAll(Pages.task(exercise, workspace.file(exercise)));
+            introduction.addAll(Pages.task(exercise, solutions.instruction(exercise)));
             introduction.add(Line.BLANK);
         }
         judgeFile(introduction);
-        new CarryForward(workspace).source(exercise).ifPresent(this::offerToCarryForward);
+        if (!workspace.isForProgram()) {
+            new CarryForward(workspace).source(exercise).ifPresent(this::offerToCarryForward);
+        }
     }
 
     private void offerToCarryForward(Exercise previous) {
@@ -118,12 +114,12 @@ public final class WatchSession {
                 .count();
         String title = "Exercise " + exercise.id() + ": " + exercise.title();
         screen.showHeader(
-                new Screen.Header(title, workspace.file(exercise).toString(), (int) passed, exercises.size()));
+                new Screen.Header(title, solutions.file(exercise).toString(), (int) passed, exercises.size()));
     }
 
     private void judgeIfSaved() {
-        if (watcher.poll()) {
-            judgeFile(List.of());
+        if (solutions.poll()) {
+            judgeFile(solutions.describeSave().stream().map(Line::aside).toList());
         }
     }
 
@@ -132,19 +128,9 @@ public final class WatchSession {
         isExplanationAwaited = false;
         showChecklist(Checklist.START);
         screen.beginResult(introduction);
-        try {
-            NodeSource source = workspace.read(exercise);
-            watcher.follow(source);
-            var submitted = new Attempt(exercise, Fingerprint.of(source));
-            attempt = submitted;
-            judge.submit(Submission.of(exercise, source), true, event -> tasks.add(() -> onEvent(submitted, event)));
-        } catch (IOException e) {
-            judge.cancel();
-            attempt = new Attempt(exercise, "");
-            boolean isMissing = workspace.status(exercise) == Status.MISSING;
-            String remedy = isMissing ? "\nTo get the starter back, run: " + workspace.launcher() + " start" : "";
-            onJudgement(new Judgement.NotRunnable(UserError.reason(e) + remedy));
-        }
+        var submitted = new Attempt(exercise);
+        attempt = submitted;
+        submitted.setFingerprint(solutions.submit(exercise, event -> tasks.add(() -> onEvent(submitted, event))));
     }
 
     private void onEvent(Attempt subject, JudgeEvent event) {
@@ -286,7 +272,7 @@ public final class WatchSession {
             isExplanationAwaited = false;
             switch (action) {
                 case RESULT -> screen.showResult();
-                case TASK -> screen.showPage(Pages.task(exercise, workspace.file(exercise)), 0);
+                case TASK -> screen.showPage(Pages.task(exercise, solutions.instruction(exercise)), 0);
                 case HINT -> showHints(wereHintsInView);
                 case EXPLAIN -> showExplanation();
                 case LOG -> showLog();

@@ -1,0 +1,66 @@
+package bench.workshop.judge;
+
+import bench.check.NodeCheck;
+import bench.check.Target;
+import bench.run.Stage;
+import bench.source.Compilation;
+import bench.source.NodeSource;
+import bench.source.SourceProblem;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/** A Java node, which is compiled in memory and runs in the simulator. */
+final class JavaCandidate implements Candidate {
+    private final Submission submission;
+    private final Target target;
+    private boolean mayHaveDamagedJvm;
+
+    JavaCandidate(Submission submission) {
+        this.submission = submission;
+        Path file = Path.of(submission.file());
+        Stage stage = Stage.find(submission.stage()).orElseThrow();
+        this.target = new Target(String.valueOf(file.getFileName()), file, Optional.of(stage));
+    }
+
+    @Override
+    public Target target() {
+        return target;
+    }
+
+    @Override
+    public List<RunPlan> plans() {
+        return RunPlan.of(target, submission.options());
+    }
+
+    @Override
+    public NodeCheck build() throws SourceProblem {
+        NodeSource source = submission.source();
+        Compilation.of(source);
+        mayHaveDamagedJvm = true; // Loading runs the node's constructor, which may never return.
+        NodeCheck check = NodeCheck.simulated(target, source, List.of());
+        mayHaveDamagedJvm = !check.simulated().orElseThrow().nodes().hazards().isEmpty();
+        return check;
+    }
+
+    @Override
+    public Optional<RunPlan> shortened(RunPlan plan) {
+        return plan.shortened();
+    }
+
+    @Override
+    public List<Long> seeds(Step step, RunPlan plan) {
+        List<Long> seeds = plan.seeds();
+        return step == Step.MORE_SEEDS ? seeds.subList(1, seeds.size()) : seeds.subList(0, 1);
+    }
+
+    @Override
+    public String words() {
+        return target.words();
+    }
+
+    @Override
+    public boolean mayHaveDamagedJvm() {
+        return mayHaveDamagedJvm;
+    }
+}

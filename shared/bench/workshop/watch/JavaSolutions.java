@@ -1,0 +1,63 @@
+package bench.workshop.watch;
+
+import bench.source.NodeSource;
+import bench.support.UserError;
+import bench.workshop.Fingerprint;
+import bench.workshop.Status;
+import bench.workshop.Workspace;
+import bench.workshop.exercise.Exercise;
+import bench.workshop.judge.JudgeEvent;
+import bench.workshop.judge.Judgement;
+import bench.workshop.judge.Submission;
+import bench.workshop.judge.WarmJudge;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.function.Consumer;
+
+/** The Java files of a workspace, one per exercise. */
+public final class JavaSolutions implements Solutions {
+    private final Workspace workspace;
+    private final WarmJudge judge;
+    private SaveWatcher watcher;
+
+    public JavaSolutions(Workspace workspace, WarmJudge judge) {
+        this.workspace = workspace;
+        this.judge = judge;
+    }
+
+    @Override
+    public Path file(Exercise exercise) {
+        return workspace.file(exercise);
+    }
+
+    @Override
+    public String instruction(Exercise exercise) {
+        return "Edit " + file(exercise) + ". Every save is judged.";
+    }
+
+    @Override
+    public void watch(Exercise exercise) {
+        watcher = new SaveWatcher(file(exercise));
+    }
+
+    @Override
+    public boolean poll() {
+        return watcher.poll();
+    }
+
+    @Override
+    public String submit(Exercise exercise, Consumer<JudgeEvent> listener) {
+        try {
+            NodeSource source = workspace.read(exercise);
+            watcher.follow(source);
+            judge.submit(Submission.of(exercise, source), true, listener);
+            return Fingerprint.of(source);
+        } catch (IOException e) {
+            judge.cancel();
+            boolean isMissing = workspace.status(exercise) == Status.MISSING;
+            String remedy = isMissing ? "\nTo get the starter back, run: " + workspace.launcher() + " start" : "";
+            listener.accept(new JudgeEvent.Judged(new Judgement.NotRunnable(UserError.reason(e) + remedy)));
+            return "";
+        }
+    }
+}

@@ -1,0 +1,35 @@
+package bench.workshop.watch;
+
+import bench.workshop.exercise.Exercise;
+import bench.workshop.judge.JudgeEvent;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.Consumer;
+
+/** The learner's code, as a {@link WatchSession} sees it: Java files in a workspace, or a program in any language. */
+public interface Solutions {
+    /** Returns the file that is judged for an exercise. */
+    Path file(Exercise exercise);
+
+    /** Returns a sentence that tells the learner what to edit. */
+    String instruction(Exercise exercise);
+
+    /** Starts to watch the code of this exercise, and stops watching any other. */
+    void watch(Exercise exercise);
+
+    /** Call this once per {@link SaveWatcher#POLL_INTERVAL}. Returns whether a save has just finished. */
+    boolean poll();
+
+    /** Returns remarks on the save that {@link #poll} reported last. */
+    default List<String> describeSave() {
+        return List.of();
+    }
+
+    /**
+     * Cancels the previous submission, and judges the code as it is now.
+     *
+     * @param listener is called from any thread, and must not block
+     * @return the fingerprint to record with a pass
+     */
+    String submit(Exercise exercise, Consumer<JudgeEvent> listener);
+}
