@@ -7,6 +7,7 @@
 //DEPS org.jline:jline-terminal:4.6.0
 //DEPS org.jline:jline-terminal-ffm:4.6.0
 //DEPS org.apache.commons:commons-compress:1.28.0
+//DEPS org.webjars.npm:uplot:1.6.30
 //SOURCES ../node/*.java
 //SOURCES ../kv/*.java
 //SOURCES **/*.java

@@ -31,6 +31,7 @@ public final class BrokerCheck {
             "--no-story",
             "--json",
             "--history",
+            "--report",
             "--text");
 
     /** How often a key should give way to a new one. Each key is a topic, and a cluster holds only 64 partitions. */

@@ -42,6 +42,7 @@ public final class Explainer {
     private final NodeSource source;
     private final Nodes nodes;
     private final boolean all;
+    private Optional<bench.explain.Investigation.Found> explained = Optional.empty();
 
     /**
      * @param source the nodes' file
@@ -95,6 +96,11 @@ public final class Explainer {
         }
     }
 
+    /** Returns the last explanation, with the run that it is about. */
+    Optional<bench.explain.Investigation.Found> explained() {
+        return explained;
+    }
+
     /** What was found stands, since it did happen. Returns what is known besides. */
     private Anomaly tellUnrepeatable(Outcome outcome) {
         var anomaly = Simulation.notDeterministic("outcomes", nodes);
@@ -145,6 +151,7 @@ public final class Explainer {
             if (found.isEmpty()) table.print(List.of("", INTERRUPTED + replay, ""));
             found.map(Found::story).ifPresent(table::print);
             if (all) found.map(Found::transcript).ifPresent(table::print);
+            explained = found.map(run -> new bench.explain.Investigation.Found(run.story(), run.outcome(), run.trace()));
             return found.map(Found::story);
         }
     }

@@ -1,6 +1,7 @@
 package bench.check;
 
 import bench.checker.Anomaly;
+import bench.explain.Investigation.Found;
 import bench.report.StageResult;
 import bench.report.Table;
 import bench.run.Judge;
@@ -52,6 +53,7 @@ public final class NodeCheck {
     private final Optional<Simulated> simulated;
     private final int seedsAtOnce;
     private volatile boolean stopped;
+    private Optional<Explainer> lastExplainer = Optional.empty();
 
     private NodeCheck(Target target, List<Trial> trials, Runner runner, Optional<Simulated> simulated, int seedsAtOnce) {
         this.target = target;
@@ -138,7 +140,13 @@ public final class NodeCheck {
      * @param withTrace whether to print every event of the shrunk run too
      */
     public Optional<Explainer> explainer(Table table, boolean withTrace) {
-        return simulated.map(node -> new Explainer(table, node.source(), node.nodes(), withTrace));
+        lastExplainer = simulated.map(node -> new Explainer(table, node.source(), node.nodes(), withTrace));
+        return lastExplainer;
+    }
+
+    /** Returns the simulated run that this check's latest explainer has explained, if any. */
+    public Optional<Found> explained() {
+        return lastExplainer.flatMap(Explainer::explained);
     }
 
     /** Lets the runs in progress finish, and starts no more. May be called from any thread. */

@@ -11,24 +11,35 @@ import java.util.stream.Stream;
  * @param context further lines, for who has only the history: where the values came from that the text names
  * @param key the register, list or log concerned; null where there is none, or more than one
  * @param value the message, element or id concerned; null where there is none
+ * @param cycle if the first lines are transactions in a cycle, the kind of dependency from each to the next: ww, wr,
+ *     rw, process or realtime; otherwise empty
  */
-public record Evidence(List<Integer> lines, List<Integer> context, Object key, Object value) {
+public record Evidence(List<Integer> lines, List<Integer> context, Object key, Object value, List<String> cycle) {
     /** Of what the history does not show. */
     public static final Evidence NONE = new Evidence(List.of(), List.of(), null, null);
+
+    /** Evidence without a cycle. */
+    public Evidence(List<Integer> lines, List<Integer> context, Object key, Object value) {
+        this(lines, context, key, value, List.of());
+    }
 
     public static Evidence of(Op<?>... lines) {
         return new Evidence(Stream.of(lines).map(Op::index).toList(), List.of(), null, null);
     }
 
     public Evidence in(List<Integer> context) {
-        return new Evidence(lines, context, key, value);
+        return new Evidence(lines, context, key, value, cycle);
     }
 
     public Evidence ofKey(Object key) {
-        return new Evidence(lines, context, key, value);
+        return new Evidence(lines, context, key, value, cycle);
     }
 
     public Evidence ofValue(Object value) {
-        return new Evidence(lines, context, key, value);
+        return new Evidence(lines, context, key, value, cycle);
+    }
+
+    public Evidence ofCycle(List<String> dependencies) {
+        return new Evidence(lines, context, key, value, dependencies);
     }
 }

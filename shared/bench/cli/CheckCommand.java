@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import bench.broker.BrokerCheck;
 import bench.broker.BrokerProgram;
+import bench.check.DecisiveRun;
 import bench.check.Explainer;
 import bench.check.NodeCheck;
 import bench.check.SeedPlan;
@@ -124,6 +125,9 @@ final class CheckCommand implements Callable<Integer> {
     private Path text;
 
     @Mixin
+    private ReportOption page;
+
+    @Mixin
     private ProcessOptions processes;
 
     @Mixin
@@ -184,6 +188,7 @@ final class CheckCommand implements Callable<Integer> {
         results.requireOtherThan(operations);
         lines.requireOtherThan(results);
         lines.requireOtherThan(operations);
+        page.prepare(nodes, results, operations, lines);
         var stamp = Stamp.of(spec);
         var table = new Table(spec.commandLine().getOut(), names(jobs));
         var runs = new ArrayList<Result>();
@@ -195,6 +200,7 @@ final class CheckCommand implements Callable<Integer> {
             }
             results.write(Output.json(Map.of("runs", runs)));
             lines.write(out -> out.write(text(stamp, jobs, runs).getBytes(UTF_8)));
+            page.write(table, interrupted);
         }
         store.requireComplete();
         if (runs.stream().anyMatch(Result::failed)) return Bench.FAIL;
@@ -310,12 +316,16 @@ final class CheckCommand implements Callable<Integer> {
         double wallSeconds = (System.nanoTime() - beganNanos) / 1e9;
         var result = SearchResult.of(job.target().name(), job.target().file().toString(), found, wallSeconds)
                 .with(flaws);
+        page.choose(job, new DecisiveRun(job.trials().getFirst(), first), null, replay(job.target(), null));
         if (!result.failed() && first.verdict() == Verdict.FAIL) {
             table.print(List.of("The search found nothing in " + found.runs() + " small runs, but a full run fails."));
             return report(job, job.result(List.of(List.of(first)), wallSeconds), table, operations);
         }
         var failure = result.failure();
         var replay = failure == null ? "" : replay(job.target(), failure.schedule()) + failure.seed();
+        found.failure()
+                .map(run -> new DecisiveRun(run.trial(), run.outcome()))
+                .ifPresent(run -> page.choose(job, run, null, replay(job.target(), failure.schedule())));
         table.print(result, replay);
         if (interrupted) table.print(List.of(INTERRUPTED));
         if (failure == null || interrupted || noStory) return result;
@@ -336,7 +346,9 @@ final class CheckCommand implements Callable<Integer> {
         }
         interrupted |= job.wasStopped();
         StageResult reported = report(job, result, table, operations);
-        store.finish(job.trials(), reported, replay(job.target(), searching.schedule()));
+        String replay = replay(job.target(), searching.schedule());
+        store.finish(job.trials(), reported, replay);
+        DecisiveRun.of(job.trials(), reported).ifPresent(run -> page.choose(job, run, reported.story(), replay));
         return reported;
     }
 
@@ -344,7 +356,7 @@ final class CheckCommand implements Callable<Integer> {
         if (history != null) {
             return Histories.ALL;
         }
-        if (processes.isOn()) {
+        if (processes.isOn() || (isBroker() && page.isAsked())) {
             return Histories.OF_DECISIVE_RUNS;
         }
         return seedCount == null && !noStory ? Histories.OF_FAILURES : Histories.NONE;

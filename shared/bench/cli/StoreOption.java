@@ -1,10 +1,11 @@
 package bench.cli;
 
+import bench.check.DecisiveRun;
+import bench.check.Reports;
 import bench.report.Excerpt;
 import bench.report.StageResult;
-import bench.run.Outcome;
+import bench.report.html.HtmlReport;
 import bench.run.Trial;
-import bench.run.Verdict;
 import bench.store.ResultsFolder;
 import bench.store.Store;
 import bench.support.UserError;
@@ -12,8 +13,6 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Model.CommandSpec;
@@ -49,8 +48,6 @@ final class StoreOption {
      */
     private record Summary(int version, Long seed, String replay, List<StageResult> runs) {}
 
-    private record Run(Trial trial, Outcome outcome) {}
-
     /** Creates the folder for a check that is about to start. */
     void open(List<Trial> trials) {
         if (root.toString().isEmpty()) {
@@ -84,11 +81,13 @@ final class StoreOption {
         }
         ResultsFolder folder = current.get();
         current = Optional.empty();
-        Optional<Run> decisive = decisiveRun(trials, result);
+        Optional<DecisiveRun> decisive = DecisiveRun.of(trials, result);
         decisive.ifPresent(run -> folder.promote(run.trial(), run.outcome().seed()));
         Long seed = decisive.map(run -> run.outcome().seed()).orElse(null);
         var summary = new Summary(FORMAT_VERSION, seed, seed == null ? null : replay + seed, List.of(result));
         folder.add("result.json", Output.json(summary)::writeTo);
+        decisive.map(run -> Reports.ofRecorded(result.stage(), run.outcome(), result.story(), replay + seed))
+                .ifPresent(run -> folder.add("report.html", out -> HtmlReport.write(run, out)));
         Path latest = folder.markAsLatest();
         PrintWriter out = spec.commandLine().getOut();
         String alias = latest.equals(folder.path()) ? "" : " (" + latest + ")";
@@ -102,19 +101,6 @@ final class StoreOption {
         if (failure.isPresent()) {
             throw failure.get();
         }
-    }
-
-    /** Returns the failing run with the lowest seed, or else the first run. */
-    private static Optional<Run> decisiveRun(List<Trial> trials, StageResult result) {
-        var runs = new ArrayList<Run>();
-        for (int i = 0; i < result.runs().size(); i++) {
-            Trial trial = trials.get(i);
-            result.runs().get(i).forEach(outcome -> runs.add(new Run(trial, outcome)));
-        }
-        return runs.stream()
-                .filter(run -> run.outcome().verdict() == Verdict.FAIL)
-                .min(Comparator.comparingLong(run -> run.outcome().seed()))
-                .or(() -> runs.stream().findFirst());
     }
 
     private void reportIncomplete(ResultsFolder folder, IOException problem) {

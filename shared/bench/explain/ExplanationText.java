@@ -93,7 +93,8 @@ public final class ExplanationText {
         return start + " (" + Phrases.abbreviate(summary(explanation), COLUMNS - start.length() - 3) + ")";
     }
 
-    private static String summary(Explanation explanation) {
+    /** Returns which run is explained, such as {@code shrunk to 2 nodes, 1 broadcast}. */
+    public static String summary(Explanation explanation) {
         var overrun = explanation.overrun();
         if (overrun != null) {
             var measured = String.format(Locale.ROOT, overrun.measured() < 100 ? "%.1f" : "%.0f", overrun.measured());

@@ -2,7 +2,6 @@ package bench.story;
 
 import bench.checker.Anomaly;
 import bench.explain.Explanation;
-import bench.history.History;
 import bench.run.Failure;
 import bench.run.Outcome;
 import bench.run.Script;
@@ -52,10 +51,10 @@ public final class Investigation {
     }
 
     /** What was found: a story, and the run that it tells of. */
-    public record Found(Explanation story, History<?> history, Trace trace) {
+    public record Found(Explanation story, Outcome outcome, Trace trace) {
         /** All that happened in that run. */
         public List<String> transcript() {
-            return Transcript.of(history, trace);
+            return Transcript.of(outcome.history(), trace);
         }
     }
 
@@ -90,7 +89,7 @@ public final class Investigation {
         var trace = traceOf(shrunk, type);
         var idle = trace.looksIntoNodes() ? idle(shrunk) : Optional.<Account>empty();
         var story = Storyteller.tell(subject, type, failure.seed(), shrunk, trace, idle, shrinker, replay);
-        return Optional.of(new Found(story, shrunk.outcome().history(), trace));
+        return Optional.of(new Found(story, shrunk.outcome(), trace));
     }
 
     /** A probe at every line can make a busy handler so slow that it is taken for endless. That is not the node's fault. */
@@ -118,10 +117,9 @@ public final class Investigation {
 
     private Found ofLimit(String subject, Failure original, String replay, Runnable whenOneIsDone) {
         var trace = Trace.withoutStates();
-        var history =
-                run(LimitStory.recognisable(original), original.seed(), trace).history();
+        var outcome = run(LimitStory.recognisable(original), original.seed(), trace);
         whenOneIsDone.run();
-        return new Found(LimitStory.tell(subject, original, history, trace, replay), history, trace);
+        return new Found(LimitStory.tell(subject, original, outcome.history(), trace, replay), outcome, trace);
     }
 
     /** Everything that happens in a run, with the lines that do it. */

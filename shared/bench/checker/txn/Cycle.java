@@ -16,6 +16,7 @@ import static bench.checker.txn.DependencyGraph.WW_PROCESS;
 import static bench.checker.txn.DependencyGraph.WW_REALTIME;
 
 import java.util.Arrays;
+import java.util.List;
 import java.util.Locale;
 
 /**
@@ -53,6 +54,20 @@ record Cycle(int[] transactions, int[] types) {
                         : hasAdjacentAntiDependencies() ? "G2-item" : "G-nonadjacent-item";
         if (count(REALTIME | WW_REALTIME | RW_REALTIME) > 0) return base + "-realtime";
         return base + (count(PROCESS | WW_PROCESS | RW_PROCESS) > 0 ? "-process" : "");
+    }
+
+    /** Returns the kind of dependency from each transaction to the next. */
+    List<String> dependencies() {
+        return Arrays.stream(types).mapToObj(Cycle::dependency).toList();
+    }
+
+    private static String dependency(int type) {
+        return switch (type) {
+            case PROCESS -> "process";
+            case REALTIME -> "realtime";
+            case WR -> "wr";
+            default -> (type & ANTI) != 0 ? "rw" : "ww";
+        };
     }
 
     private long count(int ofTypes) {

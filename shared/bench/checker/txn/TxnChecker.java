@@ -151,14 +151,14 @@ abstract sealed class TxnChecker implements Checker<Txn> permits RegisterChecker
         anomalies.noteUndecided(seen.undecided());
         for (var cycle : seen.cycles())
             anomalies.note(
-                    cycle.name(), txns.evidence(cycle.transactions()), () -> cycle.tell(txns, dependencies::because));
+                    cycle.name(), txns.evidence(cycle.transactions()).ofCycle(cycle.dependencies()), () -> cycle.tell(txns, dependencies::because));
         Visibility.note(txns, dependencies, all, anomalies);
         var known = new CycleSearch(all, txns.count(), CycleSearch.NAMES).search();
         for (var cycle : known.cycles())
             if (!Visibility.NAMES.contains(cycle.name()))
                 anomalies.noteBeyond(
                         cycle.name(),
-                        txns.evidence(cycle.transactions()),
+                        txns.evidence(cycle.transactions()).ofCycle(cycle.dependencies()),
                         () -> cycle.tell(txns, dependencies::because));
         anomalies.noteUndecidedBeyond(known.undecided());
     }

@@ -125,7 +125,7 @@ final class Visibility {
     private void note(int missed, boolean hasVanished) {
         int writer = txns.transaction(missed);
         var cycle = past.cycleFrom(writer);
-        var evidence = txns.evidence(missed, cycle.transactions());
+        var evidence = txns.evidence(missed, cycle.transactions()).ofCycle(cycle.dependencies());
         if (past.hasRead(writer))
             anomalies.noteCaseOfSingle(
                     hasVanished ? "observed-transaction-vanishes" : "fractured-read",
@@ -208,7 +208,7 @@ final class Visibility {
     private void note(Cycle cycle, List<CausalOrder> orders) {
         anomalies.noteCaseOfSingle(
                 ofSessions ? "causality-violation-process" : cycle.name(),
-                txns.evidence(withReaders(cycle.transactions(), orders)),
+                txns.evidence(withReaders(cycle.transactions(), orders)).ofCycle(cycle.dependencies()),
                 () -> cycle.tell(
                         txns,
                         (from, to, type, fromName, toName) -> type == WW_CAUSAL

@@ -1,0 +1,205 @@
+package bench.report.html;
+
+import static bench.report.html.RunData.NONE;
+
+import bench.explain.graph.Endpoints;
+import bench.explain.graph.FaultPhrases;
+import bench.history.History;
+import bench.history.Op;
+import bench.report.html.RunData.Kind;
+import bench.trace.Event;
+import bench.trace.Place;
+import bench.world.faults.Act;
+import bench.world.faults.Effect;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import node.Message;
+
+/** Turns a run's trace and history into the events of its report. */
+final class EventEncoder {
+    private static final long NANOS_PER_MICRO = 1_000;
+
+    /** What a reply has to match to answer a request. */
+    private record RequestId(String from, String to, long msgId) {}
+
+    private final Pool<String> texts;
+    private final Operations operations;
+    private final StateChanges changes;
+    private final Pool<RunData.Endpoint> endpoints = new Pool<>();
+    private final Pool<RunData.SourceLine> places = new Pool<>();
+    private final Pool<Act> faults = new Pool<>();
+    private final List<RunData.Step> steps = new ArrayList<>();
+    private final List<RunData.Message> messages = new ArrayList<>();
+    private final Map<RequestId, Integer> requests = new HashMap<>();
+    private final BitSet tracedLines = new BitSet();
+
+    private final long startNanos;
+
+    /** Most timers find nothing to do, so a timer is shown only once its task has done something. */
+    private Optional<Event.Woke> idleTimer = Optional.empty();
+
+    EventEncoder(History<?> history, List<Event> trace, Operations operations, Pool<String> texts) {
+        this.texts = texts;
+        this.operations = operations;
+        this.changes = new StateChanges(texts);
+        this.startNanos = startNanos(history, trace);
+        trace.forEach(this::encode);
+        for (Op<?> line : history.ops()) {
+            if (!tracedLines.get(line.index())) {
+                encodeUntraced(line);
+            }
+        }
+    }
+
+    /** The trace's clock starts before the nodes are initialised, and the history's clock after that. */
+    private static long startNanos(History<?> history, List<Event> trace) {
+        for (Event event : trace) {
+            if (event instanceof Event.Invoked invoked && invoked.op() < history.ops().size()) {
+                return invoked.timeNanos() - history.ops().get(invoked.op()).timeNanos();
+            }
+        }
+        return 0;
+    }
+
+    private void encode(Event event) {
+        switch (event) {
+            case Event.Invoked invoked -> addOperation(Kind.INVOKE, event, invoked.client(), invoked.op());
+            case Event.Completed completed -> addOperation(Kind.COMPLETE, event, completed.client(), completed.op());
+            case Event.Sent sent -> addMessage(sent);
+            case Event.Received received -> add(Kind.RECEIVE, event, received.node(), received.message(), NONE);
+            case Event.Lost lost -> {
+                strike(lost.message(), lost.act());
+                int receiver = messages.get(lost.message()).to();
+                steps.add(new RunData.Step(Kind.DROP, micros(event), receiver, lost.message(), NONE));
+            }
+            case Event.Befell befell -> strike(befell.message(), befell.act());
+            case Event.Began began -> addFault(Kind.FAULT_BEGIN, event, began.act());
+            case Event.Over over -> addFault(Kind.FAULT_END, event, over.act());
+            case Event.Woke woke -> idleTimer = Optional.of(woke).filter(timer -> Endpoints.isNode(timer.node()));
+            case Event.Ended _ -> idleTimer = Optional.empty();
+            case Event.Changed changed -> {
+                int place = place(Optional.ofNullable(changed.place()));
+                add(Kind.CHANGE, event, changed.node(), changes.add(changed), place);
+            }
+            case Event.Logged logged ->
+                add(Kind.LOG, event, logged.node(), texts.add(logged.line()), place(logged.place()));
+            case Event.Threw threw -> {
+                int text = texts.add(threw.type() + (threw.message().isEmpty() ? "" : ": " + threw.message()));
+                addAtServer(Kind.THROW, event, threw.node(), text, place(threw.frames().stream().findFirst()));
+            }
+            case Event.Awaits awaits -> addAtServer(Kind.AWAIT, event, awaits.node(), NONE, place(awaits.place()));
+            case Event.Resumes resumes -> addAtServer(Kind.RESUME, event, resumes.node(), NONE, NONE);
+            case Event.Unseen _ -> steps.add(new RunData.Step(Kind.STATE_ENDS, micros(event), NONE, NONE, NONE));
+            default -> {
+                // The other events connect tasks to each other, which the report does not show.
+            }
+        }
+    }
+
+    private void encodeUntraced(Op<?> line) {
+        String client = line.clientId() == null ? line.client() : line.clientId();
+        steps.add(new RunData.Step(
+                line.type() == Op.Type.INVOKE ? Kind.INVOKE : Kind.COMPLETE,
+                line.timeNanos() / NANOS_PER_MICRO,
+                endpoints.add(new RunData.Endpoint(client, "client")),
+                operations.ofLine(line.index()),
+                NONE));
+    }
+
+    private void addOperation(Kind kind, Event event, String client, int line) {
+        tracedLines.set(line);
+        if (operations.ofLine(line) != NONE) {
+            add(kind, event, client, operations.ofLine(line), NONE);
+        }
+    }
+
+    /** A trace numbers its messages in the order in which they are sent, so a message's number is its index here. */
+    private void addMessage(Event.Sent sent) {
+        Message message = sent.content();
+        int request = message.inReplyTo() == null
+                ? NONE
+                : requests.getOrDefault(new RequestId(message.dest(), message.src(), message.inReplyTo()), NONE);
+        if (message.msgId() != null) {
+            requests.put(new RequestId(message.src(), message.dest(), message.msgId()), sent.message());
+        }
+        messages.add(new RunData.Message(
+                endpoint(message.src()),
+                endpoint(message.dest()),
+                texts.add(message.type()),
+                texts.add(message.body().toString()),
+                request,
+                NONE));
+        add(Kind.SEND, sent, message.src(), sent.message(), place(sent.place()));
+    }
+
+    private void strike(int message, Act act) {
+        messages.set(message, messages.get(message).struckBy(texts.add(FaultPhrases.begin(act))));
+    }
+
+    private void addFault(Kind kind, Event event, Act act) {
+        if (act.effect() instanceof Effect.Crash crash) {
+            changes.forget(crash.node());
+        }
+        steps.add(new RunData.Step(kind, micros(event), NONE, faults.add(act), NONE));
+    }
+
+    /** The clients are part of the judge, so their inner workings would only distract. */
+    private void addAtServer(Kind kind, Event event, String node, int subject, int place) {
+        if (!Endpoints.isClient(node)) {
+            add(kind, event, node, subject, place);
+        }
+    }
+
+    private void add(Kind kind, Event event, String endpoint, int subject, int place) {
+        idleTimer.ifPresent(timer -> steps.add(new RunData.Step(Kind.TIMER, micros(timer), endpoint(timer.node()), NONE, NONE)));
+        idleTimer = Optional.empty();
+        steps.add(new RunData.Step(kind, micros(event), endpoint(endpoint), subject, place));
+    }
+
+    private long micros(Event event) {
+        return Math.floorDiv(event.timeNanos() - startNanos, NANOS_PER_MICRO);
+    }
+
+    private int endpoint(String name) {
+        String serverRole = Endpoints.isService(name) ? "service" : "node";
+        return endpoints.add(new RunData.Endpoint(name, Endpoints.isClient(name) ? "client" : serverRole));
+    }
+
+    private int place(Optional<Place> place) {
+        return place.map(found -> places.add(new RunData.SourceLine(found.file(), found.line())))
+                .orElse(NONE);
+    }
+
+    List<RunData.Step> steps() {
+        return steps;
+    }
+
+    List<RunData.Message> messages() {
+        return messages;
+    }
+
+    List<RunData.Endpoint> endpoints() {
+        return endpoints.values();
+    }
+
+    List<RunData.SourceLine> places() {
+        return places.values();
+    }
+
+    List<RunData.Change> changes() {
+        return changes.changes();
+    }
+
+    List<RunData.Fault> faults() {
+        return faults.values().stream().map(EventEncoder::fault).toList();
+    }
+
+    private static RunData.Fault fault(Act act) {
+        List<String> nodes = act.effect() instanceof Effect.OfNode effect ? List.of(effect.node()) : List.of();
+        return new RunData.Fault(FaultPhrases.begin(act), FaultPhrases.end(act), nodes, act.effect() instanceof Effect.Crash);
+    }
+}

@@ -1,0 +1,113 @@
+package bench.report.html;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import bench.checker.Anomaly;
+import bench.explain.Explanation;
+import bench.run.Outcome;
+import bench.run.Verdict;
+import bench.source.NodeSource;
+import bench.support.Repository;
+import bench.trace.Event;
+import bench.trace.Trace;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.OptionalInt;
+import java.util.stream.Stream;
+import tools.jackson.core.json.JsonWriteFeature;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Writes the report of a run: one HTML page that needs no other file and no network. */
+public final class HtmlReport {
+    /** A browser parses this much text in well under a second. */
+    private static final long TEXT_BUDGET_CHARS = 32_000_000;
+
+    /** Escaping keeps a node's unpaired surrogates, which UTF-8 cannot encode. */
+    private static final JsonMapper MAPPER =
+            JsonMapper.builder().enable(JsonWriteFeature.ESCAPE_NON_ASCII).build();
+
+    private HtmlReport() {}
+
+    /** Writes the page, and leaves {@code out} open. */
+    public static void write(ReportedRun run, OutputStream out) throws IOException {
+        String data = MAPPER.writeValueAsString(encode(run));
+        out.write(ReportPage.load(Repository.root()).with(data).getBytes(UTF_8));
+    }
+
+    private static RunData encode(ReportedRun run) {
+        Outcome outcome = run.outcome();
+        List<Event> trace = run.trace().map(Trace::events).orElse(List.of());
+        var pool = new Pool<String>();
+        var operations = new Operations(outcome.history(), pool);
+        var events = new EventEncoder(outcome.history(), trace, operations, pool);
+        OptionalInt maxLength = TextBudget.maxLength(pool.values(), TEXT_BUDGET_CHARS);
+        List<String> texts = pool.values().stream()
+                .map(text -> TextBudget.cut(text, maxLength.orElse(Integer.MAX_VALUE)))
+                .toList();
+        return new RunData(
+                ReportPage.DATA_VERSION,
+                run.subject(),
+                outcome.verdict().name().toLowerCase(Locale.ROOT),
+                Long.toString(run.explanation().map(Explanation::seed).orElse(outcome.seed())),
+                run.replay(),
+                notes(run, maxLength),
+                outcome.anomalies().stream()
+                        .map(anomaly -> problem(anomaly, operations))
+                        .toList(),
+                run.explanation().map(new ExplanationEncoder(events)::encode).orElse(null),
+                Stream.of(RunData.Kind.values()).map(Enum::name).toList(),
+                events.endpoints(),
+                events.steps(),
+                events.messages(),
+                operations.all(),
+                events.faults(),
+                events.changes(),
+                events.places(),
+                run.sources().stream().map(HtmlReport::source).toList(),
+                run.trace().isEmpty() ? outcome.log() : List.of(),
+                texts);
+    }
+
+    private static List<String> notes(ReportedRun run, OptionalInt maxTextLength) {
+        var notes = new ArrayList<>(run.notes());
+        if (run.outcome().verdict() == Verdict.VACUOUS) {
+            notes.add("This run is inconclusive: " + run.outcome().opinion().vacuous() + ".");
+        }
+        run.outcome().opinion().remarks().forEach(remark -> notes.add("In this run, " + remark + "."));
+        if (run.trace().isEmpty()) {
+            notes.add("The judge did not see this run's messages, so this page shows only the clients' operations.");
+        } else if (!run.trace().get().isComplete()) {
+            notes.add("The trace reached its size limit, so the end of this run shows only the clients' operations.");
+        }
+        maxTextLength.ifPresent(length -> notes.add(String.format(
+                Locale.ROOT,
+                "To keep this page small, message bodies and other texts are cut after %,d characters.",
+                length)));
+        return notes;
+    }
+
+    private static RunData.Problem problem(Anomaly anomaly, Operations operations) {
+        List<Integer> witnesses = anomaly.evidence().lines().stream()
+                .map(operations::ofLine)
+                .filter(operation -> operation != RunData.NONE)
+                .distinct()
+                .toList();
+        boolean fails = anomaly.severity() == Anomaly.Severity.FAILS;
+        return new RunData.Problem(
+                anomaly.type(),
+                anomaly.count(),
+                anomaly.text(),
+                fails,
+                witnesses,
+                anomaly.evidence().cycle());
+    }
+
+    private static RunData.Source source(NodeSource source) {
+        return new RunData.Source(
+                String.valueOf(source.file().getFileName()),
+                source.text().lines().toList());
+    }
+}

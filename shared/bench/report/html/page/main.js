@@ -1,0 +1,37 @@
+// Reads the run's data and sets up the page.
+
+/** A longer run opens as a whole, on a time axis, unless an explanation points at particular events. */
+const MAX_EVENTS_OPENED_IN_ORDER = 400;
+
+function showReport(run) {
+  const explorer = new Explorer(run);
+  showSummary(explorer);
+
+  const isExplained = run.data.explanation !== null && run.culprits.length > 0;
+  const opensInOrder = isExplained || run.events.length <= MAX_EVENTS_OPENED_IN_ORDER;
+  const diagram = new Diagram(explorer, opensInOrder ? "order" : "time");
+  setUpOverview(explorer, diagram);
+  setUpControls(explorer, diagram);
+  new Details(explorer);
+
+  const list = new EventList(explorer, "event", "Events", index => describeEvent(run, index));
+  byId("events").append(list.element);
+  list.show(explorer.shown);
+  explorer.on("filter", () => list.show(explorer.shown));
+
+  showCharts(run);
+  showMessageCounts(explorer);
+  showLogs(explorer);
+
+  if (run.culprits.length > 0) {
+    explorer.select(run.culprits[0]);
+  }
+  diagram.focusOnSelection();
+}
+
+try {
+  showReport(new Run(JSON.parse(byId("run-data").textContent)));
+} catch (problem) {
+  setChildren(document.querySelector("main"), element("p", {}, `This report cannot be shown: ${problem.message}.`));
+  throw problem;
+}

@@ -1,0 +1,124 @@
+// The run that the page shows. RunData.java describes the JSON document.
+
+const DATA_VERSION = 1;
+const NONE = -1;
+
+/** Events, messages, operations, faults and endpoints are all identified by their index. */
+class Run {
+  constructor(data) {
+    if (data.version !== DATA_VERSION) {
+      throw new Error(`its data has version ${data.version}, and this page reads version ${DATA_VERSION}`);
+    }
+    this.data = data;
+    this.texts = data.texts;
+    this.endpoints = data.endpoints;
+    this.events = data.events.map(([kind, time, endpoint, subject, place]) =>
+      ({ kind: data.kinds[kind], time, endpoint, subject, place }));
+    this.messages = data.messages.map(([from, to, type, body, request, fault]) =>
+      ({ from, to, type, body, request, fault, reply: NONE, sent: NONE, ends: [] }));
+    this.operations = data.operations.map(([type, call, result, outcome]) =>
+      ({ type, call, result, outcome, invoked: NONE, completed: NONE }));
+    this.faults = data.faults.map(fault => ({ ...fault, began: NONE, ended: NONE }));
+    this.changes = data.changes.map(([field, before, value, edit]) =>
+      ({ field, before, value, edit: edit && { removed: edit[0], added: edit[1] } }));
+    this.events.forEach((event, index) => this.#link(event, index));
+    this.culprits = this.#findCulprits();
+    this.keyEvents = this.#findKeyEvents();
+  }
+
+  /** Lets each message, operation and fault refer to its events. */
+  #link(event, index) {
+    switch (event.kind) {
+      case "SEND": {
+        const message = this.messages[event.subject];
+        message.sent = index;
+        if (message.request !== NONE && this.messages[message.request].reply === NONE) {
+          this.messages[message.request].reply = event.subject;
+        }
+        break;
+      }
+      case "RECEIVE":
+      case "DROP":
+        this.messages[event.subject].ends.push(index);
+        break;
+      case "INVOKE":
+        this.operations[event.subject].invoked = index;
+        break;
+      case "COMPLETE":
+        this.operations[event.subject].completed = index;
+        break;
+      case "FAULT_BEGIN":
+        this.faults[event.subject].began = index;
+        break;
+      case "FAULT_END":
+        this.faults[event.subject].ended = index;
+        break;
+    }
+  }
+
+  /** Without an explanation, the culprits are the operations that show the first anomaly. */
+  #findCulprits() {
+    const named = this.data.explanation?.culprits ?? [];
+    const witnesses = this.data.anomalies[0]?.operations ?? [];
+    const events = named.length > 0 ? named : witnesses.map(operation => this.lastEventOf(operation));
+    return [...events].sort((a, b) => a - b);
+  }
+
+  /** The culprits, the explanation's timeline and the first anomaly's operations, with both ends of each. */
+  #findKeyEvents() {
+    const timeline = (this.data.explanation?.timeline ?? []).map(moment => moment.event);
+    const witnesses = (this.data.anomalies[0]?.operations ?? []).map(operation => this.lastEventOf(operation));
+    const events = [...this.culprits, ...timeline, ...witnesses].filter(event => event !== NONE);
+    return new Set(events.flatMap(event => this.relatives(event)));
+  }
+
+  lastEventOf(operation) {
+    const { invoked, completed } = this.operations[operation];
+    return completed === NONE ? invoked : completed;
+  }
+
+  /** Returns the events of the same message or operation, including this one. */
+  relatives(index) {
+    const message = this.messageOf(index);
+    if (message) {
+      return [message.sent, ...message.ends];
+    }
+    const operation = this.operationOf(index);
+    return operation ? [operation.invoked, operation.completed].filter(event => event !== NONE) : [index];
+  }
+
+  isCulprit(index) {
+    return this.relatives(index).some(event => this.culprits.includes(event));
+  }
+
+  messageOf(index) {
+    const { kind, subject } = this.events[index];
+    return kind === "SEND" || kind === "RECEIVE" || kind === "DROP" ? this.messages[subject] : null;
+  }
+
+  operationOf(index) {
+    const { kind, subject } = this.events[index];
+    return kind === "INVOKE" || kind === "COMPLETE" ? this.operations[subject] : null;
+  }
+
+  name(endpoint) {
+    return this.endpoints[endpoint].name;
+  }
+
+  time(index) {
+    return this.events[index].time;
+  }
+
+  /** Returns the endpoints that have one of these roles, in natural order: n2 before n10. */
+  endpointsWith(...roles) {
+    const collator = new Intl.Collator("en", { numeric: true });
+    return roles.flatMap(role => [...this.endpoints.keys()]
+      .filter(endpoint => this.endpoints[endpoint].role === role)
+      .sort((a, b) => collator.compare(this.name(a), this.name(b))));
+  }
+
+  /** Returns a fault's first and last event. A fault that never ends lasts until the run's last event. */
+  span(fault) {
+    return [Math.max(0, fault.began), fault.ended === NONE ? this.events.length - 1 : fault.ended];
+  }
+}

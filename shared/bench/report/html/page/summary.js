@@ -1,0 +1,84 @@
+// The top of the page: the verdict, the explanation and the anomalies.
+
+const VERDICTS = { pass: "✓ passed", fail: "✗ failed", vacuous: "? inconclusive" };
+const MAX_WITNESSES_SHOWN = 12;
+
+function showSummary(explorer) {
+  const { run } = explorer;
+  const { data } = run;
+  document.title = `${VERDICTS[data.verdict]}: ${data.subject}, seed ${data.seed}`;
+  byId("verdict").textContent = VERDICTS[data.verdict];
+  byId("verdict").className = data.verdict;
+  byId("subject").textContent = data.subject;
+  byId("figures").textContent = figures(run).join(" · ");
+  byId("replay").textContent = data.replay;
+  setChildren(byId("notes"), data.notes.map(note => element("p", {}, note)));
+  setChildren(byId("anomalies"), data.anomalies.map((anomaly, position) => anomalyBlock(explorer, anomaly, position)));
+  if (data.explanation) {
+    showExplanation(explorer, data.explanation);
+  }
+}
+
+function figures(run) {
+  const parts = [`seed ${run.data.seed}`, counted(run.operations.length, "operation")];
+  if (run.messages.length > 0) {
+    const dropped = run.events.filter(event => event.kind === "DROP").length;
+    parts.push(
+      counted(run.endpointsWith("node").length, "node"),
+      counted(run.messages.length, "message") + (dropped > 0 ? `, ${formatCount(dropped)} dropped` : ""));
+  }
+  return parts;
+}
+
+function showExplanation(explorer, { why, experiments, advice, timeline, lines, costs }) {
+  byId("explanation").hidden = false;
+  setChildren(byId("why"),
+    element("p", {}, why),
+    experiments.length > 0 && element("p", {}, element("b", {}, "Tested: "), experiments.join(" ")),
+    advice && element("p", { class: "advice" }, advice));
+  setChildren(byId("timeline"),
+    costs.map(cost => timelineRow(explorer, {
+      time: cost.perOperation.toFixed(1), who: "per operation", what: cost.type, note: cost.place, event: NONE,
+    })),
+    timeline.map(moment => timelineRow(explorer, moment)));
+  setChildren(byId("suspects"), lines.map((place, position) => [
+    place.file !== lines[position - 1]?.file && element("h3", {}, `Lines to look at in ${place.file}`),
+    quoteSource(explorer.run, place, 0) ?? element("p", {}, `line ${place.line}`),
+  ]));
+}
+
+function timelineRow(explorer, { time, who, what, note, event }) {
+  const cells = [
+    element("span", { class: "time" }, time),
+    element("span", {}, who.replace(" -> ", " → ")),
+    element("span", {}, what, " ", element("span", { class: "note" }, note)),
+  ];
+  if (event === NONE) {
+    return element("li", {}, element("div", {}, cells));
+  }
+  const style = { class: explorer.run.isCulprit(event) ? "culprit" : "" };
+  return element("li", {}, button(cells, () => explorer.jumpTo(event), style));
+}
+
+/** Only the first anomaly is open, and not even that one if an explanation covers it. A cycle is always worth seeing. */
+function anomalyBlock(explorer, anomaly, position) {
+  const { run } = explorer;
+  const witness = (operation, number) => {
+    const { invoked } = run.operations[operation];
+    const name = number < anomaly.cycle.length ? `T${number + 1}: ` : "";
+    const label = `${name}${run.name(run.events[invoked].endpoint)} at ${formatTime(run.time(invoked))}`;
+    const outcome = abbreviate(describeOutcome(run, run.operations[operation]), SUMMARY_LENGTH);
+    return element("li", {}, linkButton(label, () => explorer.jumpTo(run.lastEventOf(operation))), " ",
+      element("code", {}, outcome));
+  };
+  const block = element("details", { class: anomaly.fails ? "anomaly fails" : "anomaly" },
+    element("summary", {}, anomaly.fails ? "Anomaly: " : "Warning: ", element("b", {}, anomaly.type),
+      anomaly.count > 1 && ` (${formatCount(anomaly.count)} times)`),
+    element("p", {}, longText(anomaly.text)),
+    element("div", { class: "witnesses" },
+      anomaly.cycle.length > 0 && cycleGraph(anomaly.cycle),
+      element("ul", {}, anomaly.operations.slice(0, Math.max(MAX_WITNESSES_SHOWN, anomaly.cycle.length)).map(witness))),
+    anomaly.cycle.length > 0 && cycleKey(anomaly.cycle));
+  block.open = position === 0 && (!run.data.explanation || anomaly.cycle.length > 0);
+  return block;
+}

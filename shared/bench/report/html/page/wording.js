@@ -1,0 +1,73 @@
+// Describes events in one line.
+
+const SUMMARY_LENGTH = 160;
+const PROTOCOL_FIELDS = new Set(['"type"', '"msg_id"', '"in_reply_to"']);
+
+/** Returns a message's type and values, such as "broadcast 702". */
+function describeMessage(run, message) {
+  const values = jsonFields(abbreviate(run.texts[message.body], 2 * SUMMARY_LENGTH))
+    .filter(([name]) => !PROTOCOL_FIELDS.has(name))
+    .map(([, value]) => value);
+  return abbreviate([run.texts[message.type], ...values].join(" "), SUMMARY_LENGTH);
+}
+
+function describeOutcome(run, operation) {
+  if (operation.result === NONE) {
+    return "no result before the run ended";
+  }
+  const verdict = { ok: "ok", fail: "failed", info: "outcome unknown" }[operation.outcome];
+  return `${verdict}: ${run.texts[operation.result]}`;
+}
+
+function describeChange(run, change) {
+  const field = run.texts[change.field];
+  if (!change.edit) {
+    return change.value === NONE ? `clears ${field}` : `sets ${field} to ${run.texts[change.value]}`;
+  }
+  const added = change.edit.added.slice(0, SUMMARY_LENGTH).map(([, text]) => run.texts[text]).join(", ");
+  const removed = counted(change.edit.removed.length, "element");
+  if (change.edit.added.length === 0) {
+    return change.edit.removed.length === 0 ? `sets ${field} to []` : `removes ${removed} from ${field}`;
+  }
+  return `adds ${added} to ${field}` + (change.edit.removed.length === 0 ? "" : `, and removes ${removed}`);
+}
+
+function describeEvent(run, index) {
+  return abbreviate(describeInFull(run, index), 2 * SUMMARY_LENGTH);
+}
+
+function describeInFull(run, index) {
+  const { kind, endpoint, subject } = run.events[index];
+  const actor = endpoint === NONE ? "" : run.name(endpoint);
+  const message = run.messageOf(index);
+  switch (kind) {
+    case "INVOKE":
+      return `${actor} invokes ${run.texts[run.operations[subject].call]}`;
+    case "COMPLETE":
+      return `${actor} completes, ${describeOutcome(run, run.operations[subject])}`;
+    case "SEND":
+      return `${actor} sends to ${run.name(message.to)}: ${describeMessage(run, message)}`;
+    case "RECEIVE":
+      return `${actor} receives from ${run.name(message.from)}: ${describeMessage(run, message)}`;
+    case "DROP":
+      return `dropped, ${run.name(message.from)} to ${actor}: ${describeMessage(run, message)}`;
+    case "FAULT_BEGIN":
+      return run.faults[subject].description;
+    case "FAULT_END":
+      return run.faults[subject].recovery;
+    case "CHANGE":
+      return `${actor} ${describeChange(run, run.changes[subject])}`;
+    case "LOG":
+      return `${actor} logs: ${run.texts[subject]}`;
+    case "THROW":
+      return `${actor} throws ${run.texts[subject]}`;
+    case "TIMER":
+      return `${actor}'s timer fires`;
+    case "AWAIT":
+      return `${actor} awaits`;
+    case "RESUME":
+      return `${actor} resumes a task`;
+    case "STATE_ENDS":
+      return "the nodes' state has grown too large to record from here on";
+  }
+}
