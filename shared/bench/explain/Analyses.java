@@ -4,6 +4,7 @@ import bench.explain.finding.Finding;
 import bench.explain.flow.DataFlow;
 import bench.explain.graph.FailedRun;
 import bench.explain.graph.TracedOperation;
+import bench.explain.waits.FailedRequests;
 import bench.trace.Place;
 import java.util.List;
 import java.util.Optional;
@@ -12,7 +13,8 @@ import java.util.function.Function;
 /** Chooses the analysis for an anomaly. */
 final class Analyses {
     /** Each returns nothing for an anomaly that is not of its kind. */
-    private static final List<Function<FailedRun, Optional<Finding>>> ALL = List.of(DataFlow::analyse);
+    private static final List<Function<FailedRun, Optional<Finding>>> ALL =
+            List.of(FailedRequests::analyse, DataFlow::analyse);
 
     private static final String NO_FINDING =
             "The judge could not trace this failure to a cause. The timeline shows the operations that prove it.";

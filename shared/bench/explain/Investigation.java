@@ -10,6 +10,7 @@ import bench.explain.finding.Premise;
 import bench.explain.graph.EventGraph;
 import bench.explain.graph.FailedRun;
 import bench.explain.lines.SuspectLines;
+import bench.explain.limits.MissedLimit;
 import bench.run.Failure;
 import bench.run.Outcome;
 import bench.run.Script;
@@ -67,12 +68,32 @@ public final class Investigation {
      * @throws Unrepeatable if the nodes are not deterministic
      */
     public Optional<Found> investigate(String subject, Failure failure, String replay) throws SourceProblem {
+        if (MissedLimit.isLimit(failure.outcome().gravest().type())) {
+            return Optional.of(explainLimit(subject, failure, replay));
+        }
         var original = withHistory(failure);
         var shrunk = shrink(original);
         if (replays.isStopped() && shrunk.failure() == original) {
             return Optional.empty();
         }
         return Optional.of(explain(subject, original, shrunk, replay));
+    }
+
+    private Found explainLimit(String subject, Failure failure, String replay) throws SourceProblem {
+        var trial = MissedLimit.trialToTrace(failure, replays);
+        var trace = Trace.withoutStates();
+        var outcome = replays.runProbed(trial, failure.seed(), trace);
+        var anomaly = failure.outcome().gravest();
+        if (trial.equals(failure.trial()) && !isAlike(failure.outcome(), outcome, anomaly.type())) {
+            throw new Unrepeatable();
+        }
+        var graph = EventGraph.of(outcome.history(), trace);
+        var limit = MissedLimit.of(failure, trial, graph);
+        var run = new FailedRun(anomaly, graph, Optional.empty());
+        var quotes = Quotes.of(limit.finding().lines(), replays.source());
+        var diagnosis = new Diagnosis(run, limit.finding(), List.of(), Optional.empty(), quotes);
+        var heading = new Heading(subject, failure.seed(), replay, null, limit.overrun());
+        return new Found(diagnosis.explanation(heading), outcome, trace);
     }
 
     private Failure withHistory(Failure failure) {

@@ -133,7 +133,8 @@ public final class Judge {
                         traffic.all(),
                         traffic.servers(),
                         traffic.busiest(world.nodeIds()),
-                        waitedNanos(history)),
+                        waitedNanos(history),
+                        traffic.serversByType()),
                 List.copyOf(world.log()));
     }
 

@@ -4,6 +4,7 @@ import bench.checker.Anomaly;
 import bench.history.History;
 import bench.trace.Trace;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -37,7 +38,19 @@ public record Outcome(
             long allMessages,
             long serverMessages,
             long busiestNodeMessages,
-            long waitedNanos) {}
+            long waitedNanos,
+            Map<String, Long> serverMessagesByType) {
+        /** The counts of a run whose message types are not known. */
+        public Stats(
+                long invocations,
+                long oks,
+                long allMessages,
+                long serverMessages,
+                long busiestNodeMessages,
+                long waitedNanos) {
+            this(invocations, oks, allMessages, serverMessages, busiestNodeMessages, waitedNanos, Map.of());
+        }
+    }
 
     public Verdict verdict() {
         return opinion.verdict();

@@ -13,6 +13,7 @@ public final class Traffic {
     }
 
     private final Map<String, Share> shares = new HashMap<>();
+    private final Map<String, Long> serversByType = new HashMap<>();
     private long all;
     private long servers;
     private long services;
@@ -25,6 +26,7 @@ public final class Traffic {
         sender.sent++;
         if (envelope.involvesClient()) return;
         servers++;
+        serversByType.merge(envelope.message().type(), 1L, Long::sum);
         sender.betweenServers++;
         share(envelope.dest()).betweenServers++;
         if (World.SERVICES.contains(envelope.src()) || World.SERVICES.contains(envelope.dest())) services++;
@@ -55,6 +57,11 @@ public final class Traffic {
     /** Messages with no client at either end; a service counts as a server. */
     public long servers() {
         return servers;
+    }
+
+    /** Returns the {@link #servers} messages by type. */
+    public Map<String, Long> serversByType() {
+        return Map.copyOf(serversByType);
     }
 
     /** Of {@link #servers} those that one of {@code nodes} sent or was sent: the one that has most. */

@@ -51,7 +51,28 @@ public enum Cause {
     NOT_RESENT(
             Premise.FAULT,
             "A fault can outlast any deadline. Resend until the receiver acknowledges, or let the nodes compare their"
-                    + " state periodically.");
+                    + " state periodically."),
+    UNCAUGHT_EXCEPTION(
+            Premise.NONE,
+            "An exception ends its task and skips the code after it. Fix what throws it, or catch it where it is"
+                    + " expected, and release locks in a finally block."),
+    DEPENDS_ON_A_PEER(
+            Premise.FAULT,
+            "A fault can cut a node off from any peer or service. To stay available, reply from local state, and"
+                    + " exchange updates in the background."),
+    ENDLESS_WAIT(
+            Premise.NONE,
+            "Check that the wait or the retry can ever succeed: a retry needs fresh inputs, and every path, also one"
+                    + " that throws, must wake the tasks that wait for it."),
+    REDUNDANT_MESSAGES(
+            Premise.NONE,
+            "Send each value to each node once. Track what a peer has acknowledged, resend only the rest, and wait"
+                    + " longer than a round trip before you do."),
+    NOT_BATCHED(Premise.NONE, "Collect values for a short interval, and send them to each peer in one message."),
+    SLOW_PATH(
+            Premise.NONE,
+            "Every hop costs one network latency, and every timer or await on the path adds to that. Use fewer hops"
+                    + " and shorter intervals, and send to peers in parallel.");
 
     private final Premise premise;
     private final String advice;

@@ -120,6 +120,14 @@ public final class EventGraph {
         };
     }
 
+    /** Returns {@code line 30}, or {@code 4.java:30} if the run executed more than one source file. */
+    public String phrase(Place place) {
+        boolean isOneFile = tasks.values().stream()
+                .flatMap(task -> task.lastPlace().stream())
+                .allMatch(other -> other.file().equals(place.file()));
+        return isOneFile ? "line " + place.line() : place.toString();
+    }
+
     /** Returns all messages, in the order in which they were sent. */
     public List<TracedMessage> messages() {
         return List.copyOf(messages.values());
