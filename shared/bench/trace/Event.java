@@ -84,8 +84,8 @@ public sealed interface Event {
      * A task ends with an exception. That includes an {@code RpcError}, with which a handler or the kernel rejects a
      * message, for example one that has no handler.
      *
-     * @param type the exception's class name
-     * @param message the exception's message, possibly empty; to be quoted, never parsed
+     * @param type the class name of the exception's root cause
+     * @param message the root cause's message, possibly empty; to be quoted, never parsed
      * @param errorCode the code of an {@code RpcError}
      * @param frames the distinct lines of the node's own source on the stack, the origin first. An {@code RpcError} has
      *     no stack trace, so it gets the last line that the task ran, if it ran any.

@@ -21,16 +21,20 @@ public record Place(String file, int line) {
 
     /** Returns the distinct lines of a node's source in the stack traces of an exception, from its root cause up. */
     static List<Place> framesOf(Throwable exception) {
-        List<Throwable> causes = Stream.iterate(exception, Objects::nonNull, Throwable::getCause)
-                .limit(MAX_CAUSES)
-                .toList();
-        List<Place> frames = causes.reversed().stream()
+        List<Place> frames = causesOf(exception).reversed().stream()
                 .flatMap(cause -> Stream.of(cause.getStackTrace()))
                 .filter(frame -> Guard.LOADER.equals(frame.getClassLoaderName()) && frame.getLineNumber() > 0)
                 .map(frame -> new Place(frame.getFileName(), frame.getLineNumber()))
                 .toList();
         return Stream.concat(Guard.origin(frames.stream()).stream(), frames.stream())
                 .distinct()
+                .toList();
+    }
+
+    /** Returns an exception followed by its causes. */
+    static List<Throwable> causesOf(Throwable exception) {
+        return Stream.iterate(exception, Objects::nonNull, Throwable::getCause)
+                .limit(MAX_CAUSES)
                 .toList();
     }
 

@@ -122,8 +122,9 @@ public final class EventGraph {
 
     /** Returns {@code line 30}, or {@code 4.java:30} if the run executed more than one source file. */
     public String phrase(Place place) {
-        boolean isOneFile = tasks.values().stream()
-                .flatMap(task -> task.lastPlace().stream())
+        boolean isOneFile = IntStream.range(0, size())
+                .boxed()
+                .flatMap(id -> placeOf(id).stream())
                 .allMatch(other -> other.file().equals(place.file()));
         return isOneFile ? "line " + place.line() : place.toString();
     }

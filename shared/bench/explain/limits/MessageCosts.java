@@ -98,7 +98,7 @@ final class MessageCosts {
             suspectSender(typical(useful.isEmpty() ? all : useful));
         }
         ranked.forEach(kind -> typical(kind.getValue()).place().ifPresent(lines::add));
-        String statement = breakdown + "." + detail + idleShare();
+        String statement = breakdown + "." + idleShare() + detail;
         return new Finding(cause, statement, events, events.stream().limit(1).toList(), lines);
     }
 
@@ -112,15 +112,15 @@ final class MessageCosts {
         Series series = kinds.series(message);
         String sent = " For example, " + message.src() + " sent "
                 + Phrases.abbreviate(Phrases.message(message.body()), 40) + " to " + message.dest()
-                + message.place().map(place -> " at " + graph.phrase(place)).orElse("");
+                + message.place().map(place -> " (" + graph.phrase(place) + ")").orElse("");
         String repeats = series.sends.size() == 1 ? "" : " " + series.sends.size() + " times";
         events.add(message.sent());
         events.add(series.sends.getFirst().sent());
         String remark = switch (kind) {
-            case RESENT_AFTER_REPLY -> "," + repeats + ", although " + reply(series);
-            case RESENT -> "," + repeats + (series.replyArrival.isEmpty() ? " without a reply" : "; " + reply(series));
+            case RESENT_AFTER_REPLY -> repeats + ", although " + reply(series);
+            case RESENT -> repeats + (series.replyArrival.isEmpty() ? " without a reply" : "; " + reply(series));
             case KNOWN -> origin(message);
-            default -> repeats.isEmpty() ? "" : "," + repeats;
+            default -> repeats;
         };
         suspectSender(message);
         if (kind == Kind.RESENT_AFTER_REPLY) {

@@ -85,8 +85,15 @@ final class RequestChain {
             facts.add(
                     message.sent(),
                     subject + " had not been delivered when " + call.request().src() + " stopped waiting after "
-                            + Phrases.time(waited));
+                            + Phrases.time(waited) + transit(message));
         }
+    }
+
+    private String transit(TracedMessage message) {
+        return message.deliveries().stream()
+                .findFirst()
+                .map(task -> "; it took " + Phrases.time(graph.nanos(task.start()) - graph.nanos(message.sent())))
+                .orElse("");
     }
 
     private void unanswered(Call call, TracedTask handler) {
@@ -142,7 +149,7 @@ final class RequestChain {
         suspectInputs(task, deadline);
     }
 
-    /** Returns the requests of one type to one endpoint that failed most often, or else were sent most often. */
+    /** Returns the requests of one step of a loop: the last step that failed repeatedly, or else the last step. */
     private static List<Call> mostRepeated(List<Wait> waits) {
         return waits.stream()
                 .flatMap(wait -> wait.call().stream())
@@ -153,9 +160,13 @@ final class RequestChain {
                 .values()
                 .stream()
                 .filter(calls -> calls.size() >= MIN_REPEATS)
-                .max(Comparator.<List<Call>>comparingLong(calls -> calls.stream().filter(Call::failed).count())
-                        .thenComparingInt(List::size))
+                .max(Comparator.comparing(RequestChain::failRepeatedly)
+                        .thenComparingInt(calls -> calls.getFirst().request().sent()))
                 .orElse(List.of());
+    }
+
+    private static boolean failRepeatedly(List<Call> calls) {
+        return calls.stream().filter(Call::failed).count() > 1;
     }
 
     private void repeated(List<Call> calls, int deadline, String subject) {
@@ -208,7 +219,7 @@ final class RequestChain {
             facts.add(call.request().sent(), handler.node() + " rejected " + request + " with " + content(error));
             return;
         }
-        int origin = exception.orElse(error.sent());
+        int origin = error.sent();
         facts.add(origin, rejection + content(error) + facts.at(origin));
         Optional<Call> failed = graph.trace().isFromWire()
                 ? processes.failedBefore(handler, error)
@@ -249,9 +260,14 @@ final class RequestChain {
         task.message().ifPresent(request -> facts.show(request.sent()));
     }
 
-    /** Suspects the lines that last wrote what a task read, and then the task's own lines. */
+    /** Suspects the lines that last wrote what a task read or awaited, and then the task's own lines. */
     private void suspectInputs(TracedTask task, int before) {
         tasks.inputs(task, before).stream().limit(MAX_INPUTS).forEach(facts::show);
+        Wait.of(graph, task, before).stream()
+                .flatMap(wait -> wait.wokenBy().flatMap(TracedTask::message).stream())
+                .filter(TracedMessage::isBetweenNodes)
+                .limit(1)
+                .forEach(input -> facts.show(input.sent()));
         facts.suspect(tasks.linesBackwards(task));
     }
 }
