@@ -5,6 +5,7 @@ import bench.source.NodeSource;
 import bench.source.SourceProblem;
 import bench.trace.Place;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -12,6 +13,9 @@ import java.util.Map;
 /** Looks up the text of source lines. */
 final class Quotes {
     private static final int MAX_QUOTES = 5;
+
+    /** Such a line runs whenever a message is read or built, so it ranks last. */
+    private static final String RECORD_WITHOUT_CODE = "(\\w+ )*record .*\\{ ?}";
 
     private Quotes() {}
 
@@ -29,6 +33,7 @@ final class Quotes {
                 .distinct()
                 .map(place -> new Quote(place, text(linesByFile.getOrDefault(place.file(), List.of()), place.line())))
                 .filter(quote -> quote.text().chars().anyMatch(Character::isLetterOrDigit))
+                .sorted(Comparator.comparing(quote -> quote.text().matches(RECORD_WITHOUT_CODE)))
                 .limit(MAX_QUOTES)
                 .toList();
     }

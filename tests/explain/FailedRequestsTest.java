@@ -1,0 +1,182 @@
+package explain;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import bench.checker.Anomaly;
+import bench.explain.finding.Cause;
+import bench.explain.finding.Finding;
+import bench.explain.graph.EventGraph;
+import bench.explain.graph.FailedRun;
+import bench.explain.waits.FailedRequests;
+import bench.gallery.Exhibit;
+import bench.run.Outcome;
+import bench.run.Simulation;
+import bench.run.Trial;
+import bench.source.NodeSource;
+import bench.source.SourceProblem;
+import bench.trace.Trace;
+import bench.workload.Workloads;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Each test breaks the handler of an echo node in one way. Its statements start at line 13. */
+class FailedRequestsTest {
+    private static final String NODE = """
+        //MAIN EchoNode
+        import java.time.Duration;
+        import java.util.*;
+        import node.*;
+        final class EchoNode extends Node {
+            record Echo(String echo) implements Request<EchoOk> {}
+            record EchoOk(String echo) {}
+            record Ask() implements Request<AskOk> {}
+            record AskOk() {}
+            final Mutex lock = new Mutex(this);
+            final kv.Kv<Long> store = new kv.Kv<>(this, kv.Kv.LIN, Long.class);
+            EchoNode() {
+        %s
+            }
+            void main() { serve(); }
+        }
+        """;
+
+    private static final String RUN = "-w echo --node-count 2 --concurrency 1 --rate 1 --time-limit 1";
+
+    private record Run(Anomaly anomaly, Outcome outcome, Trace trace) {
+        Finding finding() {
+            return analyse(trace);
+        }
+
+        Finding fromWire() {
+            return analyse(Wire.of(trace));
+        }
+
+        private Finding analyse(Trace events) {
+            var graph = EventGraph.of(outcome.history(), events);
+            return FailedRequests.analyse(new FailedRun(anomaly, graph, Optional.empty()))
+                    .orElseThrow();
+        }
+    }
+
+    @TempDir
+    private Path directory;
+
+    @Test
+    void followsARequestToTheExceptionOnAnotherNode() throws Exception {
+        Run run = run("unanswered", """
+            on(Echo.class, m -> { rpc(peers().getFirst(), new Ask()); return new EchoOk(m.echo()); });
+            on(Ask.class, m -> { throw new IllegalStateException("two\\nlines"); });
+            """);
+        assertFinding(run.finding(), Cause.UNCAUGHT_EXCEPTION, 14, "n1's handler for n0's ask threw", "two lines");
+        assertSays(run.fromWire(), "n1 replied to n0's ask with error 13");
+    }
+
+    @Tag("long")
+    @Test
+    void findsAMissingHandler() throws Exception {
+        Run run = run("unanswered", """
+            on(Echo.class, m -> { rpc(peers().getFirst(), new Ask()); return new EchoOk(m.echo()); });
+            """);
+        assertFinding(run.finding(), null, 13, "n1 replied to n0's ask with error 10");
+    }
+
+    @Tag("long")
+    @Test
+    void findsAHandlerThatReturnsNoReply() throws Exception {
+        Run run = run("unanswered", "on(Echo.class, m -> null);");
+        assertFinding(run.finding(), null, 13, "its handler ended without a reply");
+        assertSays(run.fromWire(), "did not reply, or send anything else");
+    }
+
+    @Tag("long")
+    @Test
+    void findsADeadlockAcrossNodes() throws Exception {
+        Run run = run("unanswered", """
+            Duration day = Duration.ofDays(1);
+            on(Echo.class, m -> {
+                lock.run(() -> {
+                    rpc(peers().getFirst(), new Ask(), day);
+                });
+                return new EchoOk(m.echo());
+            });
+            on(Ask.class, m -> {
+                lock.run(() -> rpc(peers().getFirst(), new Ask(), day));
+                return new AskOk();
+            });
+            """);
+        assertFinding(run.finding(), Cause.ENDLESS_WAIT, 21, "deadlock");
+        assertSays(run.fromWire(), "n0 received n1's ask and did not reply");
+    }
+
+    @Tag("long")
+    @Test
+    void followsParallelRequests() throws Exception {
+        Run run = run("unanswered", """
+            on(Echo.class, m -> {
+                Parallel.forEach(this, peers(), peer -> rpc(peer, new Ask(), Duration.ofDays(1)));
+                return new EchoOk(m.echo());
+            });
+            on(Ask.class, m -> null);
+            """);
+        assertFinding(run.finding(), null, 17, "n1 did not reply to n0's ask: its handler ended without a reply");
+    }
+
+    @Tag("long")
+    @Test
+    void countsRetriesThatCannotSucceed() throws Exception {
+        Run run = run("unanswered", """
+            on(Echo.class, m -> {
+                while (!store.cas("missing", 0L, 1L)) sleep(Duration.ofSeconds(1));
+                return new EchoOk(m.echo());
+            });
+            """);
+        assertFinding(run.finding(), Cause.ENDLESS_WAIT, 14, "sent cas to lin-kv 5 times", "error 20");
+        assertSays(run.fromWire(), "lin-kv rejected n0's cas missing: 0 → 1 with error 20");
+    }
+
+    @Tag("long")
+    @Test
+    void findsTheLineThatEndsANode() throws Exception {
+        Run run = run(Outcome.NODE_FAILURE, "on(Echo.class, m -> { System.exit(3); return null; });");
+        assertFinding(run.finding(), null, 13, "exited the process with code 3");
+    }
+
+    @Tag("long")
+    @Test
+    void findsAnExceptionDuringInitialisation() throws Exception {
+        Run run = run(Outcome.NODE_FAILURE, "whenInitialised(() -> nodes().get(2));");
+        assertFinding(run.finding(), Cause.UNCAUGHT_EXCEPTION, 13, "init threw", "IndexOutOfBounds");
+    }
+
+    private static void assertFinding(Finding finding, Cause cause, int line, String... facts) {
+        assertSays(finding, facts);
+        assertEquals(Optional.ofNullable(cause), finding.cause(), finding::toString);
+        assertTrue(finding.lines().stream().limit(2).anyMatch(place -> place.line() == line), finding::toString);
+    }
+
+    private static void assertSays(Finding finding, String... facts) {
+        if (System.getenv("SHOW") != null) System.out.println(finding);
+        for (String fact : List.of(facts)) {
+            assertTrue(finding.statement().contains(fact), finding::statement);
+        }
+    }
+
+    private Run run(String anomalyType, String statements) throws IOException, SourceProblem {
+        Path file = Files.writeString(directory.resolve("echo.java"), NODE.formatted(statements));
+        Trial trial = Exhibit.trials(RUN).getFirst();
+        var trace = new Trace();
+        Outcome outcome = Simulation.run(NodeSource.read(file).loadProbed(), Workloads.named("echo"), trial, 1, trace);
+        Anomaly anomaly = outcome.anomalies().stream()
+                .filter(found -> found.type().equals(anomalyType))
+                .findFirst()
+                .orElseThrow(() -> new AssertionError(outcome.anomalies()));
+        return new Run(anomaly, outcome, trace);
+    }
+}
