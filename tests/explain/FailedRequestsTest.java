@@ -155,6 +155,18 @@ class FailedRequestsTest {
         assertFinding(run.finding(), Cause.UNCAUGHT_EXCEPTION, 13, "init threw", "IndexOutOfBounds");
     }
 
+    @Tag("long")
+    @Test
+    void findsALockThatIsTakenTwice() throws Exception {
+        Run run = run("unanswered", """
+            on(Echo.class, m -> {
+                lock.run(() -> lock.run(() -> {}));
+                return new EchoOk(m.echo());
+            });
+            """);
+        assertFinding(run.finding(), Cause.ENDLESS_WAIT, 14, "nothing ended that wait");
+    }
+
     private static void assertFinding(Finding finding, Cause cause, int line, String... facts) {
         assertSays(finding, facts);
         assertEquals(Optional.ofNullable(cause), finding.cause(), finding::toString);

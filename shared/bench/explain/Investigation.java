@@ -90,8 +90,11 @@ public final class Investigation {
         var graph = EventGraph.of(outcome.history(), trace);
         var limit = MissedLimit.of(failure, trial, graph);
         var run = new FailedRun(anomaly, graph, Optional.empty());
-        var quotes = Quotes.of(limit.finding().lines(), replays.source());
-        var diagnosis = new Diagnosis(run, limit.finding(), List.of(), Optional.empty(), quotes);
+        var finding = limit.finding();
+        var clues = new SuspectLines.Clues(failure, failure, run, finding.lines(), finding.cause().isPresent());
+        var suspects = SuspectLines.find(replays.source(), clues, replays::isStopped);
+        var quotes = Quotes.of(suspects.lines(), replays.source());
+        var diagnosis = new Diagnosis(run, finding, List.of(), suspects.repair(), quotes);
         var heading = new Heading(subject, failure.seed(), replay, null, limit.overrun());
         return new Found(diagnosis.explanation(heading), outcome, trace);
     }

@@ -89,10 +89,11 @@ public final class Judge {
 
         var anomalies = new ArrayList<Anomaly>();
         for (var failure : world.failures()) {
-            anomalies.add(
-                    world.isRunaway(failure)
-                            ? new Symptom.Runaway().fails(Outcome.NODE_FAILURE, failure)
-                            : Anomaly.fails(Outcome.NODE_FAILURE, 1, failure));
+            Optional<Symptom> symptom = world.isRunaway(failure)
+                    ? Optional.of(new Symptom.Runaway())
+                    : world.endedProcess(failure).map(Symptom.ProcessEnded::new);
+            anomalies.add(symptom.map(known -> known.fails(Outcome.NODE_FAILURE, failure))
+                    .orElseGet(() -> Anomaly.fails(Outcome.NODE_FAILURE, 1, failure)));
         }
         play.malformed().ifPresent(anomalies::add);
         boolean isSound = anomalies.isEmpty(); // else more follows from what is wrong already

@@ -328,7 +328,7 @@ final class ProcessHost implements Inhabitant {
         if (isKilled) {
             return;
         }
-        world.fail(id + " " + why);
+        world.failProcess(id, why);
         world.loop().close();
     }
 }

@@ -41,7 +41,8 @@ final class CriticalPath {
     /** @param role why this value is followed, such as {@code the slowest} */
     Finding finding(String role) {
         Optional<TracedOperation> read =
-                Optional.ofNullable(latency.missed()).flatMap(missed -> graph.operationAt(missed.index()));
+                Optional.ofNullable(latency.missed()).flatMap(missed -> graph.operationAt(missed.index()))
+                        .filter(operation -> !operation.requests().isEmpty());
         String subject = "Value " + latency.value() + ", " + role + ", was still missing"
                 + read.map(operation -> " at " + operation.server()).orElse("") + " after " + latency.millis() + " ms";
         int value = ((Number) latency.value()).intValue();
@@ -80,10 +81,10 @@ final class CriticalPath {
         List<Hop> byDelay = hops.stream().sorted(Comparator.comparingLong(hop -> -heldNanos(hop))).toList();
         List<String> parts = new ArrayList<>();
         List<Place> lines = new ArrayList<>();
-        // The part that has no rounding error of its own makes the parts add up to the whole.
+        // Taking the remainder keeps rounding errors out of the sum.
         long networkMillis = latency.millis() - millis(held) - millis(hidden);
-        if (!hops.isEmpty()) {
-            parts.add(Math.max(0, networkMillis) + " ms in the network (" + route(hops) + ")");
+        if (networkMillis > 0 && !hops.isEmpty()) {
+            parts.add(networkMillis + " ms in the network (" + route(hops) + ")");
         }
         if (held >= NOTICEABLE_NANOS) {
             parts.add(millis(held) + " ms waiting at nodes");
@@ -92,11 +93,14 @@ final class CriticalPath {
             TracedTask receiver = graph.taskOf(arrival).orElseThrow();
             parts.add(millis(hidden) + " ms at " + receiver.node() + " after it had arrived there");
             lines.addAll(graph.trace().linesRun(receiver.number()));
-            graph.messageOf(reads.getFirst()).orElseThrow().replies().forEach(r -> r.place().ifPresent(lines::add));
+            graph.messageOf(reads.getFirst()).orElseThrow().replies().forEach(reply -> reply.place().ifPresent(lines::add));
         }
         boolean waitsMatter = held >= NOTICEABLE_NANOS && held * 4 > network;
         String statement = subject + ": " + Phrases.list(parts) + "." + (waitsMatter ? wait(byDelay.getFirst()) : "");
-        byDelay.forEach(hop -> lines.addAll(linesOf(hop, waitsMatter)));
+        for (Hop hop : byDelay) {
+            hop.message().request().flatMap(TracedMessage::place).ifPresent(lines::add);
+            lines.addAll(new SourceLines(graph).behind(hop.message()));
+        }
 
         List<Integer> sends = byDelay.stream().map(hop -> hop.message().sent()).toList();
         int origin = hops.isEmpty() ? arrival : hops.getFirst().held();
@@ -108,12 +112,13 @@ final class CriticalPath {
     /** Says what a node was waiting for before it passed the value on. */
     private String wait(Hop hop) {
         TracedMessage message = hop.message();
+        long total = graph.nanos(message.sent()) - graph.nanos(hop.held());
         String reason = message.request()
                 .filter(request -> request.deliveries().getFirst().start() > hop.held())
                 .map(request -> " until " + request.src() + " asked for it")
                 .or(() -> message.sender().map(task -> reason(task, hop)))
                 .orElse("");
-        return " " + message.src() + " held it for " + millis(heldNanos(hop)) + " ms" + reason
+        return " " + message.src() + " held it for a total of " + Phrases.time(total) + reason
                 + message.place().map(place -> ", and sent it at " + graph.phrase(place)).orElse("") + ".";
     }
 
@@ -126,19 +131,9 @@ final class CriticalPath {
         if (replies > 0) {
             return " while it awaited " + (replies == 1 ? "a reply" : replies + " replies, one after the other");
         }
-        boolean startedLate = within(hop.held(), sender.start()) * 2 > heldNanos(hop);
+        long started = graph.nanos(sender.start());
+        boolean startedLate = started - graph.nanos(hop.held()) > graph.nanos(hop.message().sent()) - started;
         return startedLate && graph.event(sender.start()) instanceof Event.Woke ? " until a timer fired" : "";
-    }
-
-    private List<Place> linesOf(Hop hop, boolean withTimer) {
-        List<Place> lines = new ArrayList<>();
-        hop.message().place().ifPresent(lines::add);
-        hop.message().sender().ifPresent(task -> {
-            lines.addAll(withTimer ? Timers.declaration(graph, task) : List.of());
-            lines.addAll(graph.trace().linesRun(task.number()).reversed());
-        });
-        hop.message().request().flatMap(TracedMessage::place).ifPresent(lines::add);
-        return lines;
     }
 
     private static String route(List<Hop> hops) {

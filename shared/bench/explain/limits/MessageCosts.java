@@ -25,6 +25,7 @@ import java.util.stream.Stream;
 /** Says where the messages of a run go: by type, by line, and by what they achieve. */
 final class MessageCosts {
     private static final int MAX_ROWS = 5;
+    private static final int MAX_HANDLER_LINES = 4;
 
     /** A smaller share of all messages does not explain a missed limit. */
     private static final double SIGNIFICANT_SHARE = 0.25;
@@ -34,6 +35,7 @@ final class MessageCosts {
     private final EventGraph graph;
     private final ValueSpread spread;
     private final MessageKinds kinds;
+    private final SourceLines source;
     private final List<TracedMessage> all;
     private final List<Integer> events = new ArrayList<>();
     private final List<Place> lines = new ArrayList<>();
@@ -42,6 +44,7 @@ final class MessageCosts {
         this.graph = graph;
         this.spread = new ValueSpread(graph);
         this.kinds = new MessageKinds(graph, spread);
+        this.source = new SourceLines(graph);
         this.all = graph.messages().stream().filter(TracedMessage::isBetweenServers).toList();
     }
 
@@ -95,7 +98,9 @@ final class MessageCosts {
                     ? ""
                     : String.format(Locale.ROOT, " A message with a new value carries %.1f values on average.", batch);
             cause = Optional.of(Cause.NOT_BATCHED).filter(_ -> batch < SMALLEST_BATCH);
-            suspectSender(typical(useful.isEmpty() ? all : useful));
+            TracedMessage message = typical(useful.isEmpty() ? all : useful);
+            events.add(message.sent());
+            lines.addAll(source.behind(message));
         }
         ranked.forEach(kind -> typical(kind.getValue()).place().ifPresent(lines::add));
         String statement = breakdown + "." + idleShare() + detail;
@@ -122,10 +127,10 @@ final class MessageCosts {
             case KNOWN -> origin(message);
             default -> repeats;
         };
-        suspectSender(message);
         if (kind == Kind.RESENT_AFTER_REPLY) {
-            lines.addAll(0, linesBackwards(series.replyArrival.orElseThrow()).stream().limit(3).toList());
+            source.backwards(series.replyArrival.orElseThrow()).stream().limit(MAX_HANDLER_LINES).forEach(lines::add);
         }
+        lines.addAll(source.behind(message));
         return sent + remark + ".";
     }
 
@@ -144,18 +149,6 @@ final class MessageCosts {
         TracedMessage first = spread.firstArrival(message.dest(), value).flatMap(graph::messageOf).orElseThrow();
         events.add(first.sent());
         return ", but " + message.dest() + " had already received " + value + " from " + first.src();
-    }
-
-    private void suspectSender(TracedMessage message) {
-        message.place().ifPresent(lines::add);
-        message.sender().ifPresent(task -> {
-            lines.addAll(Timers.declaration(graph, task));
-            lines.addAll(linesBackwards(task));
-        });
-    }
-
-    private List<Place> linesBackwards(TracedTask task) {
-        return graph.trace().linesRun(task.number()).reversed();
     }
 
     /** Mentions the longest pause between client operations, if it holds many of the messages. */

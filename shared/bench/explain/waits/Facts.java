@@ -50,7 +50,11 @@ final class Facts {
         cause = pattern;
     }
 
-    Finding finding() {
+    /** Returns nothing if the chain has no link. */
+    Optional<Finding> finding() {
+        if (events.isEmpty()) {
+            return Optional.empty();
+        }
         List<String> kept = new ArrayList<>(sentences);
         while (kept.size() > MAX_SENTENCES) {
             kept.remove(1);
@@ -62,12 +66,17 @@ final class Facts {
         Stream<Place> linkLines = events.reversed().stream().flatMap(event -> graph.placeOf(event).stream());
         List<Place> lines =
                 Stream.concat(linkLines, otherLines.stream()).distinct().toList();
-        return new Finding(cause, String.join(" ", kept), shown, List.of(events.getLast()), lines);
+        return Optional.of(new Finding(cause, String.join(" ", kept), shown, List.of(events.getLast()), lines));
     }
 
     /** Returns {@code " (line 12)"}, or nothing if the event has no source line. */
     String at(int event) {
         return graph.placeOf(event).map(place -> " (" + graph.phrase(place) + ")").orElse("");
+    }
+
+    /** Returns the time between two events. The second may be the end of the graph. */
+    String time(int from, int to) {
+        return Phrases.time(graph.nanos(Math.min(to, graph.size() - 1)) - graph.nanos(from));
     }
 
     /** Returns {@code c3's add}. */

@@ -28,10 +28,14 @@ import java.util.stream.Collectors;
 public final class FailedRequests {
     private final FailedRun run;
     private final EventGraph graph;
+    private final Facts facts;
+    private final RequestChain chain;
 
     private FailedRequests(FailedRun run) {
         this.run = run;
         this.graph = run.graph();
+        this.facts = new Facts(graph);
+        this.chain = new RequestChain(graph, facts);
     }
 
     /** Returns nothing if the anomaly is of another kind, or if the run does not show what it is about. */
@@ -84,16 +88,21 @@ public final class FailedRequests {
 
     private Optional<Finding> follow(TracedOperation operation) {
         int deadline = operation.completed().orElse(graph.size());
-        return operation.requests().reversed().stream().findFirst().map(last -> follow(new Call(last, deadline)));
+        return operation.requests().reversed().stream().findFirst().flatMap(last -> follow(new Call(last, deadline)));
     }
 
-    private Finding follow(Call call) {
-        var facts = new Facts(graph);
-        new RequestChain(graph, facts).follow(call);
+    private Optional<Finding> follow(Call call) {
+        chain.follow(call);
         return facts.finding();
     }
 
     private Optional<Finding> nodeFailure() {
+        if (Symptom.of(run.anomaly()).orElse(null) instanceof Symptom.ProcessEnded(String node)) {
+            if (graph.trace().isComplete()) {
+                new ProcessView(graph, facts).lastMessage(node);
+            }
+            return facts.finding();
+        }
         Set<String> endpoints = graph.tasks().stream().map(task -> task.node()).collect(Collectors.toSet());
         Optional<Finding> misaddressed = offending(
                 message -> !Endpoints.isClient(message.src()) && isToNobody(message, endpoints),
@@ -125,7 +134,7 @@ public final class FailedRequests {
                 .map(request -> new Call(request, graph.size()))
                 .filter(call -> call.handler().isPresent() && call.failed())
                 .findFirst()
-                .map(this::follow);
+                .flatMap(this::follow);
     }
 
     private Optional<Finding> exception(Predicate<Event.Threw> isRelevant, Function<List<Integer>, Integer> choice) {
@@ -136,16 +145,14 @@ public final class FailedRequests {
         if (events.isEmpty()) {
             return Optional.empty();
         }
-        var facts = new Facts(graph);
-        new RequestChain(graph, facts).threw(choice.apply(events));
-        return Optional.of(facts.finding());
+        chain.threw(choice.apply(events));
+        return facts.finding();
     }
 
     /** Explains the first message that breaks a rule of the protocol. {@code verb} says what its sender did. */
     private Optional<Finding> offending(Predicate<TracedMessage> breaksRule, Function<TracedMessage, String> verb) {
-        return graph.messages().stream().filter(breaksRule).findFirst().map(message -> {
-            var facts = new Facts(graph);
-            new RequestChain(graph, facts).replied(message, message.src() + verb.apply(message));
+        return graph.messages().stream().filter(breaksRule).findFirst().flatMap(message -> {
+            chain.replied(message, message.src() + verb.apply(message));
             message.request().ifPresent(request -> facts.show(request.sent()));
             return facts.finding();
         });

@@ -9,6 +9,7 @@ import bench.explain.graph.EventGraph;
 import bench.explain.graph.Phrases;
 import bench.explain.graph.TracedMessage;
 import bench.explain.graph.TracedTask;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -43,15 +44,18 @@ final class ProcessView {
             return Optional.empty();
         }
         if (meanwhile.isEmpty()) {
-            facts.add(request.sent(), silence + ", or send anything else, while " + request.src() + " waited");
+            String time = facts.time(arrival.start(), call.deadline());
+            facts.add(request.sent(), silence + ", or send anything else, for " + time);
             return sentBy(node, 0, arrival.start()).reversed().stream()
                     .limit(1)
                     .map(last -> new Call(last, call.deadline()))
                     .filter(last -> last.request().expectsReply() && last.failed())
                     .findFirst();
         }
-        facts.add(request.sent(), silence + " in time" + unansweredOfType(request));
-        return failedCalls(meanwhile, call.deadline()).stream().findFirst();
+        List<Call> failed = failedCalls(meanwhile, call.deadline());
+        String failures = "; meanwhile, " + failed.size() + " of its own requests got an error or no reply";
+        facts.add(request.sent(), silence + " in time" + (failed.isEmpty() ? replyRate(request) : failures));
+        return failed.stream().findFirst();
     }
 
     /** Returns the last request that a process saw fail between receiving a request and replying with an error. */
@@ -60,28 +64,39 @@ final class ProcessView {
                 .findFirst();
     }
 
-    /** Leaves out requests that may just be in flight, and announces those that remain. */
-    private List<Call> failedCalls(List<TracedMessage> sent, int deadline) {
-        List<Call> failed = sent.stream()
+    /** Describes the last thing that a process was given to do before it exited or hung. */
+    void lastMessage(String node) {
+        int lastSend = messages.stream()
+                .filter(message -> message.src().equals(node))
+                .mapToInt(TracedMessage::sent)
+                .max()
+                .orElse(-1);
+        messages.stream()
+                .filter(message -> message.dest().equals(node))
+                .flatMap(message -> message.deliveries().stream())
+                .filter(arrival -> arrival.start() > lastSend)
+                .min(Comparator.comparingInt(TracedTask::start))
+                .flatMap(TracedTask::message)
+                .ifPresent(message -> facts.add(
+                        message.sent(),
+                        node + " sent nothing more after it received " + content(message) + " from " + message.src()));
+    }
+
+    /** Leaves out requests that were only in flight. */
+    private static List<Call> failedCalls(List<TracedMessage> sent, int deadline) {
+        return sent.stream()
                 .filter(TracedMessage::expectsReply)
                 .map(request -> new Call(request, deadline))
                 .filter(call -> call.failed() && (call.arrivedReply().isPresent() || isHopeless(call.request())))
                 .toList();
-        if (!failed.isEmpty()) {
-            TracedMessage first = failed.getFirst().request();
-            facts.add(
-                    first.sent(),
-                    "Meanwhile, " + Phrases.count(failed.size(), "request") + " of " + first.src()
-                            + " got an error or no reply");
-        }
-        return failed;
     }
 
     private static boolean isHopeless(TracedMessage request) {
         return request.replies().stream().allMatch(reply -> reply.drop().isPresent());
     }
 
-    private String unansweredOfType(TracedMessage request) {
+    /** Says how a process treats requests of this type in general. */
+    private String replyRate(TracedMessage request) {
         List<TracedMessage> alike = messages.stream()
                 .filter(other -> other.dest().equals(request.dest()) && other.type().equals(request.type()))
                 .filter(other -> other.expectsReply() && !other.deliveries().isEmpty())

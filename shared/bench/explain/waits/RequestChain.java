@@ -41,6 +41,11 @@ final class RequestChain {
     private final ProcessView processes;
     private final Set<TracedTask> visited = new HashSet<>();
 
+    /** All waits of the chain so far were open between these two events, unless the first is the later one. */
+    private int allWaitFrom;
+
+    private int allWaitUntil = Integer.MAX_VALUE;
+
     RequestChain(EventGraph graph, Facts facts) {
         this.graph = graph;
         this.facts = facts;
@@ -52,11 +57,11 @@ final class RequestChain {
         Optional<TracedTask> handler = call.handler();
         Optional<TracedMessage> reply = call.reply();
         if (handler.isEmpty()) {
-            undelivered(call.request(), call);
+            undelivered(call.request(), call.deadline());
         } else if (reply.isEmpty()) {
             unanswered(call, handler.get());
         } else if (call.arrivedReply().isEmpty()) {
-            undelivered(reply.get(), call);
+            undelivered(reply.get(), call.deadline());
         } else if (reply.get().isError()) {
             rejected(call, reply.get().sender().orElse(handler.get()), reply.get());
         } else {
@@ -71,7 +76,7 @@ final class RequestChain {
         message.sender().ifPresent(task -> suspectInputs(task, message.sent()));
     }
 
-    private void undelivered(TracedMessage message, Call call) {
+    private void undelivered(TracedMessage message, int deadline) {
         String subject = name(message) + " to " + message.dest();
         if (message.drop().isPresent()) {
             String reason = FaultPhrases.dropClause(message.drop().get().fault());
@@ -80,19 +85,15 @@ final class RequestChain {
                 facts.conclude(Optional.of(Cause.DEPENDS_ON_A_PEER));
             }
         } else {
-            long waited = graph.nanos(Math.min(call.deadline(), graph.size() - 1))
-                    - graph.nanos(call.request().sent());
-            facts.add(
-                    message.sent(),
-                    subject + " had not been delivered when " + call.request().src() + " stopped waiting after "
-                            + Phrases.time(waited) + transit(message));
+            String waited = facts.time(message.sent(), deadline);
+            facts.add(message.sent(), subject + " was still undelivered after " + waited + transit(message));
         }
     }
 
     private String transit(TracedMessage message) {
         return message.deliveries().stream()
                 .findFirst()
-                .map(task -> "; it took " + Phrases.time(graph.nanos(task.start()) - graph.nanos(message.sent())))
+                .map(task -> "; it took " + facts.time(message.sent(), task.start()))
                 .orElse("");
     }
 
@@ -105,7 +106,8 @@ final class RequestChain {
         } else if (crash.isPresent()) {
             facts.add(crash.get(), handler.node() + " crashed before it replied to " + name(call.request()));
         } else if (graph.trace().isFromWire()) {
-            processes.unanswered(call, handler).filter(next -> visited.add(handler)).ifPresent(this::follow);
+            visited.add(handler);
+            processes.unanswered(call, handler).filter(this::isUnvisited).ifPresent(this::follow);
         } else if (tasks.exception(handler).filter(id -> id < call.deadline()).isPresent() && isQuick(handler)) {
             threw(tasks.exception(handler).orElseThrow());
         } else if (Wait.of(graph, handler, call.deadline()).isEmpty() || last < call.deadline() && isQuick(handler)) {
@@ -116,6 +118,10 @@ final class RequestChain {
         }
     }
 
+    private boolean isUnvisited(Call call) {
+        return call.handler().filter(visited::contains).isEmpty();
+    }
+
     private boolean isQuick(TracedTask task) {
         return task.hasEnded() && graph.nanos(task.events().getLast()) - graph.nanos(task.start()) < REPLY_DEADLINE_NANOS;
     }
@@ -124,8 +130,10 @@ final class RequestChain {
     private void waited(TracedTask task, int deadline, String subject) {
         List<Wait> waits = Wait.of(graph, task, deadline);
         if (visited.contains(task)) {
-            facts.add(task.start(), "That is a deadlock: the chain leads back to " + name(task));
-            facts.conclude(Optional.of(Cause.ENDLESS_WAIT));
+            if (allWaitFrom < allWaitUntil) {
+                facts.add(task.start(), "That is a deadlock: these tasks wait for each other");
+                facts.conclude(Optional.of(Cause.ENDLESS_WAIT));
+            }
             return;
         }
         visited.add(task);
@@ -133,8 +141,10 @@ final class RequestChain {
         Wait longest = waits.stream()
                 .max(Comparator.comparingLong(wait -> wait.nanos(graph)))
                 .orElseThrow();
-        String waited = subject + " waited " + Phrases.time(longest.nanos(graph));
-        if (repeated.size() >= MIN_REPEATS) {
+        allWaitFrom = repeated.isEmpty() ? Math.max(allWaitFrom, longest.start()) : Integer.MAX_VALUE;
+        allWaitUntil = Math.min(allWaitUntil, longest.end());
+        String waited = subject + " waited " + facts.time(longest.start(), longest.end());
+        if (!repeated.isEmpty()) {
             repeated(repeated, deadline, subject);
         } else if (longest.call().isPresent()) {
             TracedMessage request = longest.call().get().request();
@@ -187,10 +197,13 @@ final class RequestChain {
     /** Explains a wait for a timer, a lock, a condition or another promise. */
     private void blocked(TracedTask task, Wait wait, String waited) {
         String at = facts.at(wait.start());
-        Optional<TracedTask> other = wait.wokenBy().or(() -> tasks.blocker(task, wait));
-        if (wait.wokenBy().isEmpty()) {
-            facts.add(wait.start(), waited + at + ", and nothing ever ended that wait");
+        Optional<TracedTask> other = wait.wokenBy().or(() -> tasks.waitingChild(task, wait.end()));
+        if (other.isEmpty()) {
+            facts.add(wait.start(), waited + at + ", and nothing ended that wait in the rest of the run");
             facts.conclude(Optional.of(Cause.ENDLESS_WAIT));
+            other = tasks.predecessor(task, wait);
+        } else if (wait.wokenBy().isEmpty()) {
+            facts.add(wait.start(), waited + at + " while a task that it had started was unfinished");
         } else {
             boolean isOwnTimer = other.get().setBy().equals(Optional.of(task))
                     && Wait.of(graph, other.get(), graph.size()).isEmpty();
@@ -219,18 +232,21 @@ final class RequestChain {
             facts.add(call.request().sent(), handler.node() + " rejected " + request + " with " + content(error));
             return;
         }
-        int origin = error.sent();
-        facts.add(origin, rejection + content(error) + facts.at(origin));
         Optional<Call> failed = graph.trace().isFromWire()
                 ? processes.failedBefore(handler, error)
                 : tasks.lastCall(handler, error.sent()).filter(Call::failed);
-        List<Integer> inputs = tasks.inputs(handler, origin);
         if (failed.isPresent()) {
+            TracedMessage request = failed.get().request();
+            facts.add(
+                    error.sent(),
+                    rejection + "error " + error.body().path("code") + facts.at(error.sent()) + " after its "
+                            + quote(request.type()) + " to " + request.dest() + " had failed");
             follow(failed.get());
-        } else if (!inputs.isEmpty()) {
-            read(inputs.getFirst());
+        } else {
+            facts.add(error.sent(), rejection + content(error) + facts.at(error.sent()));
+            tasks.inputs(handler, error.sent()).stream().findFirst().ifPresent(this::read);
         }
-        suspectInputs(handler, origin);
+        suspectInputs(handler, error.sent());
     }
 
     /** Names the last change to the state that a handler read, and the failure of the task that made it. */

@@ -74,24 +74,23 @@ record Tasks(EventGraph graph) {
                 && began.act().effect().equals(new Effect.Crash(node));
     }
 
-    /**
-     * Returns a task that could have ended a wait that never ended: a task that the waiter started and that still
-     * waits, or else an earlier task that got past the same line and then threw or still waits.
-     */
-    Optional<TracedTask> blocker(TracedTask waiter, Wait wait) {
+    /** Returns a task that {@code parent} started and that is still waiting at {@code deadline}. */
+    Optional<TracedTask> waitingChild(TracedTask parent, int deadline) {
+        return graph.tasks().stream()
+                .filter(task -> task.setBy().equals(Optional.of(parent)))
+                .filter(task -> Wait.of(graph, task, deadline).stream().anyMatch(wait -> wait.end() == deadline))
+                .findFirst();
+    }
+
+    /** Returns the last task that got past the line of a wait before, and then threw or is waiting somewhere else. */
+    Optional<TracedTask> predecessor(TracedTask waiter, Wait wait) {
         Optional<Place> place = graph.placeOf(wait.start());
-        List<TracedTask> stuck = graph.tasks().stream()
-                .filter(task -> task.node().equals(waiter.node()) && task != waiter && task.start() < wait.end())
+        return graph.tasks().reversed().stream()
+                .filter(task -> task.node().equals(waiter.node()) && task != waiter && task.start() < wait.start())
+                .filter(task -> place.filter(linesBackwards(task)::contains).isPresent())
                 .filter(task -> exception(task).isPresent() || waitsElsewhere(task, wait))
-                .filter(task -> crash(task, wait.end()).isEmpty())
-                .toList();
-        return stuck.stream()
-                .filter(task -> task.setBy().equals(Optional.of(waiter)))
                 .findFirst()
-                .or(() -> stuck.reversed().stream()
-                        .filter(task -> task.start() < wait.start())
-                        .filter(task -> place.filter(linesBackwards(task)::contains).isPresent())
-                        .findFirst());
+                .filter(task -> IntStream.range(task.start(), wait.start()).noneMatch(id -> isCrash(id, task.node())));
     }
 
     private boolean waitsElsewhere(TracedTask task, Wait wait) {
