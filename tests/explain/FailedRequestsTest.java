@@ -174,7 +174,6 @@ class FailedRequestsTest {
     }
 
     private static void assertSays(Finding finding, String... facts) {
-        if (System.getenv("SHOW") != null) System.out.println(finding);
         for (String fact : List.of(facts)) {
             assertTrue(finding.statement().contains(fact), finding::statement);
         }

@@ -103,7 +103,6 @@ class MissedLimitTest {
     }
 
     private static void assertExplains(Explained result, String cause, String fact, String line) {
-        if (System.getenv("SHOW") != null) System.out.println(result.text());
         Explanation explanation = result.explanation();
         assertEquals(cause, explanation.cause(), result::text);
         assertTrue(explanation.why().contains(fact), result::text);

@@ -91,7 +91,7 @@ public final class Investigation {
         var limit = MissedLimit.of(failure, trial, graph);
         var run = new FailedRun(anomaly, graph, Optional.empty());
         var finding = limit.finding();
-        var clues = new SuspectLines.Clues(failure, failure, run, finding.lines(), finding.cause().isPresent());
+        var clues = new SuspectLines.Clues(failure, failure, run, finding.lines(), false);
         var suspects = SuspectLines.find(replays.source(), clues, replays::isStopped);
         var quotes = Quotes.of(suspects.lines(), replays.source());
         var diagnosis = new Diagnosis(run, finding, List.of(), suspects.repair(), quotes);
