@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import bench.run.Limits;
+import bench.run.Liveness;
 import bench.run.Outcome;
 import bench.run.Simulation;
 import bench.run.Stage;
@@ -150,6 +151,7 @@ final class ExerciseCatalogTest {
         var names = new TreeSet<>(List.of(
                 Limits.TOO_MANY_MESSAGES,
                 Limits.TOO_SLOW,
+                Liveness.UNRESPONSIVE,
                 Outcome.NODE_FAILURE,
                 Simulation.HAZARD,
                 Simulation.JBANG_FAILS,
