@@ -27,7 +27,7 @@ class DependencyTest {
         KV("kv", "node"),
         HISTORY("bench.history", "node"),
         CHECKER("bench.checker..", "bench.history", "node"),
-        EDN("bench.edn", "bench.checker..", "bench.history"),
+        EDN("bench.edn", "bench.checker..", "bench.history", "node"),
         FAULTS("bench.world.faults"),
         WORKLOAD("bench.workload", "bench.edn", "bench.world.faults", "bench.checker..", "bench.history", "node"),
         PROCESS("bench.process"),

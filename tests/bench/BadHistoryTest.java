@@ -88,7 +88,7 @@ final class BadHistoryTest {
         judge("echo", "{:index 0, :time 0, :type :info, :process :nemesis, :f :start, :value nil}")
                 .isRefusedForItsInputWith("the history contains no client operations");
         judge("echo", "<html><body>not found</body></html>").isRefusedForItsInputWith("line 1: <html>");
-        judge("echo", "{\"index\":0,\"time\":0}").isRefusedForItsInputWith("line 1", "is this JSON?");
+        judge("echo", "{\"index\":0,\"time\":0}").isRefusedForItsInputWith("line 1", ":type is nil");
         judge("echo", new byte[] {0x7f, 'E', 'L', 'F', 0, 0, 1}).isRefusedForItsInputWith("line 1");
         judge("echo", new byte[] {'{', '\n', (byte) 0xff, (byte) 0xfe}).isRefusedForItsInputWith("UTF-8");
         judge("echo", "[".repeat(1_000_000)).isRefusedForItsInputWith("line 1, column ", "deep");
@@ -101,9 +101,8 @@ final class BadHistoryTest {
             value = {
                 "{:time 1, :process 0, :f :read, :value nil} | :type is nil; it must be :invoke, :ok, :fail or :info",
                 "{:time 1, :type :okay, :process 0, :f :read} | :type is :okay; it must be",
-                "{:type :invoke, :process 0, :f :read} | :time is nil; it must be a number from 0",
                 "{:time -1, :type :invoke, :process 0, :f :read} | :time is -1",
-                "{:time 1, :type :invoke, :f :read} | :process is nil",
+                "{:type :invoke, :process :c1, :f :read} | :process is :c1; it must be a number or :nemesis",
                 "{:time 1, :type :invoke, :process 99999999999, :f :read} | :process is 99999999999",
                 "{:time 1, :type :invoke, :process 0} | :f is nil; the workload's operations are broadcast, read",
                 "{:time 1, :type :invoke, :process 0, :f :txn} | :f is :txn; the workload's operations are",
@@ -153,7 +152,6 @@ final class BadHistoryTest {
                 "pn-counter | 0 read nil | nil",
                 "kafka | 0 poll [[:poll]] | [[:poll]]",
                 "kafka | 0 send [[:send \"1\" 2]] | [[:send \"1\" 2]]",
-                "echo | 0 echo \"hello\" | \"hello\"",
             })
     void theResultIsNone(String workload, String operation, String value) throws IOException {
         judge(workload, history("invoke " + operation, "ok " + operation))

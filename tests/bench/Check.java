@@ -35,8 +35,15 @@ public record Check(int exit, String out, String err) {
 
     /** Keeps the results folders of process runs out of the repository. */
     private static String defaultValue(ArgSpec argument) {
-        boolean isStore = argument instanceof OptionSpec option && option.longestName().equals("--store");
+        boolean isStore =
+                argument instanceof OptionSpec option && option.longestName().equals("--store");
         return isStore ? TemporaryStore.PATH.toString() : null;
+    }
+
+    static Check judge(String workload, Path history, String... options) {
+        var arguments = new ArrayList<>(List.of("judge", workload, history.toString()));
+        arguments.addAll(List.of(options));
+        return run(arguments.toArray(String[]::new));
     }
 
     /** A run of {@code stage}, or of a file, that takes few seeds and little time. */

@@ -185,10 +185,12 @@ final class JudgeTest {
         "6c, txn-rw-register, --node-count 2 --availability total --consistency-models read-committed"
     })
     void aHistoryOfOurOwn(String stage, String workload, String options) {
-        var file = folder.resolve("run.edn");
-        Check.run("check", stage, "--seed", "1", "--time-limit", "12", "--rate", "20", "--history", file.toString())
-                .passes();
-        judge(workload, file, options).passes();
+        for (var name : List.of("run.edn", "run.jsonl")) {
+            var file = folder.resolve(name);
+            Check.run("check", stage, "--seed", "1", "--time-limit", "12", "--rate", "20", "--history", file.toString())
+                    .passes();
+            judge(workload, file, options).passes();
+        }
     }
 
     /** Also for what only the final phase shows, and what the nodes say of themselves. */

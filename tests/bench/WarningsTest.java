@@ -17,8 +17,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class WarningsTest {
     @Test
     void areToldAlsoWhereNoFaultStruck() {
-        var check =
-                Check.run("check tests/gallery/nodes/4-counts-pending-twice.java --node-count 1 --seed 1".split(" "));
+        var check = Check.run(
+                "check tests/gallery/nodes/4-counts-pending-twice.java --node-count 1 --seed 1 --official".split(" "));
         assertEquals(Bench.VACUOUS, check.exit(), check::toString);
         assertTrue(check.out().contains("warning: impossible read"), check::toString);
     }

@@ -47,6 +47,11 @@ class CounterCheckerTest {
         return new CounterChecker().check(recorder.history());
     }
 
+    private void assertFailsOnlyHere(String type) {
+        assertOnly(type, Severity.FAILS, check());
+        assertTrue(check().anomalies().getFirst().missedByMaelstrom());
+    }
+
     private static void assertOnly(String type, Severity severity, Findings findings) {
         assertEquals(1, findings.anomalies().size(), findings.anomalies()::toString);
         assertEquals(type, findings.anomalies().getFirst().type());
@@ -158,11 +163,11 @@ class CounterCheckerTest {
     }
 
     @Test
-    void warnsOfARefusedAddThatIsCounted() {
+    void failsARefusedAddThatIsCounted() {
         added(1);
         refused(2);
         read(3, true);
-        assertOnly("aborted add", Severity.WARNS, check());
+        assertFailsOnlyHere("aborted add");
     }
 
     @Test
@@ -183,33 +188,33 @@ class CounterCheckerTest {
     }
 
     @Test
-    void warnsOfAReadThatNoAddsExplain() {
+    void failsAReadThatNoAddsExplain() {
         added(3);
         read(4, false);
         added(1);
         read(4, false);
         read(4, true);
-        assertOnly("impossible read", Severity.WARNS, check());
+        assertFailsOnlyHere("impossible read");
         assertEquals(1, check().anomalies().getFirst().count());
     }
 
     @Test
-    void warnsOfAReadThatHoldsARefusedAdd() {
+    void failsAReadThatHoldsARefusedAdd() {
         refused(2);
         added(1);
         read(3, false);
         read(1, true);
-        assertOnly("impossible read", Severity.WARNS, check());
+        assertFailsOnlyHere("impossible read");
     }
 
     /** With adds of 3 alone nobody can read 4, though it is less than all of them. */
     @Test
-    void warnsOfAReadBetweenThePossibleSums() {
+    void failsAReadBetweenThePossibleSums() {
         added(3);
         added(3);
         read(4, false);
         read(6, true);
-        assertOnly("impossible read", Severity.WARNS, check());
+        assertFailsOnlyHere("impossible read");
         assertEquals(
                 "process 1 at 0.005 s read 4; the adds invoked by then can only sum to 0, 3, 6",
                 check().anomalies().getFirst().text());

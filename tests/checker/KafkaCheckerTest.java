@@ -139,30 +139,30 @@ final class KafkaCheckerTest extends KafkaHistory {
     }
 
     @Test
-    void warnsOfASkipAfterAPollThatFoundNothingSinceJepsenLetsItPass() {
+    void failsASkipAfterAPollThatFoundNothingAlthoughJepsenLetsItPass() {
         for (int i = 0; i < 4; i++) sends(0, i + 1, i);
         polls(1, 0, 1);
         polls(1);
         polls(1);
         polls(1, 2, 3);
         polls(2, 1, 2, 2, 3, 3, 4);
-        assertWarns("poll-skip");
+        assertFailsOnlyHere("poll-skip");
         assertFirst(
                 "process 1 at 0.009 s polled key k up to message 1, then received nothing; its poll at 0.015 s started"
                         + " with message 3: 1 message was skipped");
     }
 
     @Test
-    void warnsOfAPollThatGoesBackAfterOneThatFoundNothing() {
+    void failsAPollThatGoesBackAfterOneThatFoundNothing() {
         sends(0, 1, 0);
         polls(1, 0, 1);
         polls(1);
         polls(1, 0, 1);
-        assertWarns("nonmonotonic-poll");
+        assertFailsOnlyHere("nonmonotonic-poll");
     }
 
     @Test
-    void failsASkipRightAfterAnotherThatIsAWarning() {
+    void failsASkipRightAfterAnotherThatMaelstromAccepts() {
         for (int i = 0; i < 5; i++) sends(0, i + 1, i);
         polls(1, 0, 1);
         polls(1);
@@ -171,7 +171,10 @@ final class KafkaCheckerTest extends KafkaHistory {
         polls(2, 1, 2, 2, 3, 3, 4);
         assertEquals(
                 List.of(Severity.FAILS, Severity.WARNS),
-                check().anomalies().stream().map(Anomaly::severity).toList());
+                check().anomalies().stream()
+                        .map(Anomaly::official)
+                        .map(Anomaly::severity)
+                        .toList());
     }
 
     @Test

@@ -73,6 +73,11 @@ abstract class KafkaHistory {
         assertTrue(check().anomalies().stream().allMatch(anomaly -> anomaly.severity() == Severity.FAILS));
     }
 
+    void assertFailsOnlyHere(String type) {
+        assertFails(type);
+        assertTrue(check().anomalies().getFirst().missedByMaelstrom());
+    }
+
     void assertWarns(String type) {
         assertEquals(
                 List.of(type), check().anomalies().stream().map(Anomaly::type).toList(), check()::toString);

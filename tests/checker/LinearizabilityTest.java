@@ -255,7 +255,8 @@ class LinearizabilityTest {
     private void assertFalseError(String text) {
         var anomaly = check().anomalies().getFirst();
         assertEquals("false error", anomaly.type());
-        assertEquals(Severity.WARNS, anomaly.severity());
+        assertEquals(Severity.FAILS, anomaly.severity());
+        assertEquals(Severity.WARNS, anomaly.official().severity());
         assertEquals(text, anomaly.text());
     }
 

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import bench.checker.Anomaly;
 import bench.checker.counter.CounterChecker;
 import bench.edn.CounterNotation;
-import bench.edn.EdnHistory;
+import bench.edn.HistoryReader;
 import bench.edn.Notation;
 import bench.edn.RegisterNotation;
 import bench.history.History;
@@ -29,7 +29,7 @@ final class MaelstromErrorsTest {
 
     private static <A> History<A> read(Notation<A> notation, String lines) throws IOException {
         var file = new ByteArrayInputStream(lines.getBytes(StandardCharsets.UTF_8));
-        return EdnHistory.read(file, notation).history();
+        return HistoryReader.read(file, notation).history();
     }
 
     /** A counter's client expects no error: Jepsen notes that it crashed, and why. */

@@ -128,11 +128,11 @@ class SetCheckerTest {
     }
 
     @Test
-    void warnsOfAValueThatNobodySent() {
+    void failsAValueThatNobodySent() {
         add(0);
         recorder.done(1, ASK, read(0, "0"));
-        assertOnly("phantom", 1, Severity.WARNS, check());
-        assertTrue(check().isValid());
+        assertOnly("phantom", 1, Severity.FAILS, check());
+        assertTrue(check().anomalies().getFirst().missedByMaelstrom());
     }
 
     /** To Maelstrom the value is there to stay, since the last read to begin saw it. */

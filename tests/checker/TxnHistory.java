@@ -1,5 +1,8 @@
 package checker;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import bench.checker.Anomaly;
 import bench.checker.Anomaly.Severity;
 import bench.checker.Checker;
@@ -116,6 +119,13 @@ final class TxnHistory {
     /** The types of the anomalies that fail the run. */
     static List<String> failures(Findings findings) {
         return types(findings, Severity.FAILS);
+    }
+
+    /** Asserts that exactly these anomalies fail the run, and that Maelstrom would accept it. */
+    static void assertFailsOnlyHere(Findings findings, String... types) {
+        assertEquals(List.of(types), failures(findings));
+        assertEquals(List.of(), warnings(findings));
+        assertTrue(findings.anomalies().stream().allMatch(Anomaly::missedByMaelstrom), findings::toString);
     }
 
     static List<String> warnings(Findings findings) {

@@ -1,5 +1,6 @@
 package checker;
 
+import static checker.TxnHistory.assertFailsOnlyHere;
 import static checker.TxnHistory.failures;
 import static checker.TxnHistory.text;
 import static checker.TxnHistory.warnings;
@@ -199,11 +200,10 @@ class TxnListAppendTest {
     }
 
     @Test
-    void inAnotherOrderTheyAreAWarningSinceEllePassesOverThem() {
+    void inAnotherOrderTheyFailAlthoughElleAcceptsThem() {
         history.ok(0, "[append 1 1] [append 1 2]").ok(1, "[append 1 3]").ok(2, "[r 1 [2 1 3]]");
         var findings = history.lists(STRICT);
-        assertEquals(List.of("reversed-appends"), warnings(findings));
-        assertHolds(STRICT);
+        assertFailsOnlyHere(findings, "reversed-appends");
         assertEquals(List.of(), ConsistencyModels.leftBy(findings.phenomena()).possible());
     }
 

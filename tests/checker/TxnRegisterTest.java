@@ -1,5 +1,6 @@
 package checker;
 
+import static checker.TxnHistory.assertFailsOnlyHere;
 import static checker.TxnHistory.failures;
 import static checker.TxnHistory.text;
 import static checker.TxnHistory.warnings;
@@ -105,7 +106,7 @@ class TxnRegisterTest {
     }
 
     @Test
-    void aReadThatChangesFromNilIsAWarningSinceElleLetsItPass() {
+    void aReadThatChangesFromNilIsMissedByElle() {
         history.ok(0, "[w 1 1]").ok(1, "[r 2 nil] [r 1 1] [r 1 1]").together("[w 2 1]", "[r 2 nil] [r 2 1]");
         assertHolds(RC);
         assertEquals(List.of("internal-nil"), warnings(history.registers(RC)));
@@ -122,17 +123,17 @@ class TxnRegisterTest {
     @Test
     void aReadOfAnOwnWriteYetToComeThatDoesNotStayIsAWarningSinceElleLetsItPass() {
         history.ok(1, "[w 2 1]").ok(0, "[r 1 1] [w 1 1] [w 1 2] [r 2 1]").ok(1, "[r 1 2]");
-        for (var model : List.of(RC, SI, STRICT)) {
-            assertHolds(model);
-            assertEquals(List.of("own-future"), warnings(history.registers(model)));
+        assertHolds(RC);
+        assertEquals(List.of("own-future"), warnings(history.registers(RC)));
+        for (var model : List.of(SI, STRICT)) {
+            assertFailsOnlyHere(history.registers(model), "own-future");
         }
     }
 
     @Test
-    void aValueFromNowhereIsAWarning() {
+    void aValueFromNowhereFailsAlthoughElleAcceptsIt() {
         history.ok(0, "[w 1 1]").ok(1, "[r 1 7]");
-        assertHolds(STRICT);
-        assertEquals(List.of("phantom"), warnings(history.registers(STRICT)));
+        assertFailsOnlyHere(history.registers(STRICT), "phantom");
     }
 
     @Test
@@ -195,8 +196,7 @@ class TxnRegisterTest {
     void twoTransactionsOfWhichEachIsSeenByHalfAreMixed() {
         history.together("[w 1 10] [w 2 10]", "[w 1 20] [w 2 20]", "[r 1 10] [r 2 20]");
         for (var model : List.of(SI, SERIALIZABLE, STRICT)) {
-            assertHolds(model);
-            assertEquals(List.of("fractured-read"), warnings(history.registers(model)));
+            assertFailsOnlyHere(history.registers(model), "fractured-read");
         }
         assertEquals(List.of(), warnings(history.registers(RC)));
         assertEquals(
@@ -293,22 +293,19 @@ class TxnRegisterTest {
     @Test
     void anUnknownWriteThatWasSeenDidHappenThoughElleDoesNotRelyOnIt() {
         history.begin(0, "[w 1 1] [w 2 1]").ok(1, "[r 1 1] [r 2 nil]");
-        assertHolds(SI);
-        assertEquals(List.of("observed-transaction-vanishes"), warnings(history.registers(SI)));
+        assertFailsOnlyHere(history.registers(SI), "observed-transaction-vanishes");
     }
 
     @Test
     void whoWroteAfterAnUnknownWriteIsAsSureAsThatWrite() {
         history.info(0, "[w 1 1]").ok(1, "[r 1 1] [w 2 1]").ok(2, "[r 2 1] [r 1 nil]");
-        assertHolds(SERIALIZABLE);
-        assertEquals(List.of("causality-violation"), warnings(history.registers(SERIALIZABLE)));
+        assertFailsOnlyHere(history.registers(SERIALIZABLE), "causality-violation");
     }
 
     @Test
     void whatReplacedAnUnknownWriteFollowsItBeyondWhatElleSees() {
         history.info(0, "[w 1 1] [w 2 1]").ok(1, "[r 1 1] [w 1 2] [w 3 1]").ok(2, "[r 3 1] [r 2 nil]");
-        assertHolds(SERIALIZABLE);
-        assertEquals(List.of("causality-violation"), warnings(history.registers(SERIALIZABLE)));
+        assertFailsOnlyHere(history.registers(SERIALIZABLE), "causality-violation");
     }
 
     /** A chain of information, and as many who wrote what its end did not see, and did not see what its beginning wrote. */
@@ -421,6 +418,6 @@ class TxnRegisterTest {
     @Test
     void keysAndValuesMayBeAnything() {
         history.ok(0, "[w \"a\" [1 {}]]").ok(1, "[r \"a\" [1 {}]]").ok(1, "[r \"a\" [{} 1]]");
-        assertEquals(List.of("phantom"), warnings(history.registers(STRICT)));
+        assertFailsOnlyHere(history.registers(STRICT), "phantom");
     }
 }

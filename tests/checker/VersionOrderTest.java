@@ -2,7 +2,6 @@ package checker;
 
 import static checker.TxnHistory.failures;
 import static checker.TxnHistory.text;
-import static checker.TxnHistory.warnings;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -31,9 +30,8 @@ class VersionOrderTest {
 
     private final TxnHistory history = new TxnHistory();
 
-    private void assertWarns(String model, String... anomalies) {
-        assertEquals(List.of(), failures(history.registers(model)), model);
-        assertEquals(List.of(anomalies), warnings(history.registers(model)), model);
+    private void assertViolates(String model, String... anomalies) {
+        TxnHistory.assertFailsOnlyHere(history.registers(model), anomalies);
     }
 
     // ---- in time ----
@@ -41,8 +39,8 @@ class VersionOrderTest {
     @Test
     void aStaleReadIsAgainstRealTime() {
         history.ok(0, "[w 1 1]").ok(1, "[w 1 2]").ok(2, "[r 1 1]");
-        assertWarns(SESSION);
-        assertWarns(STRICT, "G-single-item-realtime");
+        assertViolates(SESSION);
+        assertViolates(STRICT, "G-single-item-realtime");
         assertEquals(
                 "T1 = process 1's [[w 1 2]] at 0.002 s, T2 = process 2's [[r 1 1]] at 0.004 s. T1 < T2, because T1"
                     + " completed 0.001 s before T2 was invoked; but T2 < T1, because T2 read key 1 = 1, and T1 wrote"
@@ -54,7 +52,7 @@ class VersionOrderTest {
     @Test
     void aReadOfEitherOfTwoWritesUnderWayIsNot() {
         history.together("[w 1 1]", "[w 1 2]").ok(1, "[r 1 1]");
-        assertWarns(STRICT);
+        assertViolates(STRICT);
     }
 
     @Test
@@ -64,23 +62,23 @@ class VersionOrderTest {
                 .ok(2, "[r 1 1]")
                 .ok(3, "[r 1 2]")
                 .ok(4, "[r 1 1]");
-        assertWarns(SESSION);
-        assertWarns(STRICT, "G-single-item-realtime");
+        assertViolates(SESSION);
+        assertViolates(STRICT, "G-single-item-realtime");
     }
 
     @Test
     void whatAllReadTwiceIsAgainstRealTimeHoweverManyVersionsThereAre() {
         for (int i = 0; i < 6; i++) history.begin(i, "[w 1 " + i + "]");
         for (int round = 0; round < 2; round++) for (int i = 0; i < 6; i++) history.ok(10 + i, "[r 1 " + i + "]");
-        assertTrue(warnings(history.registers(STRICT)).contains("G-single-item-realtime"));
+        assertTrue(failures(history.registers(STRICT)).contains("G-single-item-realtime"));
     }
 
     /** Either the writes are mixed, or somebody saw an old value. */
     @Test
     void dirtyWritesAreAgainstRealTimeHoweverTheVersionsAreOrdered() {
         dirtyWrites().ok(2, "[r 1 1]").ok(3, "[r 2 2]");
-        assertWarns(SESSION);
-        assertWarns(STRICT, "G-single-item-realtime");
+        assertViolates(SESSION);
+        assertViolates(STRICT, "G-single-item-realtime");
         assertEquals(
                 "T1 = process 100's [[w 1 1], [w 2 1]] at 0.000 s, T2 = process 101's [[w 1 2], [w 2 2]] at 0.001 s."
                     + " T1 < T2, because T2 wrote 2 to key 2 after 1 (the key held 1 when process 100's [[w 1 1], [w 2"
@@ -94,7 +92,7 @@ class VersionOrderTest {
     @Test
     void writesThatAreSeenInOneOrderAreNot() {
         dirtyWrites().ok(2, "[r 1 2]").ok(3, "[r 2 2]");
-        assertWarns(STRICT);
+        assertViolates(STRICT);
     }
 
     // ---- of a process ----
@@ -102,15 +100,15 @@ class VersionOrderTest {
     @Test
     void dirtyWritesAreAgainstTheOrderOfAProcess() {
         dirtyWrites().ok(5, "[r 1 2]").ok(5, "[r 1 1]").ok(5, "[r 2 1]").ok(5, "[r 2 2]");
-        assertWarns(SERIALIZABLE);
-        assertWarns(SESSION, "causality-violation-process");
+        assertViolates(SERIALIZABLE);
+        assertViolates(SESSION, "causality-violation-process");
     }
 
     @Test
     void aProcessThatReadsAnOldValueAfterANewOneHasGoneBack() {
         history.together("[w 1 1]", "[w 1 2]").ok(5, "[r 1 1]").ok(5, "[r 1 2]").ok(5, "[r 1 1]");
-        assertWarns(SERIALIZABLE);
-        assertWarns(SESSION, "causality-violation-process");
+        assertViolates(SERIALIZABLE);
+        assertViolates(SESSION, "causality-violation-process");
     }
 
     /** Who wrote the newer value is no cause for the last reader: somebody only wrote over something else of it. */
@@ -120,8 +118,8 @@ class VersionOrderTest {
                 .ok(5, "[r 1 1]")
                 .ok(5, "[r 1 2]")
                 .installs("n0", 2, 1, 2);
-        assertWarns(SERIALIZABLE);
-        assertWarns(SESSION, "G-single-item-process");
+        assertViolates(SERIALIZABLE);
+        assertViolates(SESSION, "G-single-item-process");
         assertTrue(text(history.registers(SESSION)).contains(" after 1 (the same client saw 1 in process 5's "));
     }
 
@@ -132,7 +130,7 @@ class VersionOrderTest {
                 .ok(5, "[r 1 2]")
                 .ok(6, "[r 1 1]")
                 .ok(6, "[r 1 2]");
-        assertWarns(SESSION);
+        assertViolates(SESSION);
     }
 
     // ---- as declared ----
@@ -144,9 +142,9 @@ class VersionOrderTest {
     @Test
     void dirtyWritesAreSeenWhereANodeDeclaresTheirOrder() {
         dirtyWrites();
-        assertWarns(RU);
+        assertViolates(RU);
         history.installs("n0", 1, 1, 2).installs("n0", 2, 2, 1);
-        assertWarns(RU, "G0");
+        assertViolates(RU, "G0");
         assertEquals(
                 "T1 = process 100's [[w 1 1], [w 2 1]] at 0.000 s, T2 = process 101's [[w 1 2], [w 2 2]] at 0.001 s."
                     + " T1 < T2, because T2 wrote 2 to key 1 over 1 (according to the log of n0), which T1 wrote; but"
@@ -162,32 +160,32 @@ class VersionOrderTest {
                 .installs("n1", 1, 2)
                 .installs("n1", 2, 1, 2)
                 .installs("n0", 2, 2);
-        assertWarns(RU);
+        assertViolates(RU);
     }
 
     @Test
     void aNodeThatPutsAnOldVersionBackDeclaresNoOrder() {
         dirtyWrites().installs("n0", 1, 1, 2).installs("n0", 2, 1, 2, 1);
-        assertWarns(RU);
+        assertViolates(RU);
     }
 
     @Test
     void aNodeMayForgetWhatItHadInAnEarlierLife() {
         dirtyWrites().installs("n0", 1, 1, 2).installs("n0", 2, 2).installs("n0 in incarnation 2", 2, 1);
-        assertWarns(RU);
+        assertViolates(RU);
     }
 
     @Test
     void nodesThatInstallInDifferentOrdersContradictOneAnother() {
         dirtyWrites().installs("n0", 1, 1, 2).installs("n1", 1, 2, 1);
-        assertWarns(RU, "cyclic-versions");
+        assertViolates(RU, "cyclic-versions");
         assertEquals("key 1: n0 installed 2 over 1, n1 installed 1 over 2", text(history.registers(RU)));
     }
 
     @Test
     void aNodeThatContradictsWhatATransactionSaw() {
         history.ok(0, "[w 1 1]").ok(0, "[r 1 1] [w 1 2]").installs("n0", 1, 2, 1);
-        assertWarns(RU, "cyclic-versions");
+        assertViolates(RU, "cyclic-versions");
     }
 
     @Test
@@ -197,7 +195,7 @@ class VersionOrderTest {
                 .ok(0, "[w 1 3]")
                 .ok(0, "[r 1 3]")
                 .installs("n0", 1, 1, 2, 3);
-        assertWarns("read-committed", "dirty-update");
+        assertViolates("read-committed", "dirty-update");
         assertEquals(
                 "n0 installed 3 from process 0's [[w 1 3]] at 0.004 s over 2 from process 0's [[w 1 2]] at 0.002 s,"
                         + " which failed",

@@ -43,7 +43,7 @@ final class GalleryTest {
 
     /** Where a checker counts a case of an anomaly: the first argument has its type, or one of two. */
     private static final Pattern COUNTED = Pattern.compile(
-            "\\b(?:Tally\\.fails|(?:Tally|Anomaly)\\.warns|note|noteBeyond|noteCaseOfSingle|warn)\\(\\s*([^,;)]*\"[^,;)]*)");
+            "\\b(?:Tally\\.(?:fails|violates)|(?:Tally|Anomaly)\\.warns|note|noteBeyond|noteCaseOfSingle|warn)\\(\\s*([^,;)]*\"[^,;)]*)");
 
     private static final Pattern LITERAL = Pattern.compile("\"([^\"]+)\"");
 
@@ -120,7 +120,7 @@ final class GalleryTest {
                     LITERAL.matcher(calls.group(1)).results().forEach(literal -> counted.add(literal.group(1)));
             }
         }
-        counted.remove("G1c-realtime");
+        counted.removeAll(Set.of("G0", "G1c-realtime"));
         assertEquals(claimed, counted);
     }
 

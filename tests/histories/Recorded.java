@@ -9,7 +9,7 @@ import bench.checker.set.SetAction;
 import bench.checker.txn.Txn;
 import bench.edn.CounterNotation;
 import bench.edn.EchoNotation;
-import bench.edn.EdnHistory;
+import bench.edn.HistoryReader;
 import bench.edn.IdNotation;
 import bench.edn.LogNotation;
 import bench.edn.Notation;
@@ -67,7 +67,7 @@ public final class Recorded {
 
     private static <A> History<A> history(String run, Notation<A> notation) throws IOException {
         try (var file = Files.newInputStream(path(run))) {
-            return EdnHistory.read(file, notation).history();
+            return HistoryReader.read(file, notation).history();
         }
     }
 }

@@ -8,12 +8,18 @@ package bench.checker;
  * @param text the first of them, told in one sentence
  * @param severity what it does to the verdict
  * @param evidence the first of them, as data
+ * @param missedByMaelstrom whether it proves that the requested model is violated, although Maelstrom accepts it
  */
-public record Anomaly(String type, long count, String text, Severity severity, Evidence evidence) {
+public record Anomaly(
+        String type, long count, String text, Severity severity, Evidence evidence, boolean missedByMaelstrom) {
+    public Anomaly(String type, long count, String text, Severity severity, Evidence evidence) {
+        this(type, count, text, severity, evidence, false);
+    }
+
     public enum Severity {
         /** The run is not what was asked for. */
         FAILS,
-        /** Maelstrom lets it pass, and a user would not. */
+        /** Probably a bug, but no proof that the requested model is violated. */
         WARNS
     }
 
@@ -29,11 +35,16 @@ public record Anomaly(String type, long count, String text, Severity severity, E
 
     /** This one, seen once more. */
     public Anomaly again() {
-        return new Anomaly(type, count + 1, text, severity, evidence);
+        return new Anomaly(type, count + 1, text, severity, evidence, missedByMaelstrom);
     }
 
     /** This one, which now fails the run. */
     public Anomaly strict() {
-        return new Anomaly(type, count, text, Severity.FAILS, evidence);
+        return new Anomaly(type, count, text, Severity.FAILS, evidence, missedByMaelstrom);
+    }
+
+    /** Returns this anomaly with the severity that Maelstrom gives it. */
+    public Anomaly official() {
+        return missedByMaelstrom ? new Anomaly(type, count, text, Severity.WARNS, evidence, true) : this;
     }
 }

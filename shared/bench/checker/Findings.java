@@ -29,6 +29,11 @@ public record Findings(
         return new Findings(List.copyOf(anomalies), vacuous, null, null);
     }
 
+    /** The findings of a checker that could not decide whether the history has an anomaly of this {@code type}. */
+    public static Findings undecided(List<Anomaly> anomalies, String reason, String type) {
+        return new Findings(List.copyOf(anomalies), reason, null, null, null, Set.of(type));
+    }
+
     /** Whether no anomaly fails the run. */
     public boolean isValid() {
         return anomalies.stream().noneMatch(anomaly -> anomaly.severity() == Anomaly.Severity.FAILS);

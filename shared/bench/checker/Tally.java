@@ -3,7 +3,6 @@ package bench.checker;
 import bench.checker.Anomaly.Severity;
 import bench.history.Op;
 import java.util.List;
-import java.util.Locale;
 import java.util.function.Supplier;
 import node.Json;
 
@@ -11,21 +10,28 @@ import node.Json;
 public final class Tally {
     private final String type;
     private final Severity severity;
+    private final boolean missedByMaelstrom;
     private long count;
     private String first;
     private Evidence evidence;
 
-    private Tally(String type, Severity severity) {
+    private Tally(String type, Severity severity, boolean missedByMaelstrom) {
         this.type = type;
         this.severity = severity;
+        this.missedByMaelstrom = missedByMaelstrom;
     }
 
     public static Tally fails(String type) {
-        return new Tally(type, Severity.FAILS);
+        return new Tally(type, Severity.FAILS, false);
+    }
+
+    /** Counts a proven violation that Maelstrom accepts. It fails the run, except with {@code --official}. */
+    public static Tally violates(String type) {
+        return new Tally(type, Severity.FAILS, true);
     }
 
     public static Tally warns(String type) {
-        return new Tally(type, Severity.WARNS);
+        return new Tally(type, Severity.WARNS, false);
     }
 
     /**
@@ -52,7 +58,7 @@ public final class Tally {
 
     /** What was counted; at least one case must have been. */
     public Anomaly anomaly() {
-        return new Anomaly(type, count, first, severity, evidence);
+        return new Anomaly(type, count, first, severity, evidence, missedByMaelstrom);
     }
 
     /** Who did {@code op} and when, for a sentence: {@code client c3 at 12.345 s}. */
@@ -62,7 +68,7 @@ public final class Tally {
 
     /** When {@code op} was, for a sentence. */
     public static String seconds(Op<?> op) {
-        return String.format(Locale.ROOT, "%.3f s", op.timeNanos() / 1e9);
+        return op.when();
     }
 
     /** A value for a sentence: a string in quotes, so that it is not taken for a number. */

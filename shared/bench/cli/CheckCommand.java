@@ -25,6 +25,7 @@ import bench.run.DefaultSeeds;
 import bench.run.Outcome;
 import bench.run.Simulation;
 import bench.run.Stage;
+import bench.run.Strictness;
 import bench.run.Trial;
 import bench.run.Verdict;
 import bench.source.NodeSource;
@@ -133,8 +134,8 @@ final class CheckCommand implements Callable<Integer> {
     @Mixin
     private StoreOption store;
 
-    @Option(names = "--strict", description = "Treat warnings as failures.")
-    private boolean strict;
+    @Mixin
+    private StrictnessOptions strictness;
 
     @Option(
             names = "--no-story",
@@ -176,11 +177,12 @@ final class CheckCommand implements Callable<Integer> {
         requireValidSeeds();
         if (isBroker()) {
             requireSingleRunForHistory(1);
-            jobs.add(BrokerCheck.of(BrokerProgram::build, given, strict));
+            jobs.add(BrokerCheck.of(BrokerProgram::build, given, strictness.level() == Strictness.STRICT));
         } else {
             for (var target : targets()) jobs.add(warned(prepare(target)));
         }
-        processes.requireMeaning(jobs.stream().flatMap(job -> job.trials().stream()).toList());
+        processes.requireMeaning(
+                jobs.stream().flatMap(job -> job.trials().stream()).toList());
         var nodes = jobs.stream().map(job -> job.target().file()).toList();
         var results = new Output("--json", json, nodes);
         var operations = new Output("--history", history, nodes);
@@ -274,7 +276,8 @@ final class CheckCommand implements Callable<Integer> {
             throw new UserError("--trace shows the shrunk run, which --no-story skips. Remove one of them.");
         var all = words.isEmpty() ? Stage.ALL.stream().map(Stage::id).toList() : words;
         if (trace && processes.isOn()) throw new UserError("--trace works only in the simulator.");
-        var targets = processes.program().isPresent() ? List.of(processes.programTarget()) : Target.allNamed(all, given);
+        var targets =
+                processes.program().isPresent() ? List.of(processes.programTarget()) : Target.allNamed(all, given);
         requireSingleRunForHistory(targets.size());
         return targets;
     }
@@ -286,7 +289,7 @@ final class CheckCommand implements Callable<Integer> {
 
     private NodeCheck prepare(Target target) throws SourceProblem {
         var trials = searching.runs(target, processes.trials(target)).stream()
-                .map(trial -> strict ? trial.strict() : trial)
+                .map(trial -> trial.with(strictness.level()))
                 .toList();
         if (!processes.isOn()) {
             return NodeCheck.simulated(target, NodeSource.read(target.file()), trials);
@@ -301,7 +304,7 @@ final class CheckCommand implements Callable<Integer> {
         var refusals = NodeSource.read(job.target().file()).refusedByJBang(shared);
         if (refusals.isEmpty()) return job;
         var warning = Anomaly.warns(Simulation.JBANG_FAILS, refusals.size(), String.join("\n        ", refusals));
-        return job.reporting(strict ? warning.strict() : warning);
+        return job.reporting(strictness.level().apply(warning));
     }
 
     /** The first seed is run as in any check, since two runs as small as a search's would often agree by luck. */
@@ -341,7 +344,9 @@ final class CheckCommand implements Callable<Integer> {
         }
         StageResult result;
         long runs = (long) plan.seeds().size() * job.trials().size();
-        try (var progress = processes.printsLogs() ? Table.Progress.HIDDEN : table.progress(job.target().name(), runs)) {
+        try (var progress = processes.printsLogs()
+                ? Table.Progress.HIDDEN
+                : table.progress(job.target().name(), runs)) {
             result = job.run(plan, progress::step);
         }
         interrupted |= job.wasStopped();
@@ -418,7 +423,7 @@ final class CheckCommand implements Callable<Integer> {
      */
     private String replay(Target target, String schedule) {
         var command = new StringBuilder(command(target));
-        if (strict) command.append(" --strict");
+        command.append(strictness.forReplay());
         command.append(processes.forReplay());
         for (var word : given) command.append(' ').append(Shell.quoted(word));
         if (schedule != null) command.append(" --schedule ").append(Shell.quoted(schedule));

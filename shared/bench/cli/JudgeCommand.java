@@ -1,9 +1,10 @@
 package bench.cli;
 
 import bench.check.Target;
-import bench.edn.EdnHistory;
+import bench.edn.HistoryReader.Recording;
 import bench.history.BadHistory;
 import bench.report.Details;
+import bench.report.Excerpt;
 import bench.report.JudgedHistory;
 import bench.run.Arguments;
 import bench.run.Judge;
@@ -11,16 +12,15 @@ import bench.run.Limits;
 import bench.run.Trial;
 import bench.support.Spelling;
 import bench.support.UserError;
+import bench.workload.JepsenModel;
 import bench.workload.Workload;
 import bench.workload.Workloads;
-import java.io.IOException;
-import java.nio.file.AccessDeniedException;
-import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -34,7 +34,7 @@ import picocli.CommandLine.Spec;
         description = "Judges a history recorded by Maelstrom, or by a Jepsen test with the same operations.",
         exitCodeListHeading = Bench.EXIT_CODES,
         exitCodeList = {
-            "0:the history passes every check that Maelstrom makes",
+            "0:the history passes",
             "1:the history has an anomaly",
             "2:the history is vacuous: it is inconclusive, for example because nothing was read",
             Bench.USAGE_TEXT,
@@ -51,20 +51,23 @@ final class JudgeCommand implements Callable<Integer> {
     @Parameters(
             index = "0",
             paramLabel = "WORKLOAD",
-            description = "Maelstrom's name for the workload, such as broadcast.")
+            description = "Maelstrom's name for the workload, such as broadcast, or elle-cli's name for a model:"
+                    + " cas-register, counter, list-append, rw-register, set or set-full.")
     private String workload;
 
     @Parameters(
             index = "1",
             paramLabel = "FILE",
-            description = "The history, such as Maelstrom's store/latest/history.edn. It may be gzipped.")
+            description =
+                    "The history in EDN or JSON, possibly gzipped; a results folder such as store/latest; or - for"
+                            + " standard input.")
     private Path file;
 
     @Option(names = "--json", paramLabel = "OUT", description = "Write the result to this file as JSON.")
     private Path json;
 
-    @Option(names = "--strict", description = "Treat warnings as failures.")
-    private boolean strict;
+    @Mixin
+    private StrictnessOptions strictness;
 
     @Option(names = "--verbose", description = "Also show which other consistency models the history rules out.")
     private boolean verbose;
@@ -74,9 +77,19 @@ final class JudgeCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        var trial = trial();
-        var results = new Output("--json", json, List.of(file));
-        var result = judge(Workloads.named(workload), trial);
+        var model = JepsenModel.find(workload);
+        var trial = trial(model);
+        var source = HistorySource.find(file, workload);
+        var results = new Output("--json", json, List.of(source.file()));
+        JudgedHistory result;
+        try {
+            result = model.isPresent()
+                    ? judge(source, model.get(), trial)
+                    : judge(source, Workloads.named(workload), trial);
+        } catch (BadHistory e) {
+            var position = e.op() == null ? "" : e.op().position() + ": ";
+            throw UserError.ofInput(source.name() + ": " + position + Excerpt.line(e.getMessage()));
+        }
         result.print(spec.commandLine().getOut(), new Details(trial.options().consistencyModels(), verbose));
         results.write(Output.json(result));
         return switch (result.verdict()) {
@@ -87,53 +100,55 @@ final class JudgeCommand implements Callable<Integer> {
     }
 
     /** What one node's clients see says nothing of other nodes: so there is one where nobody says how many. */
-    private Trial trial() {
-        var known = Workloads.names();
+    private Trial trial(Optional<JepsenModel<?>> model) {
+        var known = Stream.concat(Workloads.names().stream(), JepsenModel.names().stream())
+                .toList();
         if (!known.contains(workload))
             throw new UserError("there is no WORKLOAD \"" + workload + "\"."
                     + Spelling.hint(workload, known)
-                    + " The workloads are " + String.join(", ", known));
+                    + " The workloads are " + String.join(", ", Workloads.names())
+                    + ". The models are " + String.join(", ", JepsenModel.names()));
+        var name = model.map(found -> found.workload().name()).orElse(workload);
         var given = Arguments.givenIn(spec.commandLine().getParseResult());
-        var words = new ArrayList<>(List.of("--workload", workload));
+        if (model.isPresent() && given.contains("--availability")) {
+            throw new UserError("--availability is not part of the model " + workload + ". To check it, judge the"
+                    + " history as the workload " + name + ".");
+        }
+        var words = new ArrayList<>(List.of("--workload", name));
         words.addAll(given);
         try {
             var options = Arguments.parse("--node-count 1", words);
-            Workloads.named(workload).checker(options); // there may be no such consistency model
+            Workloads.named(name).checker(options); // there may be no such consistency model
             var trial = new Trial(options, Limits.NONE);
             Target.requireMeaning(given, List.of(trial));
-            return strict ? trial.strict() : trial;
+            return trial.with(strictness.level());
         } catch (IllegalArgumentException e) {
             throw new UserError(e.getMessage());
         }
     }
 
-    private <A> JudgedHistory judge(Workload<A> workload, Trial trial) {
+    private <A> JudgedHistory judge(HistorySource source, Workload<A> workload, Trial trial) {
         long beganNanos = System.nanoTime();
-        var recorded = read(workload);
-        try {
-            var opinion = Judge.judge(recorded.history(), workload, trial);
-            boolean isOfTransactions = opinion.findings().phenomena() != null;
-            if (isOfTransactions && !spec.commandLine().getParseResult().hasMatchedOption("--node-count"))
-                opinion = opinion.remarking("add --node-count to also check that nodes see each other's writes");
-            double wallSeconds = (System.nanoTime() - beganNanos) / 1e9;
-            return JudgedHistory.of(workload.name(), file.toString(), recorded.history(), opinion, wallSeconds);
-        } catch (BadHistory e) {
-            throw UserError.ofInput(file + ": " + recorded.located(e).getMessage());
-        }
+        var recording = source.read(workload.notation());
+        var opinion = Judge.judge(recording.history(), workload, trial);
+        boolean isOfTransactions = opinion.findings().phenomena() != null;
+        if (isOfTransactions && !spec.commandLine().getParseResult().hasMatchedOption("--node-count"))
+            opinion = opinion.remarking("add --node-count to also check that nodes see each other's writes");
+        return result(source, recording, opinion, beganNanos);
     }
 
-    private <A> EdnHistory<A> read(Workload<A> workload) {
-        if (Files.isDirectory(file)) throw UserError.ofInput(file + " is a folder; name the history.edn in it");
-        try (var bytes = Files.newInputStream(file)) {
-            return EdnHistory.read(bytes, workload.notation());
-        } catch (BadHistory e) {
-            throw UserError.ofInput(file + ": " + e.getMessage());
-        } catch (NoSuchFileException e) {
-            throw UserError.ofInput("there is no file " + file);
-        } catch (AccessDeniedException e) {
-            throw UserError.ofInput(file + " cannot be read: permission denied");
-        } catch (IOException e) {
-            throw UserError.ofInput(file + " cannot be read: " + e.getMessage());
+    private <A> JudgedHistory judge(HistorySource source, JepsenModel<A> model, Trial trial) {
+        long beganNanos = System.nanoTime();
+        var recording = source.read(model.workload().notation());
+        return result(source, recording, Judge.judge(recording.history(), model, trial), beganNanos);
+    }
+
+    private JudgedHistory result(HistorySource source, Recording<?> recording, Judge.Opinion opinion, long beganNanos) {
+        var remarked = opinion;
+        for (var assumption : recording.assumptions()) {
+            remarked = remarked.remarking(assumption);
         }
+        double wallSeconds = (System.nanoTime() - beganNanos) / 1e9;
+        return JudgedHistory.of(workload, source.name(), recording.history(), remarked, wallSeconds);
     }
 }

@@ -17,6 +17,7 @@ import bench.run.Limits;
 import bench.run.Outcome;
 import bench.run.ProcessRun;
 import bench.run.Simulation;
+import bench.run.Strictness;
 import bench.run.Trial;
 import bench.score.Grid;
 import bench.source.NodeSource;
@@ -134,7 +135,7 @@ final class MaelstromCommand implements Callable<Integer> {
 
             var folder = Repository.root().resolve("build").resolve("maelstrom").resolve(target.name());
             var log = folder.resolve("run-" + (i + 1) + ".log");
-            var trial = trials.get(i);
+            var trial = trials.get(i).with(Strictness.OFFICIAL); // so that the three verdicts are comparable
             var verdict =
                     show(run, () -> byMaelstrom(maelstrom, command.getFirst(), arguments, trial.limits(), folder, log));
             show(run, () -> inProcesses(command, target, trial));

@@ -6,7 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Of an echo that came back Maelstrom records the whole reply. */
+/** Of an echo that came back Maelstrom records the whole reply; {@code --history} as JSON has only the echo. */
 public final class EchoNotation implements Notation<Echo> {
     @Override
     public Class<Echo> actions() {
@@ -22,7 +22,7 @@ public final class EchoNotation implements Notation<Echo> {
     public Echo read(Op.Type type, String name, Object value, Map<String, Object> fields) {
         if (type != Op.Type.OK) return new Echo(value);
         if (value instanceof Map<?, ?> reply && reply.containsKey("echo")) return new Echo(reply.get("echo"));
-        throw new IllegalArgumentException("the reply, such as {:type \"echo_ok\", :echo \"hello\"}");
+        return new Echo(value);
     }
 
     @Override

@@ -54,6 +54,11 @@ public final class EdnReader {
         return line;
     }
 
+    /** The column within {@link #line()}, from 1. */
+    long column() {
+        return column;
+    }
+
     /**
      * Whether another value follows.
      *

@@ -27,7 +27,7 @@ final class ErrorNotation {
 
     /** @param fields of the line; null where they name no error */
     static String read(Map<String, Object> fields) {
-        if (!fields.containsKey("error")) return null;
+        if (fields.get("error") == null) return null;
         var error = answered(fields.get("exception"), fields.get("error"));
         if (!(error instanceof List<?> parts)) return String.valueOf(error);
         var words = parts.stream().map(String::valueOf).toList();

@@ -17,7 +17,7 @@ import java.util.Objects;
 
 /** A send or a poll is a list of one step; an assignment is a list of keys. */
 public final class LogNotation implements Notation<KafkaAction> {
-    private static final String SEEK_TO_BEGINNING = "seek-to-beginning?";
+    static final String SEEK_TO_BEGINNING = "seek-to-beginning?";
     private static final String COMMITTED = "committed"; // ours: Jepsen's histories do not hold what the server said
 
     @Override

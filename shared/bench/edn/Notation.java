@@ -33,6 +33,11 @@ public interface Notation<A> {
         return Map.of();
     }
 
+    /** Whether a history may consist of completions alone, as Elle allows. */
+    default boolean allowsOmittedInvocations() {
+        return false;
+    }
+
     /** Whether what was begun as {@code invoked} can have been completed as {@code completed}, an action of the same name. */
     default boolean canEnd(A invoked, A completed) {
         return invoked.equals(completed);

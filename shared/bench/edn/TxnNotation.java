@@ -41,10 +41,26 @@ public final class TxnNotation implements Notation<Txn> {
     @Override
     public Txn read(Op.Type type, String name, Object value, Map<String, Object> fields) {
         if (!(value instanceof List<?> steps)) throw mismatch();
-        return new Txn(steps.stream().map(this::step).toList());
+        return new Txn(steps.stream().map(step -> step(type, step)).toList());
     }
 
-    private MicroOp step(Object value) {
+    @Override
+    public boolean allowsOmittedInvocations() {
+        return true;
+    }
+
+    /** {@code [:r k]} stands for {@code [:r k nil]}, where the result is not known. */
+    private static boolean isShortRead(Object value) {
+        return value instanceof List<?> step
+                && step.size() == 2
+                && Kind.READ.symbol().equals(step.getFirst())
+                && step.getLast() != null;
+    }
+
+    private MicroOp step(Op.Type type, Object value) {
+        if (type != Op.Type.OK && isShortRead(value)) {
+            return MicroOp.read(((List<?>) value).getLast());
+        }
         if (!(value instanceof List<?> step) || step.size() != 3) throw mismatch();
         boolean isRead = Kind.READ.symbol().equals(step.getFirst());
         if (!isRead && !write.symbol().equals(step.getFirst())) throw mismatch();

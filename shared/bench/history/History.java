@@ -23,6 +23,11 @@ public record History<A>(List<Op<A>> ops, int finalPhase, List<Installation> ins
         return new History<>(ops, finalPhase, List.copyOf(installations));
     }
 
+    /** Returns whether every event has a time, which latencies need. The order of events never depends on times. */
+    public boolean hasTimes() {
+        return ops.stream().allMatch(Op::hasTime);
+    }
+
     /** Each invocation with its completion, in the order of the invocations. */
     public List<Operation<A>> operations() {
         var operations = new ArrayList<Operation<A>>();

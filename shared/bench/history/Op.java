@@ -1,6 +1,7 @@
 package bench.history;
 
 import java.math.BigInteger;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -11,14 +12,27 @@ import node.RpcError;
  * One line of a history: a process begins an operation, or learns how it ended.
  *
  * @param index the line's place in the history
- * @param timeNanos since the run began
+ * @param timeNanos since the run began, or {@link #NO_TIME}
  * @param process the logical thread that acts: one operation at a time, retired after an indefinite result
  * @param action what is done; a record whose name is the operation's kind and whose only component is its value
  * @param error why it failed, or why nobody knows; null where nothing went wrong
  * @param clientId the client's address on the network, such as {@code c3}; null in a history read from a file
+ * @param position where it stands in its file; null if the judge recorded it
  */
-public record Op<A>(int index, long timeNanos, int process, Type type, A action, String error, String clientId) {
+public record Op<A>(
+        int index, long timeNanos, int process, Type type, A action, String error, String clientId, Position position) {
+    /** The time of an event whose file gives none. */
+    public static final long NO_TIME = -1;
+
+    /** The client id of an event whose file does not even give a process. */
+    public static final String ANONYMOUS = "";
+
     private static final Pattern ANSWER = Pattern.compile("error ([0-9]+): .*", Pattern.DOTALL);
+
+    /** An event that the judge recorded. */
+    public Op(int index, long timeNanos, int process, Type type, A action, String error, String clientId) {
+        this(index, timeNanos, process, type, action, error, clientId, null);
+    }
 
     /** An operation whose client is known only by its process number. */
     public Op(int index, long timeNanos, int process, Type type, A action, String error) {
@@ -33,7 +47,19 @@ public record Op<A>(int index, long timeNanos, int process, Type type, A action,
      * process number, but it takes a new id only if the workload's client is not reusable.
      */
     public String client() {
+        if (ANONYMOUS.equals(clientId)) {
+            return "a client";
+        }
         return clientId == null ? "process " + process : "client " + clientId;
+    }
+
+    public boolean hasTime() {
+        return timeNanos != NO_TIME;
+    }
+
+    /** Locates the event in a sentence: {@code 12.345 s}, or {@code line 7} if it has no time. */
+    public String when() {
+        return hasTime() ? String.format(Locale.ROOT, "%.3f s", timeNanos / 1e9) : position.toString();
     }
 
     /** What an answer of this error is called in a history. */

@@ -14,11 +14,15 @@ import bench.explain.ExplanationText;
 import bench.explain.Timeline;
 import bench.history.History;
 import bench.history.Op;
+import bench.history.Operation;
 import bench.run.Judge;
+import bench.workload.JepsenModel;
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import java.io.PrintWriter;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -35,6 +39,7 @@ import java.util.stream.Stream;
  * @param consistency what the history says of consistency models; null where it is not of transactions
  * @param vacuous why the history shows nothing; null where it shows something
  * @param remarks what is worth knowing, and does nothing to the verdict
+ * @param missedByMaelstrom whether it fails only for violations that Maelstrom does not detect
  */
 public record JudgedHistory(
         String workload,
@@ -51,6 +56,8 @@ public record JudgedHistory(
         Models consistency,
         String vacuous,
         List<String> remarks,
+        boolean missedByMaelstrom,
+        @JsonIgnore Optional<String> strictnessNote,
         double wallS) {
     public record Found(String type, long count, String text, boolean fails) {
         private static Found of(Anomaly anomaly) {
@@ -67,10 +74,12 @@ public record JudgedHistory(
         long ops = count(history, Op.Type.INVOKE);
         long ok = count(history, Op.Type.OK);
         long failed = count(history, Op.Type.FAIL);
+        var verdict = opinion.verdict().name().toLowerCase(Locale.ROOT);
+        var official = JepsenModel.find(workload).isPresent() ? "elle-cli" : "Maelstrom";
         return new JudgedHistory(
                 workload,
                 file,
-                opinion.verdict().name().toLowerCase(Locale.ROOT),
+                verdict,
                 ops,
                 ok,
                 failed,
@@ -83,8 +92,10 @@ public record JudgedHistory(
                         .toList(),
                 story(history, opinion.anomalies()),
                 consistency(opinion.findings()),
-                opinion.findings().vacuous(),
+                opinion.vacuous(),
                 opinion.remarks(),
+                StrictnessNote.failsOnlyHere(opinion.anomalies()),
+                StrictnessNote.of(verdict, opinion.anomalies(), official),
                 wallSeconds);
     }
 
@@ -99,8 +110,18 @@ public record JudgedHistory(
                 .filter(operation -> lines.contains(operation.invocation().index())
                         || operation.completion() != null
                                 && lines.contains(operation.completion().index()))
-                .map(operation -> Timeline.line(operation, found.key()))
+                .map(operation -> line(operation, found.key()))
                 .toList();
+    }
+
+    /** Shows the position in the file instead of a time that the history does not have. */
+    private static Explanation.Line line(Operation<?> operation, Object key) {
+        var line = Timeline.line(operation, key);
+        var invocation = operation.invocation();
+        if (invocation.hasTime()) {
+            return line;
+        }
+        return new Explanation.Line(invocation.when(), null, line.who(), line.what(), line.note());
     }
 
     private static Models consistency(Findings findings) {
@@ -145,6 +166,7 @@ public record JudgedHistory(
                     anomaly.type,
                     anomaly.count,
                     Excerpt.shown(anomaly.text));
+        strictnessNote.ifPresent(note -> out.println("    " + note));
         if (!story.isEmpty()) {
             out.println();
             ExplanationText.inColumns(story).forEach(line -> out.println(Excerpt.line(line)));

@@ -17,6 +17,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
@@ -248,6 +249,21 @@ public record StageResult(
         return byKind.values().stream()
                 .sorted(Comparator.comparing(anomaly -> !anomaly.fails))
                 .toList();
+    }
+
+    /** Whether the stage failed only for violations that Maelstrom does not detect. */
+    @JsonProperty
+    public boolean missedByMaelstrom() {
+        return StrictnessNote.failsOnlyHere(allAnomalies());
+    }
+
+    /** Says when {@code --official} or {@code --strict} would change the verdict. */
+    public Optional<String> strictnessNote() {
+        return StrictnessNote.of(verdict(), allAnomalies(), "Maelstrom");
+    }
+
+    private List<Anomaly> allAnomalies() {
+        return outcomes().flatMap(outcome -> outcome.anomalies().stream()).toList();
     }
 
     /** The first different entries that the nodes of the first failing run wrote to their logs. */

@@ -108,6 +108,7 @@ public final class Table {
             if (anomaly.fails() && !isToldBelow)
                 out.printf(Locale.ROOT, "        replay: %s%d%n", replay, anomaly.seed());
         }
+        result.strictnessNote().ifPresent(note -> out.println("    " + note));
         for (var entry : result.log())
             out.println("    log of "
                     + entry.lines()
@@ -148,6 +149,9 @@ public final class Table {
         if (failure != null) {
             out.printf("    %s: %s%n", failure.type(), Excerpt.shown(failure.text()));
             out.printf("        replay: %s%n", replay);
+        }
+        if (result.verdict().equals("pass") && !result.flaws().isEmpty()) {
+            out.println("    " + StrictnessNote.ADD_STRICT);
         }
         if (result.showsNothing()) out.println("    inconclusive: " + Excerpt.shown(result.vacuous()));
         out.flush();

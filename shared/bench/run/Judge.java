@@ -7,6 +7,7 @@ import bench.history.History;
 import bench.history.Op;
 import bench.history.Operation;
 import bench.source.Reserve;
+import bench.workload.JepsenModel;
 import bench.workload.Options;
 import bench.workload.Workload;
 import bench.world.World;
@@ -76,8 +77,26 @@ public final class Judge {
         var findings = workload.checker(trial.options()).check(history);
         var anomalies = new ArrayList<>(findings.anomalies());
         anomalies.addAll(beyondTheChecker(history, trial.options(), Map.of()));
-        if (trial.isStrict()) anomalies.replaceAll(Anomaly::strict);
+        anomalies.replaceAll(trial.strictness()::apply);
         return new Opinion(findings, List.copyOf(anomalies), findings.vacuous(), asRemarks(mostlyUnanswered(history)));
+    }
+
+    /**
+     * Judges a history by a model alone. It need not have successful operations of every kind, and it passes if it is
+     * trivially correct. Warnings about other properties are left out.
+     */
+    public static <A> Opinion judge(History<A> history, JepsenModel<A> model, Trial trial) {
+        var findings = model.checker().apply(trial.options()).check(history);
+        var anomalies = findings.anomalies().stream()
+                .filter(anomaly -> anomaly.severity() == Anomaly.Severity.FAILS
+                        || anomaly.type().equals("cycle-search-timeout"))
+                .map(trial.strictness()::apply)
+                .toList();
+        boolean isTrivial = findings.vacuous() != null && findings.undecided().isEmpty();
+        var opinion = new Opinion(findings, anomalies, isTrivial ? null : findings.vacuous());
+        return isTrivial && anomalies.isEmpty()
+                ? opinion.remarking("this is weak evidence: " + findings.vacuous())
+                : opinion;
     }
 
     static <A> Outcome judge(long seed, World world, Workload<A> workload, Trial trial, Play<A> play) {
@@ -117,7 +136,7 @@ public final class Judge {
                 ? spared
                 : traffic.neverArrived() ? "no message between nodes arrived" : findings.vacuous();
         if (vacuous != null && trial.options().rate() == 0) vacuous += ", because --rate 0 generates no operations";
-        if (trial.isStrict()) anomalies.replaceAll(Anomaly::strict);
+        anomalies.replaceAll(trial.strictness()::apply);
         boolean showsNothing = // not so where faults have missed, or there was too much to decide
                 traffic.neverArrived()
                         || findings.vacuous() != null && findings.undecided().isEmpty();

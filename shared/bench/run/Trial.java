@@ -12,7 +12,7 @@ import java.util.Set;
  * @param schedule what happens when; empty where that is left to chance
  * @param spared what does not go wrong, though by chance it would
  * @param areStoresCurrent whether seq-kv and lww-kv show nothing but their newest state
- * @param isStrict whether what is else a warning fails the run
+ * @param strictness which anomalies fail the run
  */
 public record Trial(
         Options options,
@@ -21,7 +21,7 @@ public record Trial(
         Optional<Schedule> schedule,
         Set<Act> spared,
         boolean areStoresCurrent,
-        boolean isStrict) {
+        Strictness strictness) {
     /** @throws IllegalArgumentException where an operation of the script has no place in the schedule, and would never begin */
     public Trial {
         if (script.isPresent() && schedule.isPresent())
@@ -30,19 +30,19 @@ public record Trial(
                     throw new IllegalArgumentException(cue + " has no place in " + schedule.get());
     }
 
-    /** One that is left to chance and judged as Maelstrom would. */
+    /** One that is left to chance. */
     public Trial(Options options, Limits limits) {
-        this(options, limits, Optional.empty(), Optional.empty(), Set.of(), false, false);
+        this(options, limits, Optional.empty(), Optional.empty(), Set.of(), false, Strictness.DEFAULT);
     }
 
     /** This trial on another scale, or of other faults. */
     public Trial with(Options options) {
-        return new Trial(options, limits, script, schedule, spared, areStoresCurrent, isStrict);
+        return new Trial(options, limits, script, schedule, spared, areStoresCurrent, strictness);
     }
 
     /** This trial, with these operations only. */
     public Trial with(Script script) {
-        return new Trial(options, limits, Optional.of(script), schedule, spared, areStoresCurrent, isStrict);
+        return new Trial(options, limits, Optional.of(script), schedule, spared, areStoresCurrent, strictness);
     }
 
     /** This trial, with nothing left to chance and as many nodes as the schedule has; two clients may ask each at once. */
@@ -50,21 +50,30 @@ public record Trial(
         int nodes = schedule.nodes();
         var calm = options.scaledTo(nodes, 2 * nodes, options.rate(), options.timeLimit())
                 .struckBy(false, Set.of());
-        return new Trial(calm, limits, script, Optional.of(schedule), spared, areStoresCurrent, isStrict);
+        return new Trial(calm, limits, script, Optional.of(schedule), spared, areStoresCurrent, strictness);
     }
 
     /** This trial, in which all of these do not go wrong. */
     public Trial sparing(Set<Act> acts) {
-        return new Trial(options, limits, script, schedule, acts, areStoresCurrent, isStrict);
+        return new Trial(options, limits, script, schedule, acts, areStoresCurrent, strictness);
     }
 
     /** This trial, with stores that show no old state. */
     public Trial withCurrentStores() {
-        return new Trial(options, limits, script, schedule, spared, true, isStrict);
+        return new Trial(options, limits, script, schedule, spared, true, strictness);
     }
 
     /** This trial, in which warnings fail. */
     public Trial strict() {
-        return new Trial(options, limits, script, schedule, spared, areStoresCurrent, true);
+        return with(Strictness.STRICT);
+    }
+
+    /** This trial, judged more or less strictly. */
+    public Trial with(Strictness strictness) {
+        return new Trial(options, limits, script, schedule, spared, areStoresCurrent, strictness);
+    }
+
+    public boolean isStrict() {
+        return strictness == Strictness.STRICT;
     }
 }

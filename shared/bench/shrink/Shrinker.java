@@ -406,7 +406,7 @@ public final class Shrinker {
                 Optional.empty(),
                 trial.spared(),
                 trial.areStoresCurrent(),
-                trial.isStrict());
+                trial.strictness());
     }
 
     /** Less in each operation. */

@@ -6,7 +6,7 @@
 //MAIN BroadcastNode
 
 // run: 3a
-// warned of: phantom
+// caught for: phantom
 // told: read 0, which no client sent
 // warned of: duplicated
 // seeds: 10

@@ -6,7 +6,7 @@
 //MAIN BroadcastNode
 
 // run: 3b
-// warned of: phantom
+// caught for: phantom
 // told: read -1, which no client sent
 // seeds: 5
 // look-alike: challenges/3b.java

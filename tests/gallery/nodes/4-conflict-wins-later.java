@@ -7,7 +7,7 @@
 //MAIN CounterNode
 
 // run: 4
-// warned of: aborted add
+// caught for: aborted add
 // seeds: 20
 // look-alike: tests/gallery/nodes/4-cas-first.java
 

@@ -7,7 +7,7 @@
 //MAIN CounterNode
 
 // run: -w g-counter --node-count 1 --rate 100 --time-limit 20
-// warned of: impossible read
+// caught for: impossible read
 // warned of: stale
 // seeds: 10
 // look-alike: challenges/4.java

@@ -7,7 +7,7 @@
 
 // run: 4
 // caught for: wrong final read
-// warned of: impossible read
+// caught for: impossible read
 // seeds: 5
 // look-alike: challenges/4.java
 

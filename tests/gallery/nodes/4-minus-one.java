@@ -7,7 +7,7 @@
 //MAIN CounterNode
 
 // run: 4
-// warned of: impossible read
+// caught for: impossible read
 // told: read -1;
 // seeds: 20
 // look-alike: tests/gallery/nodes/4-cas-first.java

@@ -6,7 +6,7 @@
 //MAIN CounterNode
 
 // run: 4
-// warned of: aborted add
+// caught for: aborted add
 // seeds: 5
 // look-alike: challenges/4.java
 

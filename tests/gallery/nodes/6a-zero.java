@@ -6,7 +6,7 @@
 //MAIN TransactionNode
 
 // run: 6a --time-limit 5 --rate 200
-// warned of: phantom
+// caught for: phantom
 // told: read \[r \d+ 0\], which no transaction wrote
 // seeds: 5
 // look-alike: challenges/6a.java

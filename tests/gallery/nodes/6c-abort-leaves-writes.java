@@ -9,7 +9,7 @@
 // caught for: G1a
 // told: read \[r \d+ \d+\], written by client .*, which failed
 // caught for: unavailable
-// warned of: dirty-update
+// caught for: dirty-update
 // seeds: 10
 // look-alike: challenges/6c.java
 

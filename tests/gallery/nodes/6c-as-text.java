@@ -6,7 +6,7 @@
 //MAIN TransactionNode
 
 // run: 6c --time-limit 10 --rate 100
-// warned of: phantom
+// caught for: phantom
 // told: read \[r \d+ "\d+"\], which no transaction wrote
 // seeds: 5
 // look-alike: challenges/6c.java

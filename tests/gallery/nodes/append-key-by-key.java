@@ -10,7 +10,7 @@
 // caught for: G0
 // caught for: G1b
 // caught for: G1c
-// warned of: internal-nil
+// caught for: internal-nil
 // seeds: 20
 // look-alike: tests/gallery/nodes/append-primary.java
 //

@@ -13,7 +13,7 @@
 // look-alike: tests/gallery/nodes/append-primary.java
 //
 // run: -w txn-list-append --node-count 2 --concurrency 4n --rate 100 --time-limit 5
-// warned of: reversed-appends
+// caught for: reversed-appends
 // seeds: 20
 // look-alike: tests/gallery/nodes/append-primary.java
 

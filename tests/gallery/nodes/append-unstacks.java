@@ -6,7 +6,7 @@
 //MAIN TransactionNode
 
 // run: -w txn-list-append --node-count 2 --concurrency 4n --rate 100 --time-limit 5
-// warned of: reversed-appends
+// caught for: reversed-appends
 // seeds: 20
 // look-alike: tests/gallery/nodes/append-primary.java
 

@@ -8,7 +8,7 @@
 //MAIN RegisterNode
 
 // run: -w lin-kv --node-count 3 --concurrency 2n --rate 30 --time-limit 10
-// warned of: false error
+// caught for: false error
 // told: was rejected because the key has a different value
 // seeds: 5
 // look-alike: tests/gallery/nodes/lin-kv-proxy.java

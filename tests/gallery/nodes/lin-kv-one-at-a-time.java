@@ -8,7 +8,7 @@
 //MAIN RegisterNode
 
 // run: -w lin-kv --node-count 1 --concurrency 10n --rate 1000 --time-limit 10 --latency 10
-// warned of: false error
+// caught for: false error
 // told: was rejected because the key has a different value
 // seeds: 5
 // look-alike: tests/gallery/nodes/lin-kv-proxy.java

@@ -9,13 +9,13 @@
 // --consistency-models read-committed
 // caught for: G1a
 // told: read \[r \d+ \d+\], written by client .*, which failed
-// warned of: dirty-update
+// caught for: dirty-update
 // seeds: 10
 // look-alike: tests/gallery/nodes/rw-primary.java
 //
 // run: -w txn-rw-register --node-count 2 --concurrency 4n --rate 100 --time-limit 5 --latency 20 --max-txn-length 2
 // --latency-dist exponential
-// warned of: G-nonadjacent-item-realtime
+// caught for: G-nonadjacent-item-realtime
 // seeds: 60
 // look-alike: tests/gallery/nodes/rw-primary.java
 

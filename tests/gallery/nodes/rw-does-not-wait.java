@@ -7,12 +7,12 @@
 
 // run: -w txn-rw-register --node-count 2 --concurrency 4n --rate 100 --time-limit 5 --latency 20 --max-txn-length 2
 // --latency-dist exponential
-// warned of: G0
-// warned of: G0-process
-// warned of: G0-realtime
-// warned of: G-single-item
-// warned of: G-single-item-process
-// warned of: G-nonadjacent-item-process
+// caught for: G0
+// caught for: G0-process
+// caught for: G0-realtime
+// caught for: G-single-item
+// caught for: G-single-item-process
+// caught for: G-nonadjacent-item-process
 // seeds: 20
 // look-alike: tests/gallery/nodes/rw-primary.java
 //

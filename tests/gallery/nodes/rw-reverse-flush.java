@@ -7,8 +7,8 @@
 //MAIN TransactionNode
 
 // run: -w txn-rw-register --node-count 2 --concurrency 4n --rate 100 --time-limit 5
-// warned of: G0-process
-// warned of: G0-realtime
+// caught for: G0-process
+// caught for: G0-realtime
 // caught for: G-single-item-process
 // caught for: G-single-item-realtime
 // caught for: G2-item-process

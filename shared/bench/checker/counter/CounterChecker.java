@@ -15,7 +15,7 @@ import java.util.Set;
 
 /**
  * Whether every final read is the sum of the acknowledged adds and of some of those whose outcome is not known, as Maelstrom
- * asks. Its clients do not believe an add's refusal, so that is of unknown outcome; here a counter that holds one is warned of.
+ * asks. Its clients do not believe an add's refusal, so that is of unknown outcome; here a counter that holds one fails.
  * Maelstrom looks at no other reads, nor does it ask that the final ones agree; here one is warned where those differ, and of
  * earlier ones as {@link ReadBounds} tells.
  */
@@ -47,7 +47,7 @@ public final class CounterChecker implements Checker<CounterAction> {
                 .map(Operation::completion)
                 .toList();
         var wrong = Tally.fails("wrong final read");
-        var aborted = Tally.warns("aborted add");
+        var aborted = Tally.violates("aborted add");
         String undecided = null;
         for (var read : finals) {
             var value = BigInteger.valueOf(value(read));

@@ -23,7 +23,7 @@ final class ReadBounds {
     /** Sums of deltas as Maelstrom's soon have no gaps; those of others may have so many that only the ends are kept. */
     private static final int MOST_RANGES = 1000;
 
-    final Tally impossible = Tally.warns("impossible read");
+    final Tally impossible = Tally.violates("impossible read");
     final Tally stale = Tally.warns("stale");
     private final Set<Integer> refused = new HashSet<>(); // invocations of adds that never happen
     private final Map<Integer, BigInteger> knownAdded =

@@ -13,7 +13,7 @@ import java.util.Set;
 /**
  * Whether each acknowledged message was polled, once, by everybody in the same place and order. The errors are those of Jepsen's
  * {@code tests/kafka} that Maelstrom can meet (one send or poll an operation, keys assigned and not subscribed to), and each
- * fails the run; those that Jepsen lets pass after an empty poll are worth a warning. A message that nobody sent ends Jepsen's
+ * fails the run; so do those that Jepsen lets pass after an empty poll. A message that nobody sent ends Jepsen's
  * analysis without a verdict; here it fails.
  */
 public final class KafkaChecker implements Checker<KafkaAction> {
@@ -68,7 +68,8 @@ public final class KafkaChecker implements Checker<KafkaAction> {
                 commit.beyondEnd,
                 end.diverged,
                 delivery.onlyEmptyPolls);
-        return new Findings(anomalies, vacuous(operations), null, Lag.worstNanos(history) / NANOS_PER_MILLI);
+        Double lag = history.hasTimes() ? Double.valueOf(Lag.worstNanos(history) / NANOS_PER_MILLI) : null;
+        return new Findings(anomalies, vacuous(operations), null, lag);
     }
 
     private static String vacuous(List<Operation<KafkaAction>> operations) {

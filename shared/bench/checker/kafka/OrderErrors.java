@@ -38,8 +38,8 @@ final class OrderErrors {
     final Tally intNonmonotonicPoll = Tally.fails("int-nonmonotonic-poll");
     final Tally pollSkip = Tally.fails("poll-skip");
     final Tally nonmonotonicPoll = Tally.fails("nonmonotonic-poll");
-    final Tally pollSkipBeyond = Tally.warns("poll-skip");
-    final Tally nonmonotonicPollBeyond = Tally.warns("nonmonotonic-poll");
+    final Tally pollSkipBeyond = Tally.violates("poll-skip");
+    final Tally nonmonotonicPollBeyond = Tally.violates("nonmonotonic-poll");
     final Tally nonmonotonicSend = Tally.fails("nonmonotonic-send");
     private final Map<String, Log> logs;
     private final Map<Integer, Map<String, Last>> polls = new HashMap<>(); // by process and key

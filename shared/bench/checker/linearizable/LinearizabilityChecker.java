@@ -17,7 +17,7 @@ import java.util.Set;
  * <i>Linearizability</i>, 1990). That holds of the whole where it holds of each register, so each is judged alone.
  *
  * <p>As in Jepsen, a read that returned null says nothing; Maelstrom's protocol tells a missing key by an error. Such an error,
- * and one that says that the key has another value, has to fit the rest. Maelstrom passes over it, so a false one is a warning.
+ * and one that says that the key has another value, has to fit the rest. Maelstrom accepts a false one; here it fails.
  */
 public final class LinearizabilityChecker implements Checker<KvAction> {
     private final long patience;
@@ -52,7 +52,7 @@ public final class LinearizabilityChecker implements Checker<KvAction> {
                         .add(operation);
         }
         var nonlinearizable = Tally.fails("nonlinearizable");
-        var falseErrors = Tally.warns("false error");
+        var falseErrors = Tally.violates("false error");
         var undecided = registers.values().stream()
                 .map(register -> register.judge(nonlinearizable, falseErrors))
                 .filter(Objects::nonNull)
@@ -65,8 +65,7 @@ public final class LinearizabilityChecker implements Checker<KvAction> {
                     nullReads + " of " + reads
                             + " reads returned null, which cannot be checked; reply with error 20 if the key"
                             + " does not exist"));
-        if (reads == nullReads) return Findings.of(anomalies, "no read returned a value");
-        if (undecided.isEmpty()) return Findings.of(anomalies, null);
+        if (undecided.isEmpty()) return Findings.of(anomalies, reads == nullReads ? "no read returned a value" : null);
         return new Findings(List.copyOf(anomalies), undecided.getFirst(), null, null, null, Set.of("nonlinearizable"));
     }
 }

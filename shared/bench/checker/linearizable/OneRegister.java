@@ -18,7 +18,6 @@ import bench.history.Operation;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -195,12 +194,10 @@ final class OneRegister {
                 "cas from " + PlainJson.show(cas.value().from()) + " to "
                         + PlainJson.show(cas.value().to());
         };
-        return String.format(
-                Locale.ROOT,
-                "%s's %s, from %.3f s to %.3f s",
-                operation.invocation().client(),
-                action,
-                operation.startNanos() / 1e9,
-                operation.endNanos() / 1e9);
+        return operation.invocation().client() + "'s " + action + ", from "
+                + operation.invocation().when()
+                + (operation.isIndefinite()
+                        ? " on"
+                        : " to " + operation.completion().when());
     }
 }

@@ -38,7 +38,7 @@ record SetAnalysis(List<Element> elements, Tally duplicated, Tally phantom, bool
         private final Map<Integer, Op<SetAction>> open = new HashMap<>(); // by process
         private final Map<Integer, Known> known = new HashMap<>(); // by process
         private final Tally duplicated = Tally.warns("duplicated");
-        private final Tally phantom = Tally.warns("phantom");
+        private final Tally phantom = Tally.violates("phantom");
 
         SetAnalysis over(History<SetAction> history) {
             for (var op : history.ops()) {

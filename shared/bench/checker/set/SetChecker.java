@@ -14,7 +14,7 @@ import java.util.Set;
  * Whether each value that was acknowledged or seen stays, and how long it took to be seen by all. The verdict is that of Jepsen's
  * {@code set-full} as Maelstrom runs it. It does not ask that nodes agree in the end, that reads at the end tell of each value,
  * nor that a client goes on to read what it has read or sent itself; and it does not look at values that are read twice or that
- * nobody sent: these are warned of.
+ * nobody sent. A value that nobody sent fails the run here, and the others are warnings.
  */
 public final class SetChecker implements Checker<SetAction> {
     @Override
@@ -42,7 +42,8 @@ public final class SetChecker implements Checker<SetAction> {
                     Evidence.of(element.toldBy(), element.forgottenBy()).ofValue(element.value()),
                     () -> tellStale(element));
         var anomalies = Tally.anomalies(lost, diverged, neverRead, stale, analysis.phantom(), analysis.duplicated());
-        return new Findings(anomalies, vacuous(analysis), analysis.stableLatencyMillis(), null);
+        var latency = history.hasTimes() ? analysis.stableLatencyMillis() : null;
+        return new Findings(anomalies, vacuous(analysis), latency, null);
     }
 
     /** How long each value took that stayed, the fastest first. */

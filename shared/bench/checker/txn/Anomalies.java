@@ -20,6 +20,7 @@ final class Anomalies {
     private final Set<String> undecided = new LinkedHashSet<>();
     private final Set<String> undecidedFailures = new LinkedHashSet<>(); // those of them that would fail the run
     private final Map<String, Tally> failures = new LinkedHashMap<>(); // by type, as first noted
+    private final Map<String, Tally> violations = new LinkedHashMap<>(); // failures that Maelstrom accepts
     private final Map<String, Tally> warnings = new LinkedHashMap<>();
 
     /**
@@ -40,27 +41,34 @@ final class Anomalies {
         phenomena.add(type);
         if (forbidden.contains(type))
             failures.computeIfAbsent(type, Tally::fails).add(evidence, text);
-        else if (unwanted.contains(type))
-            warnings.computeIfAbsent(type, Tally::warns).add(evidence, text);
+        else noteMissedByMaelstrom(type, evidence, text);
     }
 
-    /** One that Maelstrom does not look for: where it is forbidden it is worth a warning, unless a graver failure implies it. */
+    private void noteMissedByMaelstrom(String type, Evidence evidence, Supplier<String> text) {
+        if (ConsistencyModels.isViolation(type, forbidden)) {
+            violations.computeIfAbsent(type, Tally::violates).add(evidence, text);
+        } else if (unwanted.contains(type)) {
+            warnings.computeIfAbsent(type, Tally::warns).add(evidence, text);
+        }
+    }
+
+    /** One that Maelstrom does not look for: it is reported unless a graver failure implies it. */
     void noteBeyond(String type, Evidence evidence, Supplier<String> text) {
         phenomena.add(type);
         boolean isTold = ConsistencyModels.implied(failures.keySet()).contains(type)
-                || warnings.keySet().stream().anyMatch(name -> type.equals(Visibility.general(name)));
-        if (!isTold && (forbidden.contains(type) || unwanted.contains(type)))
-            warnings.computeIfAbsent(type, Tally::warns).add(evidence, text);
+                || violations.keySet().stream().anyMatch(name -> type.equals(Visibility.general(name)));
+        if (!isTold) {
+            noteMissedByMaelstrom(type, evidence, text);
+        }
     }
 
     /**
-     * A case of {@code G-single-item} by its own name. Where a model forbids all of those Maelstrom looks for them, and this is
-     * as in {@link #noteBeyond}; where one forbids just this Maelstrom looks for nothing, and it fails the run.
+     * A case of {@code G-single-item} by its own name. Maelstrom never looks for the case itself, so it is
+     * reported unless Maelstrom's search has found the general anomaly.
      */
     void noteCaseOfSingle(String type, Evidence evidence, Supplier<String> text) {
         var general = Visibility.general(type);
-        if (!forbidden.contains(general)) note(type, evidence, text);
-        else if (failures.containsKey(general)) phenomena.add(type); // it is told already
+        if (failures.containsKey(general)) phenomena.add(type); // it is told already
         else noteBeyond(type, evidence, text);
     }
 
@@ -70,7 +78,7 @@ final class Anomalies {
         undecidedFailures.addAll(types);
     }
 
-    /** The same of what Maelstrom does not see: where one would be worth no more than a warning, so is the doubt. */
+    /** The same of what Maelstrom does not see: the doubt is a warning, unless only our search could decide. */
     void noteUndecidedBeyond(Set<String> types) {
         undecided.addAll(types);
         noteUndecided(types.stream().filter(this::failsByItsOwnName).toList());
@@ -113,7 +121,7 @@ final class Anomalies {
 
     /** First those that fail the run. */
     List<Anomaly> list() {
-        return Stream.of(failures, warnings)
+        return Stream.of(failures, violations, warnings)
                 .flatMap(tallies -> tallies.values().stream())
                 .map(Tally::anomaly)
                 .toList();

@@ -19,7 +19,7 @@ import java.util.TreeSet;
  *
  * <ul>
  *   <li>{@code own-future}: Elle has a transaction that reads its own future write only of lists, as {@code future-read}. Of
- *       registers we place it where Elle places that, and warn of it, since Maelstrom lets it pass; but where the read is the
+ *       registers we place it where Elle places that, although Maelstrom lets it pass; but where the read is the
  *       first of its key and the write the last, it is a {@code G1c} of one transaction, as it is to Elle.
  *   <li>The anomalies of {@link Visibility}, for which Elle does not look, and which the definitions of the models name.
  *   <li>{@code strong-session-causal}: causal consistency as most say it, where a client's transactions know of its earlier ones.
@@ -243,6 +243,16 @@ public final class ConsistencyModels {
                 reachable(models.stream().map(ConsistencyModels::canonical).toList(), WEAKER))
             forbidden.addAll(FORBIDS.getOrDefault(model, List.of()));
         return reachable(forbidden, reversed(IMPLIES));
+    }
+
+    /**
+     * Returns whether an anomaly proves that one of the requested models is violated.
+     *
+     * @param forbidden the result of {@link #forbiddenBy} for those models
+     */
+    static boolean isViolation(String anomaly, Set<String> forbidden) {
+        return FORBIDDEN_BY_ALL.contains(anomaly)
+                || forbidden.contains(anomaly.equals("internal-nil") ? "internal" : anomaly);
     }
 
     /** These anomalies and all that they are cases of. */

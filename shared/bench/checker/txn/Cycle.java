@@ -15,6 +15,7 @@ import static bench.checker.txn.DependencyGraph.WW_MONOTONIC;
 import static bench.checker.txn.DependencyGraph.WW_PROCESS;
 import static bench.checker.txn.DependencyGraph.WW_REALTIME;
 
+import bench.history.Operation;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -101,14 +102,17 @@ record Cycle(int[] transactions, int[] types) {
         return switch (types[i]) {
             case PROCESS -> txns.get(from).invocation().client() + " executed " + name(i) + " before " + name(next);
             case REALTIME ->
-                String.format(
-                        Locale.ROOT,
-                        "%s completed %.3f s before %s was invoked",
-                        name(i),
-                        (txns.get(to).startNanos() - txns.get(from).endNanos()) / 1e9,
-                        name(next));
+                name(i) + " completed " + gap(txns.get(from), txns.get(to)) + "before " + name(next) + " was invoked";
             default -> reasons.because(from, to, types[i], name(i), name(next));
         };
+    }
+
+    /** Returns the time between two transactions with a trailing space, or nothing if the history does not give it. */
+    private static String gap(Operation<Txn> earlier, Operation<Txn> later) {
+        if (!earlier.completion().hasTime() || !later.invocation().hasTime()) {
+            return "";
+        }
+        return String.format(Locale.ROOT, "%.3f s ", (later.startNanos() - earlier.endNanos()) / 1e9);
     }
 
     private static String name(int place) {

@@ -8,7 +8,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 
 /**
@@ -219,12 +218,8 @@ final class Transactions {
     /** A transaction in words. */
     String show(int transaction) {
         var operation = operations.get(transaction);
-        return String.format(
-                Locale.ROOT,
-                "%s's %s at %.3f s",
-                operation.invocation().client(),
-                operation.action(),
-                operation.startNanos() / 1e9);
+        return operation.invocation().client() + "'s " + operation.action() + " at "
+                + operation.invocation().when();
     }
 
     /** These transactions, by their invocations. */

@@ -86,6 +86,9 @@ abstract sealed class TxnChecker implements Checker<Txn> permits RegisterChecker
         var dependencies = examine(txns, history.installations(), anomalies);
         noteLostUpdates(txns, anomalies);
         noteCycles(txns, dependencies, anomalies);
+        if (this instanceof RegisterChecker) {
+            DirtyWrites.note(txns, anomalies);
+        }
         Sessions.note(txns, dependencies, anomalies);
         Convergence.note(txns, history.finalPhase(), anomalies);
         sharing.note(txns, anomalies);
@@ -151,7 +154,9 @@ abstract sealed class TxnChecker implements Checker<Txn> permits RegisterChecker
         anomalies.noteUndecided(seen.undecided());
         for (var cycle : seen.cycles())
             anomalies.note(
-                    cycle.name(), txns.evidence(cycle.transactions()).ofCycle(cycle.dependencies()), () -> cycle.tell(txns, dependencies::because));
+                    cycle.name(),
+                    txns.evidence(cycle.transactions()).ofCycle(cycle.dependencies()),
+                    () -> cycle.tell(txns, dependencies::because));
         Visibility.note(txns, dependencies, all, anomalies);
         var known = new CycleSearch(all, txns.count(), CycleSearch.NAMES).search();
         for (var cycle : known.cycles())

@@ -6,6 +6,7 @@ import bench.checker.txn.ListAppendChecker;
 import bench.checker.txn.RegisterChecker;
 import bench.checker.txn.Txn;
 import bench.edn.EdnHistory;
+import bench.edn.HistoryReader;
 import bench.edn.TxnNotation;
 import bench.history.History;
 import bench.history.Op;
@@ -116,7 +117,7 @@ public final class Checkers {
 
     private static History<Txn> read(Path file) {
         try (var bytes = Files.newInputStream(file)) {
-            return EdnHistory.read(bytes, TxnNotation.ofRegisters()).history();
+            return HistoryReader.read(bytes, TxnNotation.ofRegisters()).history();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -1,0 +1,36 @@
+package bench.report;
+
+import bench.checker.Anomaly;
+import bench.checker.Anomaly.Severity;
+import java.util.List;
+import java.util.Optional;
+
+/** The line below a verdict that says when {@code --official} or {@code --strict} would change it. */
+final class StrictnessNote {
+    static final String ADD_STRICT = "To treat warnings as failures, add --strict.";
+
+    private StrictnessNote() {}
+
+    /** Returns whether the anomalies fail a run that Maelstrom would accept. */
+    static boolean failsOnlyHere(List<Anomaly> anomalies) {
+        var failures = anomalies.stream()
+                .filter(anomaly -> anomaly.severity() == Severity.FAILS)
+                .toList();
+        return !failures.isEmpty() && failures.stream().allMatch(Anomaly::missedByMaelstrom);
+    }
+
+    /** @param official the tool whose verdict {@code --official} gives */
+    static Optional<String> of(String verdict, List<Anomaly> anomalies, String official) {
+        if (failsOnlyHere(anomalies)) {
+            return Optional.of(
+                    official + " does not detect this and would accept it. For its verdict, add --official.");
+        }
+        if (!verdict.equals("pass") || anomalies.isEmpty()) {
+            return Optional.empty();
+        }
+        if (anomalies.stream().anyMatch(Anomaly::missedByMaelstrom)) {
+            return Optional.of("This is " + official + "'s verdict. Without --official, the verdict is fail.");
+        }
+        return Optional.of(ADD_STRICT);
+    }
+}
