@@ -60,7 +60,8 @@ public final class Course {
                             page("index", "Introduction"),
                             page("setup", "Setup"),
                             page("workshop", "The workshop"),
-                            page("reading-a-run", "Reading a run"))),
+                            page("reading-a-run", "Reading a run"),
+                            page("report", "The report"))),
             new Part(
                     "Echo",
                     List.of(stage(

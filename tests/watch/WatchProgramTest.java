@@ -35,6 +35,9 @@ class WatchProgramTest {
 
             Files.writeString(source, Files.readString(ShellNode.echo(elsewhere, ":")));
             watch.await("Exercise 1 passed", "Press n for exercise 2 ");
+            watch.type("p\n");
+            watch.await("The report is ready");
+            assertTrue(Files.readString(project.resolve(".gossip-glomers/store/latest/report.html")).contains("echo_ok"));
             watch.type("n\n");
             watch.await("Exercise 2: Unique IDs (1 of 14 passed)", "Judging node-2");
             watch.type("q\n");

@@ -60,6 +60,11 @@ class WatchTest {
             Files.writeString(file, EchoNodes.WRONG);
             terminal.await("but received", "\"wrong\"", "Why: ");
 
+            terminal.type("p");
+            terminal.await("The report is ready", "file:///");
+            String report = Files.readString(folder.resolve("store/report-1.html"));
+            assertTrue(report.contains("\"verdict\":\"fail\"") && report.contains("\"why\":"));
+
             terminal.type("h");
             assertFalse(terminal.await("About \"mismatch\"", "Hint 1 of 3").contains("Hint 2"));
             terminal.type("h");
@@ -96,6 +101,9 @@ class WatchTest {
         workspace.select(first);
         try (var watch = WatchProcess.onPipes("watch", workspace.name())) {
             watch.await("Exercise 3a passed", "Press n");
+            watch.type("report\n");
+            watch.await("report-3a.html");
+            assertTrue(Files.readString(workspace.folder().resolve("store/report-3a.html")).contains("\"verdict\":\"pass\""));
             watch.type("next\n");
             watch.await("Begin with your code from 3a");
             watch.type("y\nsolution\nyes\nnonsense\n1-bug\n");

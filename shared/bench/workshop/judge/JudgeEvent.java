@@ -14,6 +14,12 @@ public sealed interface JudgeEvent {
     /** Follows a failed run. Paragraphs are not wrapped. If there is no explanation, the lines say why. */
     record Explained(List<String> lines) implements JudgeEvent {}
 
+    /** Answers a request for the HTML report, with its absolute path. */
+    record ReportWritten(String file) implements JudgeEvent {}
+
+    /** Answers a request for the HTML report, with a sentence that says why there is none. */
+    record NoReport(String reason) implements JudgeEvent {}
+
     /** The judge is idle again. */
     record Finished() implements JudgeEvent {}
 }

@@ -12,7 +12,9 @@ import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.io.OutputStream;
 import java.io.PrintStream;
+import java.nio.file.Path;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.TimeZone;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -27,6 +29,11 @@ public final class JudgeWorker {
 
     private final PrintStream replies;
     private boolean isCancelled;
+
+    /** Saves a report from judging its submission again. Used on the {@link #judging} thread only. */
+    private Optional<Judged> latest = Optional.empty();
+
+    private record Judged(Submission submission, StepwiseJudge judge) {}
 
     /** Unwinds the runs of a cancelled submission. */
     private static final class Cancelled extends Error {
@@ -81,8 +88,9 @@ public final class JudgeWorker {
     private void handle(WorkerProtocol.Judge request) {
         boolean isReusable = false;
         try {
-            var judge = new StepwiseJudge(request.submission(), this::report);
-            judgeUntilCancelled(judge, request.explains());
+            latest = latest.filter(judged -> request.reportFile() != null && judged.submission().equals(request.submission()));
+            StepwiseJudge judge = latest.map(Judged::judge).orElseGet(() -> new StepwiseJudge(request.submission(), this::report));
+            workUntilCancelled(judge, request);
             isReusable = !judge.mayHaveDamagedJvm();
         } catch (RuntimeException | Error e) {
             // Not a message, so the WarmJudge quotes it if the verdict or the explanation is missing.
@@ -92,12 +100,18 @@ public final class JudgeWorker {
         replies.println(WorkerProtocol.encode(new WorkerProtocol.Idle(isReusable)));
     }
 
-    private void judgeUntilCancelled(StepwiseJudge judge, boolean explains) {
+    private void workUntilCancelled(StepwiseJudge judge, WorkerProtocol.Judge request) {
         try {
-            Judgement judgement = judge.judge();
-            report(new JudgeEvent.Judged(judgement));
-            if (explains && judgement instanceof Judgement.Failed) {
-                report(new JudgeEvent.Explained(judge.explain()));
+            if (latest.isEmpty()) {
+                Judgement judgement = judge.judge();
+                report(new JudgeEvent.Judged(judgement));
+                if (request.explains() && judgement instanceof Judgement.Failed) {
+                    report(new JudgeEvent.Explained(judge.explain()));
+                }
+                latest = Optional.of(new Judged(request.submission(), judge));
+            }
+            if (request.reportFile() != null) {
+                report(judge.writeReport(Path.of(request.reportFile())));
             }
         } catch (Cancelled e) {
             // Nobody is waiting for the rest.

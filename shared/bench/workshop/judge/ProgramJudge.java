@@ -36,6 +36,9 @@ public final class ProgramJudge implements AutoCloseable {
     /** Used on {@link #thread} only. */
     private Optional<ResultsFolder> previousResults = Optional.empty();
 
+    /** The judge of those results, once it has a verdict. Used on {@link #thread} only. */
+    private Optional<StepwiseJudge> finished = Optional.empty();
+
     /** @param store gets the logs and histories of the newest version; this judge deletes its earlier ones */
     public ProgramJudge(Launcher launcher, Store store) {
         this.launcher = launcher;
@@ -62,6 +65,7 @@ public final class ProgramJudge implements AutoCloseable {
     }
 
     private void judge(ProgramCandidate candidate, Consumer<JudgeEvent> listener) throws IOException {
+        finished = Optional.empty();
         previousResults.ifPresent(ResultsFolder::delete);
         var results = new ResultsFolder(store, candidate.trials());
         previousResults = Optional.of(results);
@@ -69,6 +73,7 @@ public final class ProgramJudge implements AutoCloseable {
 
         var judge = new StepwiseJudge(candidate, listener::accept);
         Judgement judgement = judge.judge();
+        finished = Optional.of(judge);
         judge.failure().ifPresent(run -> results.promote(run.trial(), run.outcome().seed()));
         Path latest = results.markAsLatest();
         listener.accept(new JudgeEvent.Judged(judgement));
@@ -81,6 +86,13 @@ public final class ProgramJudge implements AutoCloseable {
             lines.add("A replay of processes is not exact, so it may pass.");
             listener.accept(new JudgeEvent.Explained(lines));
         }
+    }
+
+    /** Adds the HTML report to the results of the latest submission, once that has been judged. */
+    public void writeReport(Consumer<JudgeEvent> listener) {
+        thread.execute(() -> listener.accept(finished.map(
+                        judge -> judge.writeReport(previousResults.orElseThrow().path().resolve("report.html")))
+                .orElse(new JudgeEvent.NoReport("No run has finished."))));
     }
 
     private static JudgeEvent aborted(String message) {

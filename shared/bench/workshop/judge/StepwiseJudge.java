@@ -1,12 +1,16 @@
 package bench.workshop.judge;
 
+import bench.check.DecisiveRun;
 import bench.check.NodeCheck;
+import bench.check.Reports;
 import bench.check.SeedPlan;
 import bench.check.Target;
 import bench.checker.Anomaly;
 import bench.explain.Explanation;
 import bench.explain.ExplanationText;
 import bench.report.Excerpt;
+import bench.report.html.HtmlReport;
+import bench.report.html.ReportedRun;
 import bench.run.Failure;
 import bench.run.Outcome;
 import bench.run.Simulation;
@@ -18,7 +22,11 @@ import bench.story.Investigation;
 import bench.story.Storyteller;
 import bench.support.Repository;
 import bench.support.Shell;
+import bench.support.UserError;
 import bench.workshop.exercise.Exercise;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -50,7 +58,12 @@ public final class StepwiseJudge {
     private final Map<RunPlan, List<Outcome>> outcomes = new LinkedHashMap<>();
     private NodeCheck check;
     private Optional<FailedRun> failedRun = Optional.empty();
+    private Optional<ShownRun> shownRun = Optional.empty();
+    private Optional<bench.explain.Investigation.Found> explained = Optional.empty();
     private boolean mayHaveDamagedJvm;
+
+    /** The run that a report shows: the one that failed, or else the first official run. */
+    private record ShownRun(RunPlan plan, Outcome outcome) {}
 
     private record FailedRun(Step step, RunPlan plan, Outcome outcome, List<Anomaly> anomalies) {}
 
@@ -117,9 +130,13 @@ public final class StepwiseJudge {
                         .filter(anomaly -> step != Step.SHORT_RUN || !NEED_A_FULL_RUN.contains(anomaly.type()))
                         .toList();
                 if (!anomalies.isEmpty()) {
+                    shownRun = Optional.of(new ShownRun(plan, outcome.withOnly(anomalies)));
                     return Optional.of(new FailedRun(step, plan, outcome, anomalies));
                 }
-                outcomes.computeIfAbsent(plan, _ -> new ArrayList<>()).add(outcome);
+                if (step == Step.OFFICIAL_RUN && shownRun.isEmpty()) {
+                    shownRun = Optional.of(new ShownRun(plan, outcome));
+                }
+                outcomes.computeIfAbsent(plan, _ -> new ArrayList<>()).add(outcome.withoutHistory());
             }
         }
         return Optional.empty();
@@ -129,7 +146,8 @@ public final class StepwiseJudge {
     private List<Outcome> run(RunPlan plan, List<Long> seeds, Runnable afterEachRun) {
         NodeCheck ofPlan = check.with(List.of(plan.trial()));
         check = check.withoutFirstSeedChecks();
-        return ofPlan.run(SeedPlan.untilFirstFailure(seeds), afterEachRun)
+        var histories = check.simulated().isPresent() ? SeedPlan.Histories.OF_FAILURES : SeedPlan.Histories.OF_DECISIVE_RUNS;
+        return ofPlan.run(new SeedPlan(seeds, true, histories), afterEachRun)
                 .runs()
                 .getFirst();
     }
@@ -175,9 +193,13 @@ public final class StepwiseJudge {
     }
 
     private String replay(FailedRun run) {
+        return replay(run.plan(), run.outcome().seed());
+    }
+
+    private String replay(RunPlan plan, long seed) {
         var words = new ArrayList<>(List.of("--strict"));
-        words.addAll(run.plan().options());
-        words.addAll(List.of("--seed", Long.toString(run.outcome().seed())));
+        words.addAll(plan.options());
+        words.addAll(List.of("--seed", Long.toString(seed)));
         return Repository.launcher() + " check " + candidate.words() + " "
                 + String.join(" ", words.stream().map(Shell::quoted).toList());
     }
@@ -199,16 +221,48 @@ public final class StepwiseJudge {
         }
         NodeCheck.Simulated node = check.simulated().orElseThrow();
         try {
-            return lines(new Investigation(node.source(), node.nodes())
+            var found = new Investigation(node.source(), node.nodes())
                     .investigate(target.name(), new Failure(run.plan().trial(), outcome), replay(run), () -> {})
-                    .orElseThrow()
-                    .story());
+                    .orElseThrow();
+            explained = Optional.of(new bench.explain.Investigation.Found(found.story(), found.outcome(), found.trace()));
+            return lines(found.story());
         } catch (Investigation.Unrepeatable e) {
             return List.of(NO_EXPLANATION
                     + Simulation.notDeterministic("outcomes", node.nodes()).text() + ".");
         } catch (SourceProblem e) {
             return List.of(NO_EXPLANATION + e.getMessage());
         }
+    }
+
+    /** Writes the HTML report of the verdict, with the explanation if {@link #explain} has found one. */
+    JudgeEvent writeReport(Path file) {
+        if (shownRun.isEmpty()) {
+            return new JudgeEvent.NoReport("The node has not run.");
+        }
+        try {
+            ReportedRun run = reportedRun(shownRun.get());
+            Files.createDirectories(file.toAbsolutePath().getParent());
+            try (OutputStream out = Files.newOutputStream(file)) {
+                HtmlReport.write(run, out);
+            }
+            return new JudgeEvent.ReportWritten(file.toAbsolutePath().normalize().toString());
+        } catch (SourceProblem e) {
+            return new JudgeEvent.NoReport(e.getMessage());
+        } catch (IOException e) {
+            return new JudgeEvent.NoReport(file + " cannot be written: " + UserError.reason(e));
+        }
+    }
+
+    private ReportedRun reportedRun(ShownRun run) throws SourceProblem {
+        String replay = replay(run.plan(), run.outcome().seed());
+        if (check.simulated().isEmpty()) {
+            Explanation explanation = explained.map(found -> found.explanation()).orElse(null);
+            return Reports.ofRecorded(target.name(), run.outcome(), explanation, replay);
+        }
+        NodeCheck.Simulated node = check.simulated().get();
+        return explained.isPresent()
+                ? Reports.ofExplained(node, explained.get())
+                : Reports.ofSimulated(target.name(), node, new DecisiveRun(run.plan().trial(), run.outcome()), replay);
     }
 
     private static List<String> lines(Explanation story) {

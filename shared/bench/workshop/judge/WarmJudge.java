@@ -50,20 +50,29 @@ public final class WarmJudge implements AutoCloseable {
     private WorkerProcess worker;
     private Job running;
     private Job waiting;
+    private Job waitingReport;
 
     /** A submission and how far it has got. */
     private static final class Job {
         final WorkerProtocol.Judge request;
         final Consumer<JudgeEvent> listener;
         Duration cpuTimeAtStart = Duration.ZERO;
-        boolean isCompiling = true;
-        boolean owesVerdict = true;
+        boolean isCompiling;
+        boolean owesVerdict;
         boolean owesExplanation;
+        boolean owesReport;
         OptionalLong killAtNanos = OptionalLong.empty();
 
         Job(Submission submission, boolean explains, Consumer<JudgeEvent> listener) {
-            this.request = new WorkerProtocol.Judge(submission, explains);
+            this(new WorkerProtocol.Judge(submission, explains, null), listener);
+        }
+
+        Job(WorkerProtocol.Judge request, Consumer<JudgeEvent> listener) {
+            this.request = request;
             this.listener = listener;
+            this.owesReport = request.reportFile() != null;
+            this.owesVerdict = !owesReport;
+            this.isCompiling = !owesReport;
         }
 
         boolean isCancelled() {
@@ -78,6 +87,7 @@ public final class WarmJudge implements AutoCloseable {
                     owesExplanation = request.explains() && judgement instanceof Judgement.Failed;
                 }
                 case JudgeEvent.Explained _, JudgeEvent.Finished _ -> owesExplanation = false;
+                case JudgeEvent.ReportWritten _, JudgeEvent.NoReport _ -> owesReport = false;
             }
             if (!isCancelled()) {
                 listener.accept(event);
@@ -91,6 +101,9 @@ public final class WarmJudge implements AutoCloseable {
             }
             if (owesExplanation) {
                 report(new JudgeEvent.Explained(List.of("No explanation. " + reason)));
+            }
+            if (owesReport) {
+                report(new JudgeEvent.NoReport(reason));
             }
             report(new JudgeEvent.Finished());
         }
@@ -127,9 +140,20 @@ public final class WarmJudge implements AutoCloseable {
         startWaitingJob();
     }
 
+    /**
+     * Writes the HTML report of the latest submission once that has been judged. If its worker has been replaced since,
+     * the submission is judged again, and the listener hears about that too.
+     */
+    public synchronized void writeReport(Submission latest, Path file, Consumer<JudgeEvent> listener) {
+        var request = new WorkerProtocol.Judge(latest, true, file.toAbsolutePath().toString());
+        waitingReport = new Job(request, listener);
+        startWaitingJob();
+    }
+
     /** Cancels the current submission, if there is one. */
     public synchronized void cancel() {
         waiting = null;
+        waitingReport = null;
         if (running != null && !running.isCancelled()) {
             Duration grace = running.isCompiling ? CANCEL_GRACE_WHILE_COMPILING : CANCEL_GRACE;
             running.killAtNanos = OptionalLong.of(System.nanoTime() + grace.toNanos());
@@ -143,6 +167,10 @@ public final class WarmJudge implements AutoCloseable {
     }
 
     private void startWaitingJob() {
+        if (running == null && waiting == null) {
+            waiting = waitingReport;
+            waitingReport = null;
+        }
         if (running != null || waiting == null) {
             return;
         }
@@ -199,6 +227,7 @@ public final class WarmJudge implements AutoCloseable {
     public synchronized void close() {
         inspector.shutdown();
         waiting = null;
+        waitingReport = null;
         killWorker();
     }
 

@@ -14,8 +14,12 @@ final class WorkerProtocol {
     @JsonTypeInfo(use = JsonTypeInfo.Id.SIMPLE_NAME)
     sealed interface Request {}
 
-    /** Sent only while the worker is idle. */
-    record Judge(Submission submission, boolean explains) implements Request {}
+    /**
+     * Sent only while the worker is idle.
+     *
+     * @param reportFile where to write the HTML report; null if none is wanted
+     */
+    record Judge(Submission submission, boolean explains, String reportFile) implements Request {}
 
     /** Ends the current submission early. The worker still reports {@link Idle}. */
     record Cancel() implements Request {}

@@ -10,6 +10,7 @@ enum Action {
     HINT('h', "hint"),
     EXPLAIN('e', "explain"),
     LOG('o', "log"),
+    REPORT('p', "report"),
     NEXT('n', "next"),
     LIST('l', "list"),
     SOLUTION('s', "solution"),

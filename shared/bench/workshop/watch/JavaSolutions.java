@@ -12,6 +12,7 @@ import bench.workshop.judge.Submission;
 import bench.workshop.judge.WarmJudge;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /** The Java files of a workspace, one per exercise. */
@@ -19,6 +20,7 @@ public final class JavaSolutions implements Solutions {
     private final Workspace workspace;
     private final WarmJudge judge;
     private SaveWatcher watcher;
+    private Optional<Submission> latest = Optional.empty();
 
     public JavaSolutions(Workspace workspace, WarmJudge judge) {
         this.workspace = workspace;
@@ -50,14 +52,25 @@ public final class JavaSolutions implements Solutions {
         try {
             NodeSource source = workspace.read(exercise);
             watcher.follow(source);
-            judge.submit(Submission.of(exercise, source), true, listener);
+            latest = Optional.of(Submission.of(exercise, source));
+            judge.submit(latest.get(), true, listener);
             return Fingerprint.of(source);
         } catch (IOException e) {
             judge.cancel();
+            latest = Optional.empty();
             boolean isMissing = workspace.status(exercise) == Status.MISSING;
             String remedy = isMissing ? "\nTo get the starter back, run: " + workspace.launcher() + " start" : "";
             listener.accept(new JudgeEvent.Judged(new Judgement.NotRunnable(UserError.reason(e) + remedy)));
             return "";
         }
+    }
+
+    /** The report goes in {@code store}, which the workspace's {@code .gitignore} lists. */
+    @Override
+    public void writeReport(Exercise exercise, Consumer<JudgeEvent> listener) {
+        Path file = workspace.folder().resolve("store").resolve("report-" + exercise.id() + ".html");
+        latest.ifPresentOrElse(
+                submission -> judge.writeReport(submission, file, listener),
+                () -> listener.accept(new JudgeEvent.NoReport("The node has not run.")));
     }
 }

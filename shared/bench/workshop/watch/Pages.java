@@ -4,6 +4,7 @@ import bench.workshop.ChapterLink;
 import bench.workshop.ExerciseSource;
 import bench.workshop.Status;
 import bench.workshop.exercise.Exercise;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -52,6 +53,10 @@ final class Pages {
         lines.add(Line.heading("The first lines that the nodes logged in the run"));
         log.forEach(entry -> lines.add(Line.plain(entry)));
         return lines;
+    }
+
+    static List<Line> report(Path file) {
+        return section("The report is ready", "Open it in a browser:\n" + file.toUri());
     }
 
     static List<Line> solution(Exercise exercise) {

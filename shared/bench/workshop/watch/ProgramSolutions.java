@@ -72,4 +72,9 @@ public final class ProgramSolutions implements Solutions {
         judge.submit(exercise, current, listener);
         return current.program().asOptions();
     }
+
+    @Override
+    public void writeReport(Exercise exercise, Consumer<JudgeEvent> listener) {
+        judge.writeReport(listener);
+    }
 }

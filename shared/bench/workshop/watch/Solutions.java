@@ -32,4 +32,7 @@ public interface Solutions {
      * @return the fingerprint to record with a pass
      */
     String submit(Exercise exercise, Consumer<JudgeEvent> listener);
+
+    /** Writes the HTML report of the latest submission, and tells the listener where it is or why there is none. */
+    void writeReport(Exercise exercise, Consumer<JudgeEvent> listener);
 }

@@ -9,6 +9,7 @@ import bench.workshop.judge.JudgeEvent;
 import bench.workshop.judge.Judgement;
 import java.io.PrintWriter;
 import java.io.Reader;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -141,7 +142,7 @@ public final class WatchSession {
             case JudgeEvent.Progressed progress -> showChecklist(checklist.after(progress));
             case JudgeEvent.Judged(Judgement judgement) -> onJudgement(judgement);
             case JudgeEvent.Explained(List<String> lines) -> onExplanation(lines);
-            case JudgeEvent.Finished _ -> {
+            case JudgeEvent.ReportWritten _, JudgeEvent.NoReport _, JudgeEvent.Finished _ -> {
                 // The verdict and the explanation have said everything.
             }
         }
@@ -193,6 +194,23 @@ public final class WatchSession {
             showNotice("The judge is shrinking the failed run. Its explanation will appear here.");
         } else {
             showNotice("There is no failed run to explain.");
+        }
+    }
+
+    private void writeReport() {
+        showNotice("The judge is writing the report of this run. Its address will appear here.");
+        Attempt subject = attempt;
+        solutions.writeReport(exercise, event -> tasks.add(() -> onReportEvent(subject, event)));
+    }
+
+    private void onReportEvent(Attempt subject, JudgeEvent event) {
+        if (subject != attempt) {
+            return;
+        }
+        if (event instanceof JudgeEvent.ReportWritten(String file)) {
+            screen.showPage(Pages.report(Path.of(file)), 0);
+        } else if (event instanceof JudgeEvent.NoReport(String reason)) {
+            showNotice("There is no report. " + reason);
         }
     }
 
@@ -276,6 +294,7 @@ public final class WatchSession {
                 case HINT -> showHints(wereHintsInView);
                 case EXPLAIN -> showExplanation();
                 case LOG -> showLog();
+                case REPORT -> writeReport();
                 case NEXT -> goToNext();
                 case LIST -> showList();
                 case SOLUTION -> offerSolution();
