@@ -24,9 +24,9 @@ import java.util.stream.Stream;
 record Diagnosis(
         FailedRun run, Finding finding, List<Experiment> experiments, Optional<String> repair, List<Quote> quotes) {
     /** The timeline gets the lines that the rest leaves of these, but no fewer than {@link #MIN_TIMELINE}. */
-    private static final int TARGET_LINES = 17;
+    private static final int TARGET_LINES = 16;
 
-    private static final int MIN_TIMELINE = 5;
+    private static final int MIN_TIMELINE = 6;
     private static final int MAX_TIMELINE = 8;
 
     /** What an explanation says about the original run and about its size. At most one of the last two is not null. */

@@ -5,9 +5,14 @@ import bench.explain.Explanation.Quote;
 import bench.explain.finding.Cost;
 import bench.explain.graph.Phrases;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /** Lays an explanation out for a terminal. Only the replay command may be wider than {@link #COLUMNS}. */
 public final class ExplanationText {
@@ -22,20 +27,20 @@ public final class ExplanationText {
     /** Returns the whole explanation. */
     public static List<String> of(Explanation explanation) {
         var lines = new ArrayList<>(timeline(explanation));
-        lines.addAll(wrapped("  Why: ", explanation.why()));
-        if (!explanation.experiments().isEmpty()) {
-            lines.addAll(wrapped("  Tested: ", String.join(" ", explanation.experiments())));
-        }
-        lines.addAll(source(explanation));
-        if (explanation.advice() != null) {
-            lines.addAll(wrapped("  Advice: ", explanation.advice()));
-        }
+        lines.addAll(diagnosis(explanation, (label, text) -> wrapped("  " + label, text)));
         lines.add("  Replay: " + explanation.replay());
         return lines;
     }
 
-    /** Returns the headline and the events. */
-    public static List<String> timeline(Explanation explanation) {
+    /** Returns the explanation without its replay command, for a screen that wraps paragraphs itself. */
+    public static List<String> unwrapped(Explanation explanation) {
+        var lines = new ArrayList<>(timeline(explanation));
+        lines.add("");
+        lines.addAll(diagnosis(explanation, (label, text) -> List.of(label + text)));
+        return lines;
+    }
+
+    private static List<String> timeline(Explanation explanation) {
         var lines = new ArrayList<String>();
         lines.add(headline(explanation));
         if (explanation.overrun() != null) {
@@ -45,17 +50,30 @@ public final class ExplanationText {
         return lines;
     }
 
-    /** Returns the quoted source lines, most suspect first. An arrow names the file wherever it changes. */
-    public static List<String> source(Explanation explanation) {
+    /** @param paragraph lays out a label and its text */
+    private static List<String> diagnosis(Explanation explanation, BiFunction<String, String, List<String>> paragraph) {
+        var lines = new ArrayList<>(paragraph.apply("Why: ", explanation.why()));
+        if (!explanation.experiments().isEmpty()) {
+            lines.addAll(paragraph.apply("Tested: ", String.join(" ", explanation.experiments())));
+        }
+        lines.addAll(source(explanation.quotes()));
+        if (explanation.advice() != null) {
+            lines.addAll(paragraph.apply("Advice: ", explanation.advice()));
+        }
+        return lines;
+    }
+
+    /** Quotes each file's lines in their order, below an arrow that names the most suspect of them. */
+    private static List<String> source(List<Quote> quotes) {
+        Map<String, List<Quote>> byFile = quotes.stream()
+                .collect(Collectors.groupingBy(quote -> quote.place().file(), LinkedHashMap::new, Collectors.toList()));
         var lines = new ArrayList<String>();
-        String file = null;
-        for (Quote quote : explanation.quotes()) {
-            if (!quote.place().file().equals(file)) {
-                file = quote.place().file();
-                lines.add("   --> " + quote.place());
-            }
-            var line = String.format(Locale.ROOT, "%5d | %s", quote.place().line(), quote.text());
-            lines.add(Phrases.abbreviate(line, COLUMNS));
+        for (List<Quote> ofFile : byFile.values()) {
+            lines.add("    --> " + ofFile.getFirst().place());
+            ofFile.stream()
+                    .sorted(Comparator.comparingInt(quote -> quote.place().line()))
+                    .map(quote -> String.format(Locale.ROOT, "%5d | %s", quote.place().line(), quote.text()))
+                    .forEach(line -> lines.add(Phrases.abbreviate(line, COLUMNS)));
         }
         return lines;
     }

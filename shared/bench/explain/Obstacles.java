@@ -12,9 +12,15 @@ public final class Obstacles {
     /** Returns why a failed run cannot be explained, or nothing if it can. */
     public static Optional<String> of(Outcome outcome) {
         var gravest = outcome.gravest();
+        if (outcome.trace().filter(trace -> !trace.isComplete()).isPresent()) {
+            return Optional.of("the run had more messages than the judge records; lower --time-limit or --rate");
+        }
         if (gravest.type().equals(Outcome.NODE_FAILURE)) {
             if (outcome.stats().invocations() == 0) {
                 return Optional.of("no client operation was recorded; see the line above");
+            }
+            if (outcome.trace().isPresent()) {
+                return Optional.of("the judge cannot see into a process; see the line above and the node's log");
             }
             if (Symptom.of(gravest).orElse(null) instanceof Symptom.Runaway) {
                 return Optional.of("shrinking would repeat this slow failure many times; see the line above");

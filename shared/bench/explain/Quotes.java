@@ -5,21 +5,21 @@ import bench.source.NodeSource;
 import bench.source.SourceProblem;
 import bench.trace.Place;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 
 /** Looks up the text of source lines. */
 final class Quotes {
     private static final int MAX_QUOTES = 5;
 
-    /** Such a line runs whenever a message is read or built, so it ranks last. */
-    private static final String RECORD_WITHOUT_CODE = "(\\w+ )*record .*\\{ ?}";
+    /** A record's accessors run on this line, but there is nothing in it that could go wrong. */
+    private static final Pattern BARE_RECORD = Pattern.compile("(\\w+ )*record \\w+\\(.*\\)[^{]*\\{\\s*}");
 
     private Quotes() {}
 
-    /** Returns the first few of {@code places}, without repetitions and without lines that hold only brackets. */
+    /** Returns the first few of {@code places}, without repetitions and without lines that hold no logic. */
     static List<Quote> of(List<Place> places, NodeSource source) throws SourceProblem {
         var sources = new ArrayList<>(source.companions());
         sources.add(source);
@@ -33,7 +33,8 @@ final class Quotes {
                 .distinct()
                 .map(place -> new Quote(place, text(linesByFile.getOrDefault(place.file(), List.of()), place.line())))
                 .filter(quote -> quote.text().chars().anyMatch(Character::isLetterOrDigit))
-                .sorted(Comparator.comparing(quote -> quote.text().matches(RECORD_WITHOUT_CODE)))
+                .filter(quote -> quote.place().equals(places.getFirst())
+                        || !BARE_RECORD.matcher(quote.text()).matches())
                 .limit(MAX_QUOTES)
                 .toList();
     }

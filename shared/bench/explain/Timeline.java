@@ -17,7 +17,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 
 /**
  * The few events of a run that matter for a finding, one per line. A request and its reply share a line, unless an
@@ -39,9 +38,12 @@ public final class Timeline {
         var evidence = run.evidence().stream().map(Timeline::eventOf).toList();
         Set<Integer> candidates =
                 new LinkedHashSet<>(evidence.subList(0, Math.min(MAX_EVIDENCE_FIRST, evidence.size())));
+        candidates.addAll(finding.culprits());
+        candidates.addAll(timeline.operationsIfAtMost(2));
         candidates.addAll(finding.events());
         candidates.addAll(evidence);
-        candidates.addAll(timeline.context(List.copyOf(candidates)));
+        candidates.addAll(timeline.operationsIfAtMost(4));
+        candidates.addAll(timeline.endsOfFaults(List.copyOf(candidates)));
         for (int candidate : candidates) {
             int id = timeline.representative(candidate);
             boolean isNew = timeline.shown.add(id);
@@ -66,21 +68,25 @@ public final class Timeline {
                 : operation.requests().getFirst().sent();
     }
 
-    /** Returns the ends of the faults that dropped the chosen messages, and the operations of a very small run. */
-    private List<Integer> context(List<Integer> chosen) {
+    /** Returns the operations before the final phase if there are few. Shrinking has shown that each is needed. */
+    private List<Integer> operationsIfAtMost(int count) {
+        int finalPhase = graph.history().finalPhase();
+        var operations = graph.operations().stream()
+                .filter(operation -> operation.operation().invocation().index() < finalPhase)
+                .map(Timeline::eventOf)
+                .toList();
+        return operations.size() <= count ? operations : List.of();
+    }
+
+    /** Returns the ends of the faults that dropped the chosen messages. */
+    private List<Integer> endsOfFaults(List<Integer> chosen) {
         var faults = chosen.stream()
                 .flatMap(id -> graph.messageOf(id).flatMap(TracedMessage::drop).stream())
                 .map(TracedMessage.Drop::fault)
                 .toList();
-        var ends = graph.idsOf(Event.Over.class)
+        return graph.idsOf(Event.Over.class)
                 .filter(id -> faults.contains(((Event.Over) graph.event(id)).act()))
-                .boxed();
-        var operations = graph.operations().stream()
-                .filter(operation -> operation.operation().invocation().index()
-                        < graph.history().finalPhase())
-                .map(Timeline::eventOf)
-                .toList();
-        return Stream.concat(operations.size() <= 4 ? operations.stream() : Stream.empty(), ends)
+                .boxed()
                 .toList();
     }
 

@@ -15,4 +15,9 @@ import java.util.Optional;
  * @param lines source lines, most suspect first
  */
 public record Finding(
-        Optional<Cause> cause, String statement, List<Integer> events, List<Integer> culprits, List<Place> lines) {}
+        Optional<Cause> cause, String statement, List<Integer> events, List<Integer> culprits, List<Place> lines) {
+    /** Returns the same facts without a cause, and so without advice. */
+    public Finding withoutCause() {
+        return new Finding(Optional.empty(), statement, events, culprits, lines);
+    }
+}
