@@ -2,6 +2,7 @@ package architecture;
 
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.fields;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -171,43 +172,9 @@ class DependencyTest {
                 "bench.checker",
                 "bench.history",
                 "node"),
-        STORY_FACTS(
-                "bench.story.facts", "bench.trace", "bench.world.faults", "bench.checker..", "bench.history", "node"),
-        STORY_CAUSE(
-                "bench.story.cause",
-                "bench.story.facts",
-                "bench.trace",
-                "bench.world.faults",
-                "bench.checker..",
-                "bench.history",
-                "node"),
-        STORY_LIMITS(
-                "bench.story.limits",
-                "bench.explain..",
-                "bench.story.cause",
-                "bench.story.facts",
-                "bench.trace",
-                "bench.checker.set",
-                "bench.history"),
-        STORY(
-                "bench.story",
-                "bench.explain..",
-                "bench.story.limits",
-                "bench.story.cause",
-                "bench.story.facts",
-                "bench.shrink",
-                "bench.run",
-                "bench.trace",
-                "bench.source",
-                "bench.world.faults",
-                "bench.workload",
-                "bench.checker..",
-                "bench.history",
-                "node"),
         REPORT(
                 "bench.report",
                 "bench.search",
-                "bench.story",
                 "bench.explain..",
                 "bench.run",
                 "bench.workload",
@@ -235,7 +202,6 @@ class DependencyTest {
                 "bench.trace",
                 "bench.support",
                 "bench.report",
-                "bench.story",
                 "bench.explain..",
                 "bench.run",
                 "bench.source",
@@ -274,7 +240,6 @@ class DependencyTest {
                 "bench.check",
                 "bench.report",
                 "bench.score",
-                "bench.story",
                 "bench.explain..",
                 "bench.run",
                 "bench.source",
@@ -352,6 +317,23 @@ class DependencyTest {
     void everyClassIsInAFolderWithARule() {
         var known = Stream.of(Folder.values()).map(folder -> folder.folder).toList();
         classes().should().resideInAnyPackage(known.toArray(String[]::new)).check(OURS);
+    }
+
+    /** A check goes from cli through run, world, history, checker and explain to report. No stage calls a later one. */
+    @Test
+    void runsDoNotDependOnExplanationsOrReports() {
+        noClasses()
+                .that()
+                .resideInAnyPackage("bench.run", "bench.world..", "bench.history", "bench.checker..")
+                .should()
+                .dependOnClassesThat()
+                .resideInAnyPackage("bench.explain..", "bench.report..", "bench.check", "bench.cli")
+                .check(OURS);
+    }
+
+    @Test
+    void packagesFormNoCycle() {
+        slices().matching("bench.(**)").should().beFreeOfCycles().check(OURS);
     }
 
     @Test

@@ -3,13 +3,13 @@ package story;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import bench.explain.ExplanationText;
+import bench.explain.Investigation;
 import bench.gallery.Exhibit;
 import bench.run.Failure;
 import bench.run.Simulation;
 import bench.run.Verdict;
 import bench.source.NodeSource;
 import bench.source.SourceProblem;
-import bench.story.Investigation;
 import bench.workload.Workloads;
 import java.nio.file.Path;
 import java.util.stream.LongStream;
@@ -129,8 +129,8 @@ class DiagnosesTest {
                 .findFirst()
                 .map(outcome -> new Failure(trial, outcome))
                 .orElseThrow();
-        var found = new Investigation(source, nodes).investigate(node, failure, "", () -> {});
-        var story = found.orElseThrow().story();
+        var found = new Investigation(source, nodes, () -> {}).investigate(node, failure, "");
+        var story = found.orElseThrow().explanation();
         assertEquals(cause, story.cause(), () -> String.join("\n", ExplanationText.of(story)));
     }
 }

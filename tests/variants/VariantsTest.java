@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import bench.explain.ExplanationText;
+import bench.explain.Investigation;
 import bench.gallery.Exhibit;
 import bench.gallery.Gallery;
 import bench.gallery.Gallery.LookAlike;
@@ -19,7 +20,6 @@ import bench.run.Trial;
 import bench.run.Verdict;
 import bench.source.NodeSource;
 import bench.source.SourceProblem;
-import bench.story.Investigation;
 import bench.workload.Workloads;
 import java.nio.file.Path;
 import java.util.List;
@@ -93,8 +93,8 @@ final class VariantsTest {
                 .filter(each -> each.outcome().verdict() == Verdict.FAIL)
                 .findFirst()
                 .orElseThrow();
-        var found = new Investigation(source, nodes).investigate("", failure, "", () -> {});
-        var story = found.orElseThrow().story();
+        var found = new Investigation(source, nodes, () -> {}).investigate("", failure, "");
+        var story = found.orElseThrow().explanation();
         assertNotNull(story.cause(), () -> String.join("\n", ExplanationText.of(story)));
     }
 

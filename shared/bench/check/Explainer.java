@@ -2,6 +2,12 @@ package bench.check;
 
 import bench.checker.Anomaly;
 import bench.explain.Explanation;
+import bench.explain.Investigation.Found;
+import bench.explain.Investigation.Unrepeatable;
+import bench.explain.Obstacles;
+import bench.explain.Transcript;
+import bench.explain.experiment.Replays;
+import bench.explain.limits.MissedLimit;
 import bench.report.SearchResult;
 import bench.report.StageResult;
 import bench.report.Table;
@@ -10,14 +16,9 @@ import bench.run.Outcome;
 import bench.run.Simulation;
 import bench.run.Trial;
 import bench.run.Verdict;
-import bench.source.NodeSource;
-import bench.source.Nodes;
 import bench.source.SourceProblem;
-import bench.story.Investigation;
-import bench.story.Investigation.Found;
-import bench.story.Investigation.Unrepeatable;
-import bench.story.Storyteller;
 import bench.support.LastWords;
+import bench.trace.Trace;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -27,41 +28,34 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
-/** Tells the stories of failures, and shows on a terminal that it is at work. */
+/** Prints the explanations and traces of a {@link NodeCheck}, and shows its progress meanwhile. */
 public final class Explainer {
-    /** Before the reason why there is none. */
-    public static final String NO_STORY = "    no explanation: ";
+    private static final String NO_EXPLANATION = "    no explanation: ";
 
     private static final String INTERRUPTED =
             "Interrupted before the failing run was shrunk enough to explain it. To try again: ";
 
-    /** For a story, after an interruption. The rest of the time is for the results, which must not be lost over it. */
+    /** The time that an explanation gets after an interruption. The rest is for writing the results. */
     private static final long LAST_SECONDS = LastWords.LONGEST_SECONDS - 3;
 
     private final Table table;
-    private final NodeSource source;
-    private final Nodes nodes;
-    private final boolean all;
-    private Optional<bench.explain.Investigation.Found> explained = Optional.empty();
+    private final NodeCheck check;
+    private final boolean withTrace;
+    private Optional<Found> explained = Optional.empty();
 
-    /**
-     * @param source the nodes' file
-     * @param nodes what it makes
-     * @param all whether all that happened is told too
-     */
-    public Explainer(Table table, NodeSource source, Nodes nodes, boolean all) {
+    /** @param withTrace whether to print every event of the explained run too */
+    Explainer(Table table, NodeCheck check, boolean withTrace) {
         this.table = table;
-        this.source = source;
-        this.nodes = nodes;
-        this.all = all;
+        this.check = check;
+        this.withTrace = withTrace;
     }
 
     /**
-     * Tells why the first seed that failed did so.
+     * Explains the first seed that failed.
      *
      * @param trials of the result's runs
-     * @param replay the command that tells this again, but for the seed
-     * @return the result with its story, if there is one
+     * @param replay the command that runs a seed again, up to the seed's number
+     * @return the result with its explanation, if there is one
      */
     public StageResult explain(StageResult failed, List<Trial> trials, String replay) throws SourceProblem {
         long seed = failed.firstFailingSeed();
@@ -77,14 +71,14 @@ public final class Explainer {
                     .orElse(failed);
         } catch (Unrepeatable e) {
             var outcome = failures.getFirst().outcome();
-            return failed.with(outcome, tellUnrepeatable(outcome));
+            return failed.with(outcome, reportUnrepeatable(outcome));
         }
     }
 
     /**
-     * Tells why the run failed that a search has found.
+     * Explains the failure that a search has found.
      *
-     * @param replay the command that tells this again
+     * @param replay the command that repeats it
      */
     public SearchResult explain(SearchResult failed, Failure failure, String replay) throws SourceProblem {
         try {
@@ -92,71 +86,73 @@ public final class Explainer {
                     .map(failed::with)
                     .orElse(failed);
         } catch (Unrepeatable e) {
-            return failed.with(List.of(tellUnrepeatable(failure.outcome())));
+            return failed.with(List.of(reportUnrepeatable(failure.outcome())));
         }
     }
 
     /** Returns the last explanation, with the run that it is about. */
-    Optional<bench.explain.Investigation.Found> explained() {
+    Optional<Found> explained() {
         return explained;
     }
 
-    /** What was found stands, since it did happen. Returns what is known besides. */
-    private Anomaly tellUnrepeatable(Outcome outcome) {
-        var anomaly = Simulation.notDeterministic("outcomes", nodes);
+    /** The failure stands, since it did happen. Returns the additional anomaly. */
+    private Anomaly reportUnrepeatable(Outcome outcome) {
+        var anomaly = Simulation.notDeterministic(
+                "outcomes", check.simulated().orElseThrow().nodes());
         table.print(List.of(
                 "    " + anomaly.type() + ": " + anomaly.text(),
-                NO_STORY + Storyteller.whyNone(outcome.with(anomaly)).orElseThrow()));
+                NO_EXPLANATION + Obstacles.of(outcome.with(anomaly)).orElseThrow()));
         return anomaly;
     }
 
-    /**
-     * Tells of the first of these that has a story: what is wrong comes before what is only dear or slow.
-     *
-     * @param name what failed
-     * @param failures all with the same seed
-     * @param replay the command that tells this again
-     * @return nothing where none has a story, or where it was interrupted too early
-     */
+    /** Explains one of several failures of the same seed. A wrong result comes before an exceeded limit. */
     private Optional<Explanation> explain(String name, List<Failure> failures, String replay) throws SourceProblem {
-        var told = failures.stream()
-                .filter(failure -> Storyteller.whyNone(failure.outcome()).isEmpty())
-                .min(Comparator.comparing(failure -> Storyteller.isOfLimit(failure.outcome())));
-        if (told.isPresent() && failures.stream().allMatch(Explainer::isRepeatable))
-            return investigate(name, told.get(), replay);
+        var chosen = failures.stream()
+                .filter(failure -> Obstacles.of(failure.outcome()).isEmpty())
+                .min(Comparator.comparing(
+                        failure -> MissedLimit.isLimit(failure.outcome().gravest().type())));
+        // If one run cannot be repeated, the node's other runs cannot be trusted either.
+        boolean areRepeatable =
+                failures.stream().noneMatch(failure -> failure.outcome().failsFor(Simulation.NOT_DETERMINISTIC));
+        if (chosen.isPresent() && areRepeatable) {
+            return investigate(name, chosen.get(), replay);
+        }
         var reason = failures.stream()
-                .flatMap(failure -> Storyteller.whyNone(failure.outcome()).stream())
+                .flatMap(failure -> Obstacles.of(failure.outcome()).stream())
                 .findFirst()
                 .orElseThrow();
-        table.print(List.of(NO_STORY + reason));
+        table.print(List.of(NO_EXPLANATION + reason));
+        if (withTrace) {
+            printRecorded(failures.getFirst().outcome());
+        }
         return Optional.empty();
     }
 
-    /** Where one is not, the node's other runs are not to be trusted either. */
-    private static boolean isRepeatable(Failure failure) {
-        return !failure.outcome().failsFor(Simulation.NOT_DETERMINISTIC);
-    }
-
     private Optional<Explanation> investigate(String name, Failure failure, String replay) throws SourceProblem {
-        var investigation = new Investigation(source, nodes);
         var result = new CompletableFuture<Optional<Found>>();
+        var progress = table.progress(name + ", explaining", Table.UNKNOWN);
+        var investigator = check.investigator(progress::step);
         Runnable stop = () -> {
-            investigation.stop();
+            investigator.stop();
             result.completeOnTimeout(Optional.empty(), LAST_SECONDS, TimeUnit.SECONDS);
         };
-        try (var lastWords = new LastWords(stop);
-                var progress = table.progress(name + ", explaining", Table.UNKNOWN)) {
-            var found = await(result, () -> investigation.investigate(name, failure, replay, progress::step));
-            progress.close();
-            if (found.isEmpty()) table.print(List.of("", INTERRUPTED + replay, ""));
-            found.map(Found::story).ifPresent(table::print);
-            if (all) found.map(Found::transcript).ifPresent(table::print);
-            explained = found.map(run -> new bench.explain.Investigation.Found(run.story(), run.outcome(), run.trace()));
-            return found.map(Found::story);
+        try (var _ = new LastWords(stop)) {
+            try (progress) {
+                explained = await(result, () -> investigator.investigate(name, failure, replay));
+            }
+            explained.ifPresentOrElse(this::print, () -> table.print(List.of("", INTERRUPTED + replay, "")));
+        }
+        return explained.map(Found::explanation);
+    }
+
+    private void print(Found found) {
+        table.print(found.explanation());
+        if (withTrace) {
+            table.print(found.transcript());
         }
     }
 
-    /** What {@code work} gives or throws, unless somebody completes {@code result} before: then it is left to itself. */
+    /** Returns or throws what {@code work} does, unless {@code result} is completed first. Then it is abandoned. */
     private static <T> T await(CompletableFuture<T> result, Callable<T> work) throws SourceProblem {
         Thread.ofPlatform().daemon().name("investigation").start(() -> {
             try {
@@ -177,17 +173,33 @@ public final class Explainer {
         }
     }
 
-    /** Shows all that happens in the first seed of each of these runs, which did not fail. */
+    /** Prints every event of the first seed of each trial. */
     public void show(StageResult passed, List<Trial> trials) throws SourceProblem {
-        for (int i = 0; i < passed.runs().size(); i++)
-            show(trials.get(i), passed.runs().get(i).getFirst());
+        for (int i = 0; i < passed.runs().size(); i++) {
+            Outcome outcome = passed.runs().get(i).getFirst();
+            if (check.simulated().isPresent()) {
+                printReplayed(check.simulated().get(), trials.get(i), outcome.seed());
+            } else {
+                printRecorded(outcome);
+            }
+        }
     }
 
-    private void show(Trial trial, Outcome run) throws SourceProblem {
-        try (var progress = table.progress("tracing seed " + run.seed(), Table.UNKNOWN)) {
-            var transcript = new Investigation(source, nodes).transcript(trial, run.seed());
-            progress.close();
-            table.print(transcript);
+    private void printReplayed(NodeCheck.Simulated node, Trial trial, long seed) throws SourceProblem {
+        var trace = new Trace();
+        Outcome outcome;
+        try (var progress = table.progress("tracing seed " + seed, Table.UNKNOWN)) {
+            outcome = new Replays(node.source(), node.nodes(), progress::step).runProbed(trial, seed, trace);
         }
+        table.print(Transcript.of(outcome.history(), trace));
+    }
+
+    private void printRecorded(Outcome outcome) {
+        outcome.trace().ifPresent(trace -> {
+            table.print(Transcript.of(outcome.history(), trace));
+            if (!trace.isComplete()) {
+                table.print(List.of("    The trace ends here, because the judge records no more messages than this."));
+            }
+        });
     }
 }

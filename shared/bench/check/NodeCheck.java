@@ -28,7 +28,7 @@ import java.util.concurrent.atomic.AtomicLong;
  * var check = NodeCheck.simulated(target, NodeSource.read(target.file()), trials);
  * var result = check.run(SeedPlan.untilFirstFailure(seeds), () -> {});
  * if (result.failed()) {
- *     check.explainer(table, false).orElseThrow().explain(result, check.trials(), replay);
+ *     check.explainer(table, false).explain(result, check.trials(), replay);
  * }
  * }
  */
@@ -134,17 +134,23 @@ public final class NodeCheck {
         return simulated;
     }
 
-    /**
-     * Returns what explains this check's failures, or nothing if it runs in real time.
-     *
-     * @param withTrace whether to print every event of the shrunk run too
-     */
-    public Optional<Explainer> explainer(Table table, boolean withTrace) {
-        lastExplainer = simulated.map(node -> new Explainer(table, node.source(), node.nodes(), withTrace));
-        return lastExplainer;
+    /** Returns what explains one failure of simulated nodes or of processes. */
+    public Investigator investigator(Runnable afterEachRun) {
+        return new Investigator(simulated, afterEachRun);
     }
 
-    /** Returns the simulated run that this check's latest explainer has explained, if any. */
+    /**
+     * Returns what prints the explanations of simulated nodes or of processes.
+     *
+     * @param withTrace whether to print every event of the explained run too
+     */
+    public Explainer explainer(Table table, boolean withTrace) {
+        var explainer = new Explainer(table, this, withTrace);
+        lastExplainer = Optional.of(explainer);
+        return explainer;
+    }
+
+    /** Returns the run that this check's latest explainer has explained, if any. */
     public Optional<Found> explained() {
         return lastExplainer.flatMap(Explainer::explained);
     }

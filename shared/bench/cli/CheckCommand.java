@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import bench.broker.BrokerCheck;
 import bench.broker.BrokerProgram;
 import bench.check.DecisiveRun;
-import bench.check.Explainer;
 import bench.check.NodeCheck;
 import bench.check.SeedPlan;
 import bench.check.SeedPlan.Histories;
@@ -146,7 +145,7 @@ final class CheckCommand implements Callable<Integer> {
 
     @Option(
             names = "--trace",
-            description = "Print every event of the shrunk failing run, or of the passing run given by --seed.")
+            description = "Print every event of the explained run, or of the passing run given by --seed.")
     private boolean trace;
 
     @Option(
@@ -275,7 +274,6 @@ final class CheckCommand implements Callable<Integer> {
         if (trace && noStory)
             throw new UserError("--trace shows the shrunk run, which --no-story skips. Remove one of them.");
         var all = words.isEmpty() ? Stage.ALL.stream().map(Stage::id).toList() : words;
-        if (trace && processes.isOn()) throw new UserError("--trace works only in the simulator.");
         var targets =
                 processes.program().isPresent() ? List.of(processes.programTarget()) : Target.allNamed(all, given);
         requireSingleRunForHistory(targets.size());
@@ -333,7 +331,6 @@ final class CheckCommand implements Callable<Integer> {
         if (interrupted) table.print(List.of(INTERRUPTED));
         if (failure == null || interrupted || noStory) return result;
         return job.explainer(table, trace)
-                .orElseThrow()
                 .explain(result, found.failure().orElseThrow(), replay);
     }
 
@@ -384,18 +381,7 @@ final class CheckCommand implements Callable<Integer> {
         if (processes.isOn() && result.failed()) {
             table.print(List.of(INEXACT_REPLAY));
         }
-        if (processes.isOn() && result.failed()) table.print(List.of(noStory(job.target())));
-        return job.simulated().isPresent() ? explain(job, result, table) : result;
-    }
-
-    /** Says why there is none, and where there may be one. */
-    private String noStory(Target target) {
-        var missing = Explainer.NO_STORY
-                + "with --processes the judge records only the clients' operations, not the messages between nodes";
-        if (processes.program().isPresent()) return missing;
-        var simulated = new StringBuilder(command(target));
-        for (var word : given) simulated.append(' ').append(Shell.quoted(word));
-        return missing + ". To get one, use the simulator: " + simulated;
+        return isBroker() ? result : explain(job, result, table);
     }
 
     /** As Jepsen does where the file's name asks for EDN, and as JSON otherwise. */
@@ -406,10 +392,10 @@ final class CheckCommand implements Callable<Integer> {
 
     /** Says why a stage failed, or shows a run that did not, as far as that is asked. */
     private StageResult explain(NodeCheck job, StageResult result, Table table) throws SourceProblem {
-        var explainer = job.explainer(table, trace).orElseThrow();
+        var explainer = job.explainer(table, trace);
         var replay = replay(job.target(), searching.schedule());
         if (result.failed()) return noStory ? result : explainer.explain(result, job.trials(), replay);
-        if (trace && seed != null) explainer.show(result, job.trials());
+        if (trace && (seed != null || processes.isOn())) explainer.show(result, job.trials());
         else if (trace)
             table.print(List.of("    no trace, because no run failed. To trace a passing run: " + replay
                     + result.runs().getFirst().getFirst().seed() + " --trace"));

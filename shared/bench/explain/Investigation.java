@@ -126,6 +126,9 @@ public final class Investigation {
         var run = new FailedRun(anomaly(traced.outcome(), type), graph, idle);
 
         var finding = Analyses.of(run);
+        if (replays.isStopped()) { // There is no time to test a cause.
+            finding = finding.withoutCause();
+        }
         var premise = finding.cause().map(Cause::premise).orElse(Premise.NONE);
         var experiments = Experiments.on(shrunk.failure(), run, premise, replays);
         boolean hasCause = finding.cause().isPresent() && experiments.stream().allMatch(Experiment::confirms);

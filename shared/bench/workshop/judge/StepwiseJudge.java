@@ -8,6 +8,9 @@ import bench.check.Target;
 import bench.checker.Anomaly;
 import bench.explain.Explanation;
 import bench.explain.ExplanationText;
+import bench.explain.Investigation;
+import bench.explain.Investigation.Found;
+import bench.explain.Obstacles;
 import bench.report.Excerpt;
 import bench.report.html.HtmlReport;
 import bench.report.html.ReportedRun;
@@ -17,9 +20,8 @@ import bench.run.Simulation;
 import bench.run.Verdict;
 import bench.score.Cost;
 import bench.source.NodeSource;
+import bench.source.Nodes;
 import bench.source.SourceProblem;
-import bench.story.Investigation;
-import bench.story.Storyteller;
 import bench.support.Repository;
 import bench.support.Shell;
 import bench.support.UserError;
@@ -59,7 +61,7 @@ public final class StepwiseJudge {
     private NodeCheck check;
     private Optional<FailedRun> failedRun = Optional.empty();
     private Optional<ShownRun> shownRun = Optional.empty();
-    private Optional<bench.explain.Investigation.Found> explained = Optional.empty();
+    private Optional<Found> explained = Optional.empty();
     private boolean mayHaveDamagedJvm;
 
     /** The run that a report shows: the one that failed, or else the first official run. */
@@ -212,23 +214,19 @@ public final class StepwiseJudge {
     public List<String> explain() {
         FailedRun run = failedRun.orElseThrow();
         Outcome outcome = run.outcome().withOnly(run.anomalies());
-        Optional<String> obstacle = Storyteller.whyNone(outcome);
+        Optional<String> obstacle = Obstacles.of(outcome);
         if (obstacle.isPresent()) {
             return List.of(NO_EXPLANATION + obstacle.get() + ".");
         }
-        if (check.simulated().isEmpty()) {
-            return List.of(NO_EXPLANATION + "the nodes ran as processes.");
-        }
-        NodeCheck.Simulated node = check.simulated().orElseThrow();
         try {
-            var found = new Investigation(node.source(), node.nodes())
-                    .investigate(target.name(), new Failure(run.plan().trial(), outcome), replay(run), () -> {})
+            Found found = check.investigator(() -> {})
+                    .investigate(target.name(), new Failure(run.plan().trial(), outcome), replay(run))
                     .orElseThrow();
-            explained = Optional.of(new bench.explain.Investigation.Found(found.story(), found.outcome(), found.trace()));
-            return lines(found.story());
+            explained = Optional.of(found);
+            return ExplanationText.unwrapped(found.explanation());
         } catch (Investigation.Unrepeatable e) {
-            return List.of(NO_EXPLANATION
-                    + Simulation.notDeterministic("outcomes", node.nodes()).text() + ".");
+            Nodes nodes = check.simulated().orElseThrow().nodes();
+            return List.of(NO_EXPLANATION + Simulation.notDeterministic("outcomes", nodes).text() + ".");
         } catch (SourceProblem e) {
             return List.of(NO_EXPLANATION + e.getMessage());
         }
@@ -256,22 +254,12 @@ public final class StepwiseJudge {
     private ReportedRun reportedRun(ShownRun run) throws SourceProblem {
         String replay = replay(run.plan(), run.outcome().seed());
         if (check.simulated().isEmpty()) {
-            Explanation explanation = explained.map(found -> found.explanation()).orElse(null);
+            Explanation explanation = explained.map(Found::explanation).orElse(null);
             return Reports.ofRecorded(target.name(), run.outcome(), explanation, replay);
         }
         NodeCheck.Simulated node = check.simulated().get();
         return explained.isPresent()
                 ? Reports.ofExplained(node, explained.get())
                 : Reports.ofSimulated(target.name(), node, new DecisiveRun(run.plan().trial(), run.outcome()), replay);
-    }
-
-    private static List<String> lines(Explanation story) {
-        var lines = new ArrayList<>(ExplanationText.timeline(story));
-        lines.add("");
-        lines.add("Why: " + story.why());
-        if (story.advice() != null) {
-            lines.add(story.advice());
-        }
-        return lines;
     }
 }

@@ -1,0 +1,142 @@
+package explain;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import bench.explain.Explanation;
+import bench.explain.Investigation;
+import bench.gallery.Exhibit;
+import bench.run.Failure;
+import bench.run.Simulation;
+import bench.run.Trial;
+import bench.run.Verdict;
+import bench.source.NodeSource;
+import bench.source.Nodes;
+import bench.source.SourceProblem;
+import bench.workload.Workloads;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.LongStream;
+import node.Node;
+import org.junit.jupiter.api.Test;
+
+/** An investigation shrinks to the same failure, tests its claims, and can be stopped at any time. */
+class InvestigationTest {
+    private static final String NO_RETRY = "tests/gallery/nodes/3c-no-retry.java";
+    private static final String PARTITIONS = "-w broadcast --node-count 5 --rate 10 --time-limit 20 --nemesis partition";
+
+    /** A compiled node and its first failing run. */
+    private record Subject(NodeSource source, Nodes nodes, Failure failure) {
+        static Subject of(String file, String options) throws SourceProblem {
+            NodeSource source = NodeSource.read(Path.of(file));
+            Nodes nodes = source.load();
+            Trial trial = Exhibit.trials(options).getFirst();
+            Failure failure = LongStream.rangeClosed(1, 20)
+                    .mapToObj(seed ->
+                            Simulation.run(nodes, Workloads.named(trial.options().workload()), trial, seed))
+                    .filter(outcome -> outcome.verdict() == Verdict.FAIL)
+                    .map(outcome -> new Failure(trial, outcome))
+                    .findFirst()
+                    .orElseThrow();
+            return new Subject(source, nodes, failure);
+        }
+
+        Explanation explain() throws SourceProblem {
+            return explainStoppingAt(Integer.MAX_VALUE).orElseThrow();
+        }
+
+        Optional<Explanation> explainStoppingAt(int run) throws SourceProblem {
+            var runs = new AtomicInteger();
+            var investigation = new AtomicReference<Investigation>();
+            investigation.set(new Investigation(source, nodes, () -> {
+                if (runs.incrementAndGet() == run) {
+                    investigation.get().stop();
+                }
+            }));
+            return investigation.get().investigate("node", failure, "replay").map(Investigation.Found::explanation);
+        }
+    }
+
+    @Test
+    void aFaultIsBlamedAfterTheRunPassedWithoutIt() throws SourceProblem {
+        Explanation explanation = Subject.of(NO_RETRY, PARTITIONS).explain();
+        assertEquals("not resent", explanation.cause());
+        assertEquals("This run passes without the partition.", explanation.experiments().getFirst());
+    }
+
+    @Test
+    void aRaceIsBlamedAfterTheRunPassedWithoutOverlap() throws SourceProblem {
+        String options = "-w echo --node-count 1 --concurrency 4 --rate 50 --time-limit 1";
+        Explanation explanation =
+                Subject.of("tests/gallery/nodes/1-one-field.java", options).explain();
+        assertEquals("interleaved", explanation.cause());
+        assertTrue(explanation.experiments().contains("This run passes when the operations do not overlap."));
+    }
+
+    /** A single node has no peers, so its stride is 0 and it repeats its own id. That is another failure. */
+    @Test
+    void aCollisionBetweenNodesKeepsTwoNodes() throws SourceProblem {
+        String options = "-w unique-ids --node-count 3 --rate 20 --time-limit 2";
+        Explanation explanation =
+                Subject.of("tests/explain/nodes/ids-stride-of-peers.java", options).explain();
+        assertEquals(2, explanation.shrunk().nodes());
+    }
+
+    @Test
+    void aRunWhoseHistoryWasNotKeptGetsTheSameExplanation() throws SourceProblem {
+        Subject subject = Subject.of(NO_RETRY, PARTITIONS);
+        Failure failure = subject.failure();
+        var withoutHistory = new Failure(failure.trial(), failure.outcome().withoutHistory());
+        assertEquals(subject.explain(), new Subject(subject.source(), subject.nodes(), withoutHistory).explain());
+    }
+
+    @Test
+    void stoppedAtOnceItHasNoExplanation() throws SourceProblem {
+        assertEquals(Optional.empty(), Subject.of(NO_RETRY, PARTITIONS).explainStoppingAt(1));
+    }
+
+    @Test
+    void stoppedLaterItShowsTheFactsAndClaimsNoCause() throws SourceProblem {
+        Subject subject = Subject.of(NO_RETRY, PARTITIONS);
+        int allRuns = subject.explain().shrunk().runs();
+        Explanation explanation = subject.explainStoppingAt(allRuns - 5).orElseThrow();
+        assertTrue(explanation.shrunk().inPart());
+        assertTrue(explanation.shrunk().runs() < allRuns);
+        assertFalse(explanation.events().isEmpty());
+        assertEquals(List.of(), explanation.experiments());
+        assertNull(explanation.cause());
+    }
+
+    @Test
+    void stoppedInTheMiddleOfARunItAbandonsThatRun() throws SourceProblem {
+        Subject subject = Subject.of(NO_RETRY, PARTITIONS);
+        int lastRun = subject.explain().shrunk().runs() - 5;
+        var runs = new AtomicInteger();
+        var initialised = new AtomicInteger();
+        var investigation = new AtomicReference<Investigation>();
+        investigation.set(new Investigation(
+                subject.source(),
+                () -> {
+                    if (runs.get() < lastRun) {
+                        return subject.nodes().get();
+                    }
+                    investigation.get().stop();
+                    return new Node() {
+                        {
+                            whenInitialised(initialised::incrementAndGet);
+                        }
+                    };
+                },
+                runs::incrementAndGet));
+
+        var found = investigation.get().investigate("node", subject.failure(), "replay");
+
+        assertEquals(0, initialised.get(), "the run went on");
+        assertTrue(found.orElseThrow().explanation().shrunk().inPart());
+    }
+}
