@@ -35,7 +35,7 @@ final class ExerciseCatalogTest {
 
     /** A place outside the checkers where the judge names an anomaly or a warning with a literal. */
     private static final Pattern NAMED_ANOMALY =
-            Pattern.compile("(?:Anomaly\\.(?:fails|warns)|new Anomaly|new Warning)\\(\\s*\"([^\"]+)\"");
+            Pattern.compile("(?:\\.(?:fails|warns)|new Anomaly|new Warning)\\(\\s*\"([^\"]+)\"");
 
     private static final String SMALL_CATALOG = """
         [[exercise]]
