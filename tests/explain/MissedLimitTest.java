@@ -67,7 +67,7 @@ class MissedLimitTest {
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', textBlock = """
         # node                                   | cause     | fact                         | line
-        tests/story/nodes/broadcast-peer-by-peer | slow path | replies, one after the other | rpc(
+        tests/story/nodes/broadcast-peer-by-peer | slow path | during which it awaited      | rpc(
         tests/story/nodes/broadcast-shows-later  |           | after it had arrived there   | inbox.add(
         tests/gallery/nodes/3d-long-batches      | slow path | until a timer fired          | ofSeconds(1)
         challenges/variants/3d-line              | slow path | hops from                    | rpc(

@@ -96,7 +96,7 @@ final class CriticalPath {
             graph.messageOf(reads.getFirst()).orElseThrow().replies().forEach(reply -> reply.place().ifPresent(lines::add));
         }
         boolean waitsMatter = held >= NOTICEABLE_NANOS && held * 4 > network;
-        String statement = subject + ": " + Phrases.list(parts) + "." + (waitsMatter ? wait(byDelay.getFirst()) : "");
+        String statement = subject + ". Until then it spent " + Phrases.list(parts) + "." + (waitsMatter ? wait(byDelay.getFirst()) : "");
         for (Hop hop : byDelay) {
             hop.message().request().flatMap(TracedMessage::place).ifPresent(lines::add);
             lines.addAll(new SourceLines(graph).behind(hop.message()));
@@ -118,7 +118,7 @@ final class CriticalPath {
                 .map(request -> " until " + request.src() + " asked for it")
                 .or(() -> message.sender().map(task -> reason(task, hop)))
                 .orElse("");
-        return " " + message.src() + " held it for a total of " + Phrases.time(total) + reason
+        return " " + message.src() + " held it for " + Phrases.time(total) + " in all" + reason
                 + message.place().map(place -> ", and sent it at " + graph.phrase(place)).orElse("") + ".";
     }
 
@@ -129,7 +129,7 @@ final class CriticalPath {
                 .filter(reply -> reply.start() > hop.held() && reply.start() < hop.message().sent())
                 .count();
         if (replies > 0) {
-            return " while it awaited " + (replies == 1 ? "a reply" : replies + " replies, one after the other");
+            return ", during which it awaited " + (replies == 1 ? "a reply" : replies + " replies");
         }
         long started = graph.nanos(sender.start());
         boolean startedLate = started - graph.nanos(hop.held()) > graph.nanos(hop.message().sent()) - started;

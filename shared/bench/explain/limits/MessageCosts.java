@@ -30,7 +30,7 @@ final class MessageCosts {
     /** A smaller share of all messages does not explain a missed limit. */
     private static final double SIGNIFICANT_SHARE = 0.25;
 
-    private static final double SMALLEST_BATCH = 2;
+    private static final double SMALLEST_BATCH = 1.5;
 
     private final EventGraph graph;
     private final ValueSpread spread;

@@ -8,6 +8,7 @@ import bench.explain.graph.EventGraph;
 import bench.explain.graph.FailedRun;
 import bench.explain.graph.TracedMessage;
 import bench.explain.graph.TracedOperation;
+import bench.explain.graph.TracedTask;
 import bench.run.Liveness;
 import bench.run.Outcome;
 import bench.run.Symptom;
@@ -103,7 +104,7 @@ public final class FailedRequests {
             }
             return facts.finding();
         }
-        Set<String> endpoints = graph.tasks().stream().map(task -> task.node()).collect(Collectors.toSet());
+        Set<String> endpoints = graph.tasks().stream().map(TracedTask::node).collect(Collectors.toSet());
         Optional<Finding> misaddressed = offending(
                 message -> !Endpoints.isClient(message.src()) && isToNobody(message, endpoints),
                 message -> " sent a message to " + Facts.quote(message.dest()) + ", which does not exist: ");

@@ -35,6 +35,9 @@ final class RequestChain {
 
     private static final int MAX_INPUTS = 2;
 
+    /** The queue of a lock can hold thousands of tasks. */
+    private static final int MAX_TASKS = 20;
+
     private final EventGraph graph;
     private final Facts facts;
     private final Tasks tasks;
@@ -119,7 +122,7 @@ final class RequestChain {
     }
 
     private boolean isUnvisited(Call call) {
-        return call.handler().filter(visited::contains).isEmpty();
+        return visited.size() < MAX_TASKS && call.handler().filter(visited::contains).isEmpty();
     }
 
     private boolean isQuick(TracedTask task) {
@@ -136,11 +139,15 @@ final class RequestChain {
             }
             return;
         }
+        if (visited.size() >= MAX_TASKS) {
+            return;
+        }
         visited.add(task);
-        List<Call> repeated = mostRepeated(waits);
         Wait longest = waits.stream()
                 .max(Comparator.comparingLong(wait -> wait.nanos(graph)))
                 .orElseThrow();
+        long total = waits.stream().mapToLong(wait -> wait.nanos(graph)).sum();
+        List<Call> repeated = longest.nanos(graph) > total / 2 ? List.of() : mostRepeated(waits);
         allWaitFrom = repeated.isEmpty() ? Math.max(allWaitFrom, longest.start()) : Integer.MAX_VALUE;
         allWaitUntil = Math.min(allWaitUntil, longest.end());
         String waited = subject + " waited " + facts.time(longest.start(), longest.end());

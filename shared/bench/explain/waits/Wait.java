@@ -28,7 +28,7 @@ record Wait(int start, int end, Optional<Call> call, Optional<TracedTask> wokenB
                 int resumed = i + 1 < steps.size() ? steps.get(i + 1) : graph.size();
                 int end = Math.min(resumed, deadline);
                 Optional<Call> call = graph.messageOf(steps.get(i - 1))
-                        .filter(message -> task.sent().contains(message))
+                        .filter(message -> message.sender().equals(Optional.of(task)))
                         .filter(TracedMessage::expectsReply)
                         .map(request -> new Call(request, end));
                 waits.add(new Wait(steps.get(i), end, call, waker(graph, task, steps.get(i), resumed)));
