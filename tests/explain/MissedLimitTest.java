@@ -128,6 +128,7 @@ class MissedLimitTest {
         var nodes = source.load();
         var failure = new Failure(trial, Simulation.run(nodes, Workloads.named("broadcast"), trial, 1));
         var investigation = new Investigation(source, nodes, () -> {});
-        return new Explained(failure, investigation.investigate(file, failure, "").orElseThrow());
+        return new Explained(
+                failure, investigation.investigate(file, failure, "").orElseThrow());
     }
 }

@@ -249,10 +249,10 @@ public final class Trace {
             frames = List.of(lastPlaces.get(task.number));
         }
         Optional<Integer> code = exception instanceof RpcError error ? Optional.of(error.code()) : Optional.empty();
-        Throwable root = code.isPresent() ? exception : Place.causesOf(exception).getLast();
+        Throwable root =
+                code.isPresent() ? exception : Place.causesOf(exception).getLast();
         String type = root.getClass().getName();
-        events.add(
-                new Event.Threw(clock.getAsLong(), task.number, task.node, type, messageOf(root), code, frames));
+        events.add(new Event.Threw(clock.getAsLong(), task.number, task.node, type, messageOf(root), code, frames));
     }
 
     private static String messageOf(Throwable exception) {

@@ -46,8 +46,8 @@ public enum Cause {
                     + " definite error only if nothing took effect. After a timeout, neither is known."),
     UNCOORDINATED(
             Premise.NONE,
-            "Nodes that decide separately need a rule that keeps them consistent: disjoint ranges, one owner per key, or"
-                    + " versions that every node orders in the same way."),
+            "Nodes that decide separately need a rule that keeps them consistent: disjoint ranges, one owner per key,"
+                    + " or versions that every node orders in the same way."),
     NOT_RESENT(
             Premise.FAULT,
             "A fault can outlast any deadline. Resend until the receiver acknowledges, or let the nodes compare their"

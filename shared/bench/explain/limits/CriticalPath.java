@@ -40,14 +40,16 @@ final class CriticalPath {
 
     /** @param role why this value is followed, such as {@code the slowest} */
     Finding finding(String role) {
-        Optional<TracedOperation> read =
-                Optional.ofNullable(latency.missed()).flatMap(missed -> graph.operationAt(missed.index()))
-                        .filter(operation -> !operation.requests().isEmpty());
+        Optional<TracedOperation> read = Optional.ofNullable(latency.missed())
+                .flatMap(missed -> graph.operationAt(missed.index()))
+                .filter(operation -> !operation.requests().isEmpty());
         String subject = "Value " + latency.value() + ", " + role + ", was still missing"
                 + read.map(operation -> " at " + operation.server()).orElse("") + " after " + latency.millis() + " ms";
         int value = ((Number) latency.value()).intValue();
         Optional<Integer> arrival = read.flatMap(operation -> spread.firstArrival(operation.server(), value));
-        List<Integer> reads = read.stream().map(operation -> operation.requests().getFirst().sent()).toList();
+        List<Integer> reads = read.stream()
+                .map(operation -> operation.requests().getFirst().sent())
+                .toList();
         if (arrival.isEmpty() || !spread.isComplete()) {
             List<Place> senders = graph.messages().stream()
                     .filter(message -> message.isBetweenServers() && !message.isReply())
@@ -75,10 +77,14 @@ final class CriticalPath {
     }
 
     private Finding finding(String subject, List<Hop> hops, int arrival, List<Integer> reads) {
-        long network = hops.stream().mapToLong(hop -> within(hop.message().sent(), hop.delivered())).sum();
+        long network = hops.stream()
+                .mapToLong(hop -> within(hop.message().sent(), hop.delivered()))
+                .sum();
         long held = hops.stream().mapToLong(this::heldNanos).sum();
         long hidden = Math.max(0, latency.missed().timeNanos() - clamped(arrival));
-        List<Hop> byDelay = hops.stream().sorted(Comparator.comparingLong(hop -> -heldNanos(hop))).toList();
+        List<Hop> byDelay = hops.stream()
+                .sorted(Comparator.comparingLong(hop -> -heldNanos(hop)))
+                .toList();
         List<String> parts = new ArrayList<>();
         List<Place> lines = new ArrayList<>();
         // Taking the remainder keeps rounding errors out of the sum.
@@ -93,10 +99,14 @@ final class CriticalPath {
             TracedTask receiver = graph.taskOf(arrival).orElseThrow();
             parts.add(millis(hidden) + " ms at " + receiver.node() + " after it had arrived there");
             lines.addAll(graph.trace().linesRun(receiver.number()));
-            graph.messageOf(reads.getFirst()).orElseThrow().replies().forEach(reply -> reply.place().ifPresent(lines::add));
+            graph.messageOf(reads.getFirst())
+                    .orElseThrow()
+                    .replies()
+                    .forEach(reply -> reply.place().ifPresent(lines::add));
         }
         boolean waitsMatter = held >= NOTICEABLE_NANOS && held * 4 > network;
-        String statement = subject + ". Until then it spent " + Phrases.list(parts) + "." + (waitsMatter ? wait(byDelay.getFirst()) : "");
+        String statement = subject + ". Until then it spent " + Phrases.list(parts) + "."
+                + (waitsMatter ? wait(byDelay.getFirst()) : "");
         for (Hop hop : byDelay) {
             hop.message().request().flatMap(TracedMessage::place).ifPresent(lines::add);
             lines.addAll(new SourceLines(graph).behind(hop.message()));
@@ -104,7 +114,8 @@ final class CriticalPath {
 
         List<Integer> sends = byDelay.stream().map(hop -> hop.message().sent()).toList();
         int origin = hops.isEmpty() ? arrival : hops.getFirst().held();
-        List<Integer> events = Stream.of(List.of(origin), reads, sends).flatMap(List::stream).toList();
+        List<Integer> events =
+                Stream.of(List.of(origin), reads, sends).flatMap(List::stream).toList();
         Optional<Cause> cause = Optional.of(Cause.SLOW_PATH).filter(_ -> hidden < network + held);
         return new Finding(cause, statement, events, sends, lines);
     }
@@ -119,20 +130,24 @@ final class CriticalPath {
                 .or(() -> message.sender().map(task -> reason(task, hop)))
                 .orElse("");
         return " " + message.src() + " held it for " + Phrases.time(total) + " in all" + reason
-                + message.place().map(place -> ", and sent it at " + graph.phrase(place)).orElse("") + ".";
+                + message.place()
+                        .map(place -> ", and sent it at " + graph.phrase(place))
+                        .orElse("") + ".";
     }
 
     private String reason(TracedTask sender, Hop hop) {
         long replies = sender.sent().stream()
                 .flatMap(request -> request.replies().stream())
                 .flatMap(reply -> reply.deliveries().stream())
-                .filter(reply -> reply.start() > hop.held() && reply.start() < hop.message().sent())
+                .filter(reply -> reply.start() > hop.held()
+                        && reply.start() < hop.message().sent())
                 .count();
         if (replies > 0) {
             return ", during which it awaited " + (replies == 1 ? "a reply" : replies + " replies");
         }
         long started = graph.nanos(sender.start());
-        boolean startedLate = started - graph.nanos(hop.held()) > graph.nanos(hop.message().sent()) - started;
+        boolean startedLate =
+                started - graph.nanos(hop.held()) > graph.nanos(hop.message().sent()) - started;
         return startedLate && graph.event(sender.start()) instanceof Event.Woke ? " until a timer fired" : "";
     }
 
@@ -154,7 +169,9 @@ final class CriticalPath {
     }
 
     private long clamped(int event) {
-        return Math.max(latency.known().timeNanos(), Math.min(graph.nanos(event), latency.missed().timeNanos()));
+        return Math.max(
+                latency.known().timeNanos(),
+                Math.min(graph.nanos(event), latency.missed().timeNanos()));
     }
 
     private static long millis(long nanos) {

@@ -45,7 +45,9 @@ final class MessageCosts {
         this.spread = new ValueSpread(graph);
         this.kinds = new MessageKinds(graph, spread);
         this.source = new SourceLines(graph);
-        this.all = graph.messages().stream().filter(TracedMessage::isBetweenServers).toList();
+        this.all = graph.messages().stream()
+                .filter(TracedMessage::isBetweenServers)
+                .toList();
     }
 
     /** Returns a row for each of the most frequent types and one for the rest, so that the rows add up. */
@@ -57,13 +59,15 @@ final class MessageCosts {
         if (costs.size() <= MAX_ROWS) {
             return costs;
         }
-        double rest = costs.stream().skip(MAX_ROWS - 1).mapToDouble(Cost::msgsPerOp).sum();
+        double rest =
+                costs.stream().skip(MAX_ROWS - 1).mapToDouble(Cost::msgsPerOp).sum();
         return Stream.concat(costs.stream().limit(MAX_ROWS - 1), Stream.of(new Cost("other types", rest, null)))
                 .toList();
     }
 
     private Place lineOf(String type) {
-        List<TracedMessage> ofType = all.stream().filter(message -> message.type().equals(type)).toList();
+        List<TracedMessage> ofType =
+                all.stream().filter(message -> message.type().equals(type)).toList();
         return largestGroup(ofType, TracedMessage::place).stream()
                 .findFirst()
                 .flatMap(TracedMessage::place)
@@ -79,7 +83,8 @@ final class MessageCosts {
                 .filter(kind -> !perOperation(kind.getValue().size()).equals("0.0"))
                 .map(kind -> perOperation(kind.getValue().size()) + " " + kind.getKey().phrase)
                 .toList();
-        String breakdown = opening + " " + perOperation(all.size()) + " messages per operation, " + Phrases.list(shares);
+        String breakdown =
+                opening + " " + perOperation(all.size()) + " messages per operation, " + Phrases.list(shares);
         Optional<Map.Entry<Kind, List<TracedMessage>>> waste = ranked.stream()
                 .filter(kind -> kind.getKey().isRedundant && isSignificant(kind.getValue()))
                 .findFirst();
@@ -128,7 +133,9 @@ final class MessageCosts {
             default -> repeats;
         };
         if (kind == Kind.RESENT_AFTER_REPLY) {
-            source.backwards(series.replyArrival.orElseThrow()).stream().limit(MAX_HANDLER_LINES).forEach(lines::add);
+            source.backwards(series.replyArrival.orElseThrow()).stream()
+                    .limit(MAX_HANDLER_LINES)
+                    .forEach(lines::add);
         }
         lines.addAll(source.behind(message));
         return sent + remark + ".";
@@ -138,22 +145,28 @@ final class MessageCosts {
         TracedTask arrival = series.replyArrival.orElseThrow();
         TracedMessage reply = arrival.message().orElseThrow();
         events.add(reply.sent());
-        long nanos = graph.nanos(arrival.start()) - graph.nanos(series.sends.getFirst().sent());
+        long nanos = graph.nanos(arrival.start())
+                - graph.nanos(series.sends.getFirst().sent());
         return reply.type() + " arrived " + Phrases.time(nanos) + " after the first"
-                + arrival.lastPlace().map(place -> " and ran " + graph.phrase(place)).orElse("");
+                + arrival.lastPlace()
+                        .map(place -> " and ran " + graph.phrase(place))
+                        .orElse("");
     }
 
     /** Says from whom the receiver had the last value of a message. */
     private String origin(TracedMessage message) {
         int value = spread.values(message).length() - 1;
-        TracedMessage first = spread.firstArrival(message.dest(), value).flatMap(graph::messageOf).orElseThrow();
+        TracedMessage first = spread.firstArrival(message.dest(), value)
+                .flatMap(graph::messageOf)
+                .orElseThrow();
         events.add(first.sent());
         return ", but " + message.dest() + " had already received " + value + " from " + first.src();
     }
 
     /** Mentions the longest pause between client operations, if it holds many of the messages. */
     private String idleShare() {
-        List<Integer> invocations = graph.operations().stream().map(TracedOperation::invoked).toList();
+        List<Integer> invocations =
+                graph.operations().stream().map(TracedOperation::invoked).toList();
         int from = 0;
         int to = 0;
         for (int i = 1; i < invocations.size(); i++) {
@@ -170,7 +183,9 @@ final class MessageCosts {
     }
 
     private long sentBetween(int from, int to) {
-        return all.stream().filter(message -> message.sent() > from && message.sent() < to).count();
+        return all.stream()
+                .filter(message -> message.sent() > from && message.sent() < to)
+                .count();
     }
 
     private long between(int from, int to) {
@@ -193,6 +208,7 @@ final class MessageCosts {
     }
 
     private String perOperation(long messages) {
-        return String.format(Locale.ROOT, "%.1f", (double) messages / graph.operations().size());
+        return String.format(
+                Locale.ROOT, "%.1f", (double) messages / graph.operations().size());
     }
 }

@@ -65,11 +65,14 @@ final class MessageKinds {
     MessageKinds(EventGraph graph, ValueSpread spread) {
         this.spread = spread;
         this.canTraceValues = spread.isComplete();
-        List<TracedMessage> messages =
-                graph.messages().stream().filter(TracedMessage::isBetweenServers).toList();
+        List<TracedMessage> messages = graph.messages().stream()
+                .filter(TracedMessage::isBetweenServers)
+                .toList();
         messages.forEach(this::link);
         for (TracedMessage message : messages) {
-            messagesByKind.computeIfAbsent(kind(message), _ -> new ArrayList<>()).add(message);
+            messagesByKind
+                    .computeIfAbsent(kind(message), _ -> new ArrayList<>())
+                    .add(message);
         }
     }
 
@@ -97,7 +100,8 @@ final class MessageKinds {
         } else {
             repliesByRequest.put(request.get(), message);
             Series series = series(request.get());
-            series.replyArrival = series.replyArrival.or(() -> message.deliveries().stream().findFirst());
+            series.replyArrival =
+                    series.replyArrival.or(() -> message.deliveries().stream().findFirst());
         }
     }
 
@@ -110,8 +114,8 @@ final class MessageKinds {
                 ? message.sender().flatMap(TracedTask::message)
                 : Optional.ofNullable(lastByContent.get(content.echo()));
         return message.request()
-                .or(() -> trigger.filter(
-                        other -> other.src().equals(message.dest()) && !other.type().equals(message.type())))
+                .or(() -> trigger.filter(other ->
+                        other.src().equals(message.dest()) && !other.type().equals(message.type())))
                 .filter(seriesByMessage::containsKey);
     }
 

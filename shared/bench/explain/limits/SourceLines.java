@@ -19,7 +19,8 @@ record SourceLines(EventGraph graph) {
             task.setBy().map(this::backwards).ifPresent(lines::addAll);
         });
         graph.messages().stream()
-                .filter(setup -> Endpoints.isClient(setup.src()) && setup.operation().isEmpty())
+                .filter(setup ->
+                        Endpoints.isClient(setup.src()) && setup.operation().isEmpty())
                 .filter(setup -> setup.dest().equals(message.src()))
                 .flatMap(setup -> setup.deliveries().stream())
                 .forEach(task -> lines.addAll(graph.trace().linesRun(task.number())));

@@ -70,11 +70,14 @@ final class ValueSpread {
             for (Map.Entry<String, JsonNode> field : Phrases.payload(message.body())) {
                 collect(field.getValue(), type.child(field.getKey()), knownBy(message.src()), values);
             }
-        } else if (Endpoints.isClient(message.src()) && message.body().path("message").isInt()) {
+        } else if (Endpoints.isClient(message.src())
+                && message.body().path("message").isInt()) {
             values.set(message.body().get("message").intValue());
         }
         carried.put(message, values);
-        informative.set(message.number(), message.deliveries().isEmpty() && !news(message).isEmpty());
+        informative.set(
+                message.number(),
+                message.deliveries().isEmpty() && !news(message).isEmpty());
     }
 
     private void collect(JsonNode json, Field field, BitSet available, BitSet values) {
@@ -145,8 +148,10 @@ final class ValueSpread {
                 lastReads.put(operation.server(), values);
             }
         }
-        return lastReads.entrySet().stream().allMatch(read -> read.getValue().stream()
-                .allMatch(value -> value instanceof Number number
-                        && firstArrival(read.getKey(), number.intValue()).isPresent()));
+        return lastReads.entrySet().stream()
+                .allMatch(read -> read.getValue().stream()
+                        .allMatch(value -> value instanceof Number number
+                                && firstArrival(read.getKey(), number.intValue())
+                                        .isPresent()));
     }
 }

@@ -17,9 +17,10 @@ record Call(TracedMessage request, int deadline) {
 
     /** Returns the reply that was sent in time. Of several, one that also arrived in time counts. */
     Optional<TracedMessage> reply() {
-        return arrivedReply().or(() -> request.replies().stream()
-                .filter(reply -> reply.sent() < deadline)
-                .findFirst());
+        return arrivedReply()
+                .or(() -> request.replies().stream()
+                        .filter(reply -> reply.sent() < deadline)
+                        .findFirst());
     }
 
     Optional<TracedMessage> arrivedReply() {

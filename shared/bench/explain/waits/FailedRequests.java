@@ -49,7 +49,8 @@ public final class FailedRequests {
             case "unavailable" -> failedOperation(operation -> true);
             case "never ok" -> failedOperation(this::isOfTheKindThatNeverSucceeds);
             case "never-read" -> failedOperation(this::isReadAfterTheEvidence);
-            case "unanswered", "mostly unanswered", Liveness.UNRESPONSIVE, "false error" -> failedOperation(run.evidence()::contains);
+            case "unanswered", "mostly unanswered", Liveness.UNRESPONSIVE, "false error" ->
+                failedOperation(run.evidence()::contains);
             case "malformed answer" -> run.evidence().stream().findFirst().flatMap(this::follow);
             case "exception" -> exception(threw -> threw.errorCode().isEmpty(), List::getFirst);
             case Outcome.NODE_FAILURE -> nodeFailure();
@@ -79,8 +80,10 @@ public final class FailedRequests {
     private Optional<Finding> failedOperation(Predicate<TracedOperation> isRelevant) {
         Set<Integer> undisturbed = Undisturbed.in(graph.trace().events());
         return graph.operations().stream()
-                .filter(operation -> !operation.operation().isOk() && !operation.requests().isEmpty())
-                .filter(operation -> operation.completed().isPresent() || graph.trace().isComplete())
+                .filter(operation ->
+                        !operation.operation().isOk() && !operation.requests().isEmpty())
+                .filter(operation ->
+                        operation.completed().isPresent() || graph.trace().isComplete())
                 .filter(isRelevant)
                 .min(Comparator.comparing(operation ->
                         !undisturbed.contains(operation.operation().invocation().index())))
@@ -131,7 +134,8 @@ public final class FailedRequests {
     /** Follows an {@code init} or {@code topology} request that failed. */
     private Optional<Finding> failedSetup() {
         return graph.messages().stream()
-                .filter(request -> Endpoints.isClient(request.src()) && request.operation().isEmpty())
+                .filter(request ->
+                        Endpoints.isClient(request.src()) && request.operation().isEmpty())
                 .map(request -> new Call(request, graph.size()))
                 .filter(call -> call.handler().isPresent() && call.failed())
                 .findFirst()
@@ -178,7 +182,9 @@ public final class FailedRequests {
         return reply.request().isEmpty()
                 && graph.messages().stream()
                         .filter(request -> request.src().equals(reply.dest()))
-                        .noneMatch(request -> request.body().path("msg_id").equals(reply.body().get("in_reply_to")));
+                        .noneMatch(request -> request.body()
+                                .path("msg_id")
+                                .equals(reply.body().get("in_reply_to")));
     }
 
     private static boolean isToClient(TracedMessage message) {
@@ -186,10 +192,13 @@ public final class FailedRequests {
     }
 
     private static boolean isSecondReply(TracedMessage reply) {
-        return reply.request().filter(request -> request.replies().getFirst() != reply).isPresent();
+        return reply.request()
+                .filter(request -> request.replies().getFirst() != reply)
+                .isPresent();
     }
 
     private static boolean isIgnored(TracedMessage request) {
-        return !request.deliveries().isEmpty() && request.deliveries().getFirst().sent().isEmpty();
+        return !request.deliveries().isEmpty()
+                && request.deliveries().getFirst().sent().isEmpty();
     }
 }

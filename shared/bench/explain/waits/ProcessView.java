@@ -98,10 +98,12 @@ final class ProcessView {
     /** Says how a process treats requests of this type in general. */
     private String replyRate(TracedMessage request) {
         List<TracedMessage> alike = messages.stream()
-                .filter(other -> other.dest().equals(request.dest()) && other.type().equals(request.type()))
+                .filter(other ->
+                        other.dest().equals(request.dest()) && other.type().equals(request.type()))
                 .filter(other -> other.expectsReply() && !other.deliveries().isEmpty())
                 .toList();
-        long answered = alike.stream().filter(other -> !other.replies().isEmpty()).count();
+        long answered =
+                alike.stream().filter(other -> !other.replies().isEmpty()).count();
         return "; it replied to " + answered + " of "
                 + Phrases.count(alike.size(), "recorded " + quote(request.type()) + " request");
     }

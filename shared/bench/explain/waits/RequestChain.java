@@ -122,11 +122,13 @@ final class RequestChain {
     }
 
     private boolean isUnvisited(Call call) {
-        return visited.size() < MAX_TASKS && call.handler().filter(visited::contains).isEmpty();
+        return visited.size() < MAX_TASKS
+                && call.handler().filter(visited::contains).isEmpty();
     }
 
     private boolean isQuick(TracedTask task) {
-        return task.hasEnded() && graph.nanos(task.events().getLast()) - graph.nanos(task.start()) < REPLY_DEADLINE_NANOS;
+        return task.hasEnded()
+                && graph.nanos(task.events().getLast()) - graph.nanos(task.start()) < REPLY_DEADLINE_NANOS;
     }
 
     /** Says where a task spent its time until {@code deadline}. */
@@ -187,7 +189,8 @@ final class RequestChain {
     }
 
     private void repeated(List<Call> calls, int deadline, String subject) {
-        List<Call> finished = calls.stream().filter(call -> call.deadline() < deadline).toList();
+        List<Call> finished =
+                calls.stream().filter(call -> call.deadline() < deadline).toList();
         List<Call> failed = finished.stream().filter(Call::failed).toList();
         Call last = failed.isEmpty() ? finished.getLast() : failed.getLast();
         TracedMessage request = last.request();
@@ -230,7 +233,8 @@ final class RequestChain {
     private void rejected(Call call, TracedTask handler, TracedMessage error) {
         Optional<Integer> exception = tasks.exception(handler);
         String rejection = handler.node() + " replied to " + name(call.request()) + " with ";
-        if (exception.isPresent() && ((Event.Threw) graph.event(exception.get())).errorCode().isEmpty()) {
+        if (exception.isPresent()
+                && ((Event.Threw) graph.event(exception.get())).errorCode().isEmpty()) {
             threw(exception.get());
             return;
         }
@@ -267,7 +271,8 @@ final class RequestChain {
     void threw(int event) {
         var exception = (Event.Threw) graph.event(event);
         TracedTask task = graph.taskOf(event).orElseThrow();
-        String type = exception.errorCode()
+        String type = exception
+                .errorCode()
                 .map(code -> "error " + code)
                 .orElse(exception.type().replaceAll(".*[.$]", ""));
         boolean isStopped = exception.type().equals(Guard.NodeEnded.class.getName());

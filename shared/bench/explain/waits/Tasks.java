@@ -33,9 +33,10 @@ record Tasks(EventGraph graph) {
             return Optional.empty();
         }
         Wait last = waits.getLast();
-        return last.call().or(() -> last.wokenBy()
-                .filter(waker -> waker.setBy().equals(Optional.of(task)))
-                .flatMap(child -> lastCall(child, deadline)));
+        return last.call()
+                .or(() -> last.wokenBy()
+                        .filter(waker -> waker.setBy().equals(Optional.of(task)))
+                        .flatMap(child -> lastCall(child, deadline)));
     }
 
     /** Returns the last change by another task to each field that a task read before an event, the latest first. */
