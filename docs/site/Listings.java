@@ -1,7 +1,5 @@
 package site;
 
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.jsoup.nodes.Document;
 import org.jsoup.nodes.Element;
 
@@ -13,9 +11,6 @@ final class Listings {
     private static final String UNBROKEN = "(?<=\\b(?:p\\d\\d|max|lag)) (?=\\d)|(?<=\\d) (?=%)";
 
     private static final String FIGURES = "(?:[\\d.,() -]|p(?=\\d)|max|worst|lag)+";
-
-    /** Why a story's run failed, and what helps: each broken for a terminal. */
-    private static final Pattern REASONS = Pattern.compile("(  Why:.*\n(?: {7}.*\n)*)((?:  (?!Replay:).*\n)*)");
 
     private Listings() {}
 
@@ -45,10 +40,7 @@ final class Listings {
 
     /** Sentences whole again and each line by itself, since windows are of other widths than a terminal. */
     private static void tell(Element code, String story) {
-        var whole = REASONS.matcher(story)
-                .replaceFirst(
-                        reasons -> Matcher.quoteReplacement(reasons.group(1).replace("\n       ", " ")
-                                + reasons.group(2).replace("\n  ", " ")));
+        var whole = Paragraphs.unwrapped(story);
         var lines = Highlighter.highlight(whole, "console").replaceAll("(?m)^.+\n?", "<span class=\"line\">$0</span>");
         code.addClass("story").html(lines);
     }

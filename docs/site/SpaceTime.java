@@ -38,7 +38,6 @@ public final class SpaceTime {
     private static final double ROW = 27;
     private static final int WIDEST = 30;
     private static final Pattern REPLACEMENT = Pattern.compile("(?<name>.+): (?<old>.+) → .+");
-    private static final double LATEST_UNTOLD_MILLIS = 9_000; // then come the final reads, of all that there is
 
     private final JsonNode story;
     private final List<Message> messages;
@@ -52,11 +51,9 @@ public final class SpaceTime {
     /** @param story as {@code check --json} has it */
     public SpaceTime(JsonNode story, Transcript transcript) {
         this.story = story;
-        var told = story.toString();
         this.messages = drawn(story, transcript);
         this.changes = transcript.changes().stream()
-                .filter(change -> told.contains(change.place() + ")") || told.contains(change.place() + "\""))
-                .filter(change -> isDrawnFor(change))
+                .filter(change -> isInTimeline(change) || isCulprit(change, story))
                 .toList();
         this.spells = transcript.spells();
         this.processes = processes();
@@ -64,12 +61,8 @@ public final class SpaceTime {
         place();
     }
 
-    /** Those of the story, and the answers that it mentions with their requests; all, where it knows no cause. */
+    /** Those of the story, and the answers that it mentions with their requests. */
     private static List<Message> drawn(JsonNode story, Transcript transcript) {
-        if (story.path("cause").isNull())
-            return transcript.messages().stream()
-                    .filter(message -> message.departure() >= 0 && message.departure() < LATEST_UNTOLD_MILLIS)
-                    .toList();
         var numbers = new LinkedHashSet<Integer>();
         for (var event : story.get("events")) {
             var who = event.get("who").stringValue().split(" -> ");
@@ -85,9 +78,9 @@ public final class SpaceTime {
             for (var message : transcript.messages()) {
                 if (!message.from().equals(who[0]) || !message.to().equals(who[1])) continue;
                 if (!isSame(message.departure(), time)) continue;
+                if (!message.content().equals(event.get("what").stringValue())) continue;
                 numbers.add(message.number());
-                boolean isAnswered = event.get("note").stringValue().contains(" replies ")
-                        || event.get("what").stringValue().startsWith("txn "); // the story has its results in it
+                boolean isAnswered = event.get("note").stringValue().matches(".* (replies|returns) .*");
                 if (isAnswered && message.arrival() != null)
                     answer(message, transcript).ifPresent(numbers::add);
             }
@@ -133,13 +126,12 @@ public final class SpaceTime {
                 .findFirst();
     }
 
-    /** Whether a message of the picture brings it about, or the story tells of it as the node's own doing. */
-    private boolean isDrawnFor(Change change) {
-        if (messages.stream().anyMatch(message -> isBroughtBy(message, change))) return true;
-        for (var event : story.get("events"))
-            if (event.get("who").stringValue().equals(change.node())
-                    && isSame(event.get("time_ms").asDouble(-1), change.time())) return true;
-        return false;
+    private boolean isInTimeline(Change change) {
+        return story.get("events")
+                .valueStream()
+                .anyMatch(event -> event.get("who").stringValue().equals(change.node())
+                        && event.get("what").stringValue().equals(change.what())
+                        && isSame(event.get("time_ms").asDouble(-1), change.time()));
     }
 
     /** Stories round less than that. */

@@ -20,9 +20,6 @@ public final class TerminalPage {
     /** It may be copied, so it stays one line. */
     private static final Pattern COMMAND = Pattern.compile("^(?:\\$|  Replay:) ");
 
-    /** Where a sentence of a story has been broken. */
-    private static final Pattern GOES_ON = Pattern.compile("\n(?: {7}(?=\\S)|  (?=\\p{Lower}))");
-
     private final int width;
     private final boolean isStyled;
     private final List<String> lines = new ArrayList<>();
@@ -130,11 +127,8 @@ public final class TerminalPage {
 
     /** What a console shows, for a narrow terminal: a story's sentences are set anew, and what is too long goes on below. */
     private static String folded(String text, int room) {
-        int why = text.indexOf("\n  Why: ");
-        var story = why < 0
-                ? text
-                : text.substring(0, why) + GOES_ON.matcher(text.substring(why)).replaceAll(" ");
-        return story.lines()
+        return Paragraphs.unwrapped(text)
+                .lines()
                 .map(line -> COMMAND.matcher(line).find() ? line : foldedLine(line, room))
                 .collect(Collectors.joining("\n"));
     }

@@ -112,8 +112,8 @@ class SpaceTimeTest {
         var story = """
             {"subject": "x.java", "anomaly": "G1b", "why": "n1 put 2 in store[8] (x.java:9)",
              "culprits": [{"message": null, "time_ms": 1.6, "who": "n1", "what": "store[8]: 3 → 2"}], "events": [
-              {"time_ms": 1.6, "who": "n1", "what": "store[8]: 3 → 2 (x.java:9)", "note": ""},
-              {"time_ms": 9000.0, "who": "c3 -> n1", "what": "txn [r 8 2]", "note": ""}]}
+              {"time_ms": 1.6, "who": "n1", "what": "store[8]: 3 → 2", "note": "line 9"},
+              {"time_ms": 9000.0, "who": "c3 -> n1", "what": "txn [r 8 nil]", "note": "n1 replies [r 8 2]"}]}
             """;
         var picture = Jsoup.parse(new SpaceTime(Json.MAPPER.readTree(story), Transcript.of(run)).svg());
         assertEquals(
@@ -135,7 +135,11 @@ class SpaceTimeTest {
             """.lines().toList();
         var story = """
             {"subject": "x.java", "anomaly": "G1b", "why": "n1 stored it (x.java:9)",
-             "cause": null, "culprits": [], "events": []}
+             "cause": null, "culprits": [], "events": [
+              {"time_ms": 0.0, "who": "c3 -> n1", "what": "txn [w 336 8] [w 334 11]", "note": "n1 replies ok"},
+              {"time_ms": 0.4, "who": "n1", "note": "line 9", "what":
+               "newest[336] becomes {\\"k\\":336,\\"v\\":8,\\"time\\":1,\\"node\\":\\"n1\\",\\"seen\\":[]}"},
+              {"time_ms": 0.4, "who": "n1 -> n0", "what": "write k 336, v 8, time 1, node n1", "note": ""}]}
             """;
         var picture = Jsoup.parse(new SpaceTime(Json.MAPPER.readTree(story), Transcript.of(run)).svg());
         assertEquals(

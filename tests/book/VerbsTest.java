@@ -151,8 +151,8 @@ class VerbsTest {
               2.4 ms  c3 -> n1   broadcast 702   n1 answers broadcast_ok
               Why: n1 sent 702 to n0 once, and nobody sent it
                    again.
-              Send it until it is
-              acknowledged.
+              Advice: Send it until it is
+                      acknowledged.
               Replay: ./jbang check challenges/variants/a.java --seed 1
             </code></pre>\
             """);
@@ -163,7 +163,7 @@ class VerbsTest {
                      broadcast_ok
                 Why: n1 sent 702 to n0 once,
                      and nobody sent it again.
-                Send it until it is
+                Advice: Send it until it is
                      acknowledged.
                 Replay: ./jbang check challenges/variants/a.java --seed 1
             """, TerminalPage.of(story, 34, false));
