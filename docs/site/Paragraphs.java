@@ -1,21 +1,24 @@
 package site;
 
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Undoes the wrapping of an explanation's paragraphs, for a page or a terminal of another width. */
 final class Paragraphs {
+    private static final Pattern FIRST_PARAGRAPH = Pattern.compile("\n  (Problem|Why): ");
+
     /** A paragraph continues below its label. Quoted source lines are indented less. */
     private static final Pattern CONTINUATION = Pattern.compile("\n {7,}(?=\\S)");
 
     private Paragraphs() {}
 
-    /** Returns {@code console} with each paragraph from {@code Why} on as one line. */
+    /** Returns {@code console} with each paragraph of its explanation as one line. */
     static String unwrapped(String console) {
-        int why = console.indexOf("\n  Why: ");
-        if (why < 0) {
+        Matcher first = FIRST_PARAGRAPH.matcher(console);
+        if (!first.find()) {
             return console;
         }
-        return console.substring(0, why)
-                + CONTINUATION.matcher(console.substring(why)).replaceAll(" ");
+        return console.substring(0, first.start())
+                + CONTINUATION.matcher(console.substring(first.start())).replaceAll(" ");
     }
 }

@@ -48,6 +48,7 @@ record Diagnosis(
                 heading.shrunk(),
                 heading.overrun(),
                 events,
+                run.anomaly().text(),
                 cause.map(Cause::label).orElse(null),
                 finding.statement(),
                 Stream.concat(experiments.stream().map(Experiment::sentence), repair.stream())

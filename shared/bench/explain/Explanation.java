@@ -16,6 +16,7 @@ import java.util.List;
  * @param shrunk what remains of that run; null if the whole run is explained
  * @param overrun the limit that the run exceeded; null if it failed for another reason
  * @param events the few events that matter, in order
+ * @param problem the checker's description of the anomaly in the explained run
  * @param cause the name of the general pattern; null unless the evidence confirms one
  * @param why the facts that the run shows
  * @param experiments the results of re-runs, one sentence each
@@ -31,6 +32,7 @@ public record Explanation(
         Shrunk shrunk,
         Overrun overrun,
         List<Line> events,
+        String problem,
         String cause,
         String why,
         List<String> experiments,

@@ -21,6 +21,7 @@ public final class ExplanationText {
     private static final int TIME_AND_GAPS = 14;
     private static final int WIDEST_ALIGNED_COLUMN = 32;
     private static final int NARROWEST_COLUMN = 24;
+    private static final int LONGEST_PROBLEM = 250;
 
     private ExplanationText() {}
 
@@ -52,7 +53,13 @@ public final class ExplanationText {
 
     /** @param paragraph lays out a label and its text */
     private static List<String> diagnosis(Explanation explanation, BiFunction<String, String, List<String>> paragraph) {
-        var lines = new ArrayList<>(paragraph.apply("Why: ", explanation.why()));
+        var lines = new ArrayList<String>();
+        // Without a cause, the facts alone may not show what is wrong. A whole run's anomaly is in the table above.
+        if (explanation.cause() == null && explanation.shrunk() != null) {
+            var problem = explanation.problem().lines().findFirst().orElse("");
+            lines.addAll(paragraph.apply("Problem: ", Phrases.abbreviate(problem, LONGEST_PROBLEM)));
+        }
+        lines.addAll(paragraph.apply("Why: ", explanation.why()));
         if (!explanation.experiments().isEmpty()) {
             lines.addAll(paragraph.apply("Tested: ", String.join(" ", explanation.experiments())));
         }
@@ -102,7 +109,8 @@ public final class ExplanationText {
         }
         int roomBesideNote = room - line.note().length();
         var what = Phrases.abbreviate(line.what(), Math.max(Math.max(NARROWEST_COLUMN, room / 2), roomBesideNote));
-        int width = Math.max(what.length(), Math.min(aligned, roomBesideNote));
+        boolean isNoteCutAnyway = roomBesideNote < what.length();
+        int width = Math.max(what.length(), isNoteCutAnyway ? aligned : Math.min(aligned, roomBesideNote));
         return what + " ".repeat(width - what.length() + 2) + Phrases.abbreviate(line.note(), room - width);
     }
 

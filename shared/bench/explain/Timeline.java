@@ -11,6 +11,7 @@ import bench.explain.graph.TracedMessage;
 import bench.explain.graph.TracedOperation;
 import bench.history.Operation;
 import bench.trace.Event;
+import bench.world.faults.Act;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -78,16 +79,20 @@ public final class Timeline {
         return operations.size() <= count ? operations : List.of();
     }
 
-    /** Returns the ends of the faults that dropped the chosen messages. */
+    /** Returns the ends of the faults that begin in the chosen events or drop their messages. */
     private List<Integer> endsOfFaults(List<Integer> chosen) {
-        var faults = chosen.stream()
-                .flatMap(id -> graph.messageOf(id).flatMap(TracedMessage::drop).stream())
-                .map(TracedMessage.Drop::fault)
-                .toList();
+        var faults = chosen.stream().flatMap(id -> faultOf(id).stream()).toList();
         return graph.idsOf(Event.Over.class)
                 .filter(id -> faults.contains(((Event.Over) graph.event(id)).act()))
                 .boxed()
                 .toList();
+    }
+
+    private Optional<Act> faultOf(int id) {
+        if (graph.event(id) instanceof Event.Began began) {
+            return Optional.of(began.act());
+        }
+        return graph.messageOf(id).flatMap(TracedMessage::drop).map(TracedMessage.Drop::fault);
     }
 
     /** Returns the event whose line shows {@code id}. For anything that happens to a message, that is its request. */
@@ -107,13 +112,16 @@ public final class Timeline {
         return lines;
     }
 
-    /** Returns the reply to a request if it needs a line of its own, because it could depend on a later line. */
+    /** Returns the reply to a request if it needs its own line, because it was lost or may depend on a later line. */
     private Optional<TracedMessage> separateReply(TracedMessage request) {
         return request.replies().stream()
                 .findFirst()
-                .filter(reply -> !Phrases.payload(reply.body()).isEmpty())
-                .filter(reply ->
-                        shown.subSet(request.sent() + 1, reply.sent()).stream().anyMatch(id -> isInputOf(id, request)));
+                .filter(reply -> reply.drop().isPresent() || mayDependOnLaterLine(request, reply));
+    }
+
+    private boolean mayDependOnLaterLine(TracedMessage request, TracedMessage reply) {
+        return !Phrases.payload(reply.body()).isEmpty()
+                && shown.subSet(request.sent() + 1, reply.sent()).stream().anyMatch(id -> isInputOf(id, request));
     }
 
     /** Returns whether an event at the replying endpoint, or a message to it, is the work of another request. */
@@ -181,7 +189,6 @@ public final class Timeline {
 
     private static String replyNote(TracedMessage reply) {
         var verb = Endpoints.isService(reply.src()) ? " returns " : " replies ";
-        var note = reply.src() + verb + Phrases.reply(reply.body());
-        return reply.drop().isPresent() ? "reply lost: " + note : note;
+        return reply.src() + verb + Phrases.reply(reply.body());
     }
 }
