@@ -76,6 +76,7 @@ final class ProvenViolationTest {
     void checkAppliesTheSameRule() {
         var node = "tests/gallery/nodes/3b-hello.java";
         Check.shortly(node, "--no-story").failsWith("\n    phantom (", ACCEPTED);
+        Check.run("check", node, "--search", "--no-story").failsWith("phantom", ACCEPTED);
         var official = Check.shortly(node, "--official");
         official.passes();
         assertTrue(official.out().contains("warning: phantom ("), official.out());

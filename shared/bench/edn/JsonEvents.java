@@ -41,7 +41,7 @@ final class JsonEvents {
             } catch (UnexpectedEndOfInputException e) {
                 throw invalid(parser, "the file ends inside a value; is it truncated?");
             } catch (JacksonException e) {
-                throw invalid(parser, withoutSource(e.getOriginalMessage()));
+                throw invalid(parser, withoutInternals(e.getOriginalMessage()));
             }
         }
     }
@@ -72,9 +72,9 @@ final class JsonEvents {
         return fields;
     }
 
-    /** Jackson appends a description of its own input object to some messages. */
-    private static String withoutSource(String message) {
-        return message.lines().findFirst().orElse("").replaceFirst(" \\([^(]*\\[Source: .*", "");
+    /** Jackson appends a description of its input object, or advice on its own settings, to some messages. */
+    private static String withoutInternals(String message) {
+        return message.lines().findFirst().orElse("").replaceFirst(" \\([^(]*\\[Source: .*|: enable `.*", "");
     }
 
     private static BadHistory invalid(JsonParser parser, String problem) {

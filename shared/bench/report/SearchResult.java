@@ -42,8 +42,9 @@ public record SearchResult(
      *
      * @param seed draws the operations
      * @param schedule says what happens when
+     * @param missedByMaelstrom whether it fails only for violations that Maelstrom does not detect
      */
-    public record Failure(long seed, String schedule, String type, String text) {}
+    public record Failure(long seed, String schedule, String type, String text, boolean missedByMaelstrom) {}
 
     /** @param fails false of a warning */
     public record Flaw(String type, String text, boolean fails) {}
@@ -68,7 +69,8 @@ public record SearchResult(
     private static Failure failure(bench.run.Failure found) {
         var gravest = found.outcome().gravest();
         var schedule = found.trial().schedule().orElseThrow().toString();
-        return new Failure(found.seed(), schedule, gravest.type(), Excerpt.kept(gravest.text()));
+        boolean isMissed = StrictnessNote.failsOnlyHere(found.outcome().anomalies());
+        return new Failure(found.seed(), schedule, gravest.type(), Excerpt.kept(gravest.text()), isMissed);
     }
 
     /** Of how many sizes and mishaps nothing is known, since the search was over. */

@@ -19,11 +19,14 @@ final class StrictnessNote {
         return !failures.isEmpty() && failures.stream().allMatch(Anomaly::missedByMaelstrom);
     }
 
+    static String acceptedBy(String official) {
+        return official + " does not detect this and would accept it. For its verdict, add --official.";
+    }
+
     /** @param official the tool whose verdict {@code --official} gives */
     static Optional<String> of(String verdict, List<Anomaly> anomalies, String official) {
         if (failsOnlyHere(anomalies)) {
-            return Optional.of(
-                    official + " does not detect this and would accept it. For its verdict, add --official.");
+            return Optional.of(acceptedBy(official));
         }
         if (!verdict.equals("pass") || anomalies.isEmpty()) {
             return Optional.empty();

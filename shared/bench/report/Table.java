@@ -149,6 +149,9 @@ public final class Table {
         if (failure != null) {
             out.printf("    %s: %s%n", failure.type(), Excerpt.shown(failure.text()));
             out.printf("        replay: %s%n", replay);
+            if (failure.missedByMaelstrom()) {
+                out.println("    " + StrictnessNote.acceptedBy("Maelstrom"));
+            }
         }
         if (result.verdict().equals("pass") && !result.flaws().isEmpty()) {
             out.println("    " + StrictnessNote.ADD_STRICT);
