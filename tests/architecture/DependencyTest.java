@@ -71,6 +71,8 @@ class DependencyTest {
         GALLERY("bench.gallery", "bench.run", "bench.source", "bench.workload", "bench.checker", "node"),
         SCORE(
                 "bench.score",
+                "bench.check",
+                "bench.report",
                 "bench.gallery",
                 "bench.run",
                 "bench.source",

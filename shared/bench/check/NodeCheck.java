@@ -226,6 +226,6 @@ public final class NodeCheck {
     private static boolean isLastNeeded(Trial trial, SeedPlan plan, Outcome outcome) {
         return plan.stopsAtFailure() && outcome.verdict() == Verdict.FAIL
                 || outcome.hasNodeFailure()
-                || trial.limits().areFarExceeded(outcome);
+                || plan.stopsFarOverLimits() && trial.limits().areFarExceeded(outcome);
     }
 }

@@ -9,8 +9,9 @@ import java.util.List;
  *
  * @param stopsAtFailure whether to skip the seeds after the first one that fails
  * @param histories which outcomes keep their history, which can take tens of megabytes
+ * @param stopsFarOverLimits whether to skip the seeds after one that is far over a limit, since such runs are slow
  */
-public record SeedPlan(List<Long> seeds, boolean stopsAtFailure, Histories histories) {
+public record SeedPlan(List<Long> seeds, boolean stopsAtFailure, Histories histories, boolean stopsFarOverLimits) {
     public enum Histories {
         NONE,
 
@@ -26,6 +27,15 @@ public record SeedPlan(List<Long> seeds, boolean stopsAtFailure, Histories histo
         ALL
     }
 
+    public SeedPlan(List<Long> seeds, boolean stopsAtFailure, Histories histories) {
+        this(seeds, stopsAtFailure, histories, true);
+    }
+
+    /** Returns a plan for figures that are averages over all seeds, however expensive the node is. */
+    public static SeedPlan forMeasuring(List<Long> seeds) {
+        return new SeedPlan(seeds, false, Histories.NONE, false);
+    }
+
     public static SeedPlan untilFirstFailure(List<Long> seeds) {
         return new SeedPlan(seeds, true, Histories.OF_FAILURES);
     }
@@ -39,7 +49,7 @@ public record SeedPlan(List<Long> seeds, boolean stopsAtFailure, Histories histo
         if (!stopsAtFailure || !hasFailed) {
             return this;
         }
-        return new SeedPlan(seeds.subList(0, outcomes.size()), true, histories);
+        return new SeedPlan(seeds.subList(0, outcomes.size()), true, histories, stopsFarOverLimits);
     }
 
     /** @param lowestFailingSeed among the runs that have finished, including this one */

@@ -1,20 +1,18 @@
 package bench.score;
 
+import bench.check.NodeCheck;
+import bench.check.SeedPlan;
+import bench.check.Target;
 import bench.checker.Anomaly;
 import bench.checker.Anomaly.Severity;
 import bench.run.DefaultSeeds;
-import bench.run.Judge;
 import bench.run.Outcome;
-import bench.run.Seeds;
-import bench.run.Simulation;
 import bench.run.Trial;
 import bench.run.Verdict;
-import bench.source.Nodes;
-import bench.workload.Workloads;
+import bench.source.NodeSource;
+import bench.source.SourceProblem;
 import java.util.List;
 import java.util.Locale;
-import java.util.function.LongFunction;
-import java.util.function.Predicate;
 
 /**
  * Runs trials with the same seeds as {@code check}.
@@ -22,23 +20,23 @@ import java.util.function.Predicate;
  * @param whenOneIsDone called after each run, from any thread
  */
 record Sampling(Runnable whenOneIsDone) {
-    private static final int CORES = Runtime.getRuntime().availableProcessors();
+    /** Compiles an entrant. Its determinism is left to {@code check}. */
+    static NodeCheck compile(NodeSource source) throws SourceProblem {
+        return NodeCheck.simulated(Target.of(source.file()), source, List.of()).withoutFirstSeedChecks();
+    }
 
-    List<Outcome> run(Nodes nodes, Trial trial, int seeds) {
-        return run(nodes, trial, seeds, Outcome::hasNodeFailure);
+    List<Outcome> run(NodeCheck nodes, Trial trial, int seeds) {
+        return run(nodes, trial, SeedPlan.forMeasuring(DefaultSeeds.first(seeds, List.of(trial))));
     }
 
     /** What all seeds come to together: none is run after one that has failed. */
-    Verdict verdict(Nodes nodes, Trial trial, int seeds) {
-        return verdict(run(nodes, trial, seeds, outcome -> outcome.verdict() == Verdict.FAIL));
+    Verdict verdict(NodeCheck nodes, Trial trial, int seeds) {
+        var plan = new SeedPlan(DefaultSeeds.first(seeds, List.of(trial)), true, SeedPlan.Histories.NONE);
+        return verdict(run(nodes, trial, plan));
     }
 
-    private List<Outcome> run(Nodes nodes, Trial trial, int seeds, Predicate<Outcome> isEnough) {
-        var workload = Workloads.named(trial.options().workload());
-        var all = DefaultSeeds.first(seeds, List.of(trial));
-        LongFunction<Outcome> run =
-                seed -> Simulation.run(nodes, workload, trial, seed).withoutHistory();
-        return Seeds.eachWithRoom(all, CORES, run, isEnough, Judge::wasOverfull, whenOneIsDone);
+    private List<Outcome> run(NodeCheck nodes, Trial trial, SeedPlan plan) {
+        return nodes.with(List.of(trial)).run(plan, whenOneIsDone).runs().getFirst();
     }
 
     /** A seed that shows nothing leaves the verdict to the others. */

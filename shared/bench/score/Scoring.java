@@ -1,12 +1,12 @@
 package bench.score;
 
+import bench.check.NodeCheck;
 import bench.run.Durability;
 import bench.run.Outcome;
 import bench.run.Stage;
 import bench.run.Trial;
 import bench.run.Verdict;
 import bench.source.NodeSource;
-import bench.source.Nodes;
 import bench.source.SourceProblem;
 import bench.workload.Options;
 import bench.world.faults.Fault;
@@ -65,7 +65,7 @@ public record Scoring(int seeds, int faultSeeds, boolean isQuick, Runnable whenO
 
     private Row measure(Stage stage, Entrant entrant) throws SourceProblem {
         var source = NodeSource.read(entrant.file());
-        var nodes = source.load();
+        var nodes = Sampling.compile(source);
         var sampling = new Sampling(whenOneIsDone);
         var runs = new ArrayList<List<Outcome>>();
         for (var run : stage.runs()) runs.add(sampling.run(nodes, run.with(List.of()), seeds));
@@ -85,7 +85,7 @@ public record Scoring(int seeds, int faultSeeds, boolean isQuick, Runnable whenO
                 underFaults.get(Verdict.PASS),
                 underFaults.get(Verdict.FAIL),
                 underFaults.get(Verdict.VACUOUS),
-                Durability.of(nodes, first(stage).options()).orElse(null),
+                Durability.of(nodes.simulated().orElseThrow().nodes(), first(stage).options()).orElse(null),
                 CodeLines.in(source),
                 Bound.serverMessagesPerOp(first(stage).options(), first(stage).limits()),
                 false);
@@ -97,7 +97,7 @@ public record Scoring(int seeds, int faultSeeds, boolean isQuick, Runnable whenO
      * @param ofLastRun where its partitions fail the answer, it does not count that the shorter ones of the fault do not
      */
     private Map<Verdict, List<String>> underFaults(
-            Stage stage, Entrant entrant, Nodes nodes, Sampling sampling, Verdict ofLastRun) {
+            Stage stage, Entrant entrant, NodeCheck nodes, Sampling sampling, Verdict ofLastRun) {
         boolean hasCuts = stage.runs().getLast().with(List.of()).options().partition();
         var faults = new EnumMap<Verdict, List<String>>(Verdict.class);
         for (var verdict : Verdict.values()) faults.put(verdict, new ArrayList<>());
@@ -125,7 +125,7 @@ public record Scoring(int seeds, int faultSeeds, boolean isQuick, Runnable whenO
     }
 
     /** Tries a fault at the full rate. A quick run can be too small to show a failure that the header expects. */
-    private Verdict fullVerdict(Stage stage, Nodes nodes, Fault fault) {
+    private Verdict fullVerdict(Stage stage, NodeCheck nodes, Fault fault) {
         Trial trial = stage.runs().getLast().with(List.of("--faults", fault.word()));
         return new Sampling(() -> {}).verdict(nodes, trial, faultSeeds);
     }

@@ -20,7 +20,7 @@ public record Sweeping(int seeds, Runnable whenOneIsDone) {
      */
     public Sweeps.OfAnswer measure(Stage stage, Entrant entrant, Sweep sweep) throws SourceProblem {
         var steps = sweep.steps(stage);
-        var nodes = NodeSource.read(entrant.file()).load();
+        var nodes = Sampling.compile(NodeSource.read(entrant.file()));
         boolean isCompared = steps.size() > 1; // then the first row must not pay for all
         if (isCompared) new Sampling(() -> {}).run(nodes, steps.getFirst().trial(), 1);
         var rows = new ArrayList<Sweeps.Row>();
