@@ -11,6 +11,8 @@ final class Keyboard {
     /** A terminal sends the rest of an escape sequence at once. If nothing follows, the key was Escape itself. */
     private static final long SEQUENCE_TIMEOUT_MILLIS = 50;
 
+    private static final long IDLE_TIMEOUT_MILLIS = 200;
+
     sealed interface Key {}
 
     record Typed(String text) implements Key {}
@@ -58,7 +60,7 @@ final class Keyboard {
     /** Waits for the next key press. */
     Key read() {
         try {
-            int first = reader.read();
+            int first = awaitCharacter();
             if (first < 0) {
                 return Control.INTERRUPT;
             }
@@ -67,6 +69,15 @@ final class Keyboard {
         } catch (IOException e) {
             return Control.INTERRUPT;
         }
+    }
+
+    /** A read without a timeout holds JLine's lock, so closing the terminal would wait for one more key. */
+    private int awaitCharacter() throws IOException {
+        int character;
+        do {
+            character = reader.read(IDLE_TIMEOUT_MILLIS);
+        } while (character == NonBlockingReader.READ_EXPIRED);
+        return character;
     }
 
     /** Reads up to the sequence's final character. Terminals send arrows as ESC [ A or as ESC O A. */
