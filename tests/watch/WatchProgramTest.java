@@ -4,11 +4,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import bench.support.Shell;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import process.ShellNode;
 
@@ -31,13 +34,15 @@ class WatchProgramTest {
 
             Files.writeString(source, Files.readString(ShellNode.wrongEcho(elsewhere, "echo started >&2")));
             watch.await("Changed: main.sh", "Failed the short run: mismatch", "check 1 --bin node-1 --strict");
-            assertEquals("started\n", Files.readString(project.resolve(".gossip-glomers/store/latest/node-logs/n0.log")));
+            assertEquals(
+                    "started\n", Files.readString(project.resolve(".gossip-glomers/store/latest/node-logs/n0.log")));
 
             Files.writeString(source, Files.readString(ShellNode.echo(elsewhere, ":")));
             watch.await("Exercise 1 passed", "Press n for exercise 2 ");
             watch.type("p\n");
             watch.await("The report is ready");
-            assertTrue(Files.readString(project.resolve(".gossip-glomers/store/latest/report.html")).contains("echo_ok"));
+            assertTrue(Files.readString(project.resolve(".gossip-glomers/store/latest/report.html"))
+                    .contains("echo_ok"));
             watch.type("n\n");
             watch.await("Exercise 2: Unique IDs (1 of 14 passed)", "Judging node-2");
             watch.type("q\n");
@@ -46,14 +51,31 @@ class WatchProgramTest {
         assertTrue(Files.exists(project.resolve(".gossip-glomers/progress.json")));
     }
 
+    /** The pseudo-terminal comes from util-linux's {@code script}. */
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void quittingOnATerminalNeedsNoFurtherKey() throws IOException, InterruptedException {
+        String command = WatchProcess.shellCommand("watch", "--bin", "node");
+        try (var terminal = WatchProcess.onTerminal("cd " + Shell.quoted(project.toString()) + " && " + command)) {
+            terminal.await("there is no program node");
+            terminal.type("q");
+
+            assertEquals(0, terminal.exitCode());
+        }
+    }
+
     @Test
     void aSaveKillsABuildThatHangs() throws IOException, InterruptedException {
-        Path source = Files.writeString(project.resolve("main.sh"), "echo $$ >pid; echo broken >main.sh; exec sleep 999");
-        try (var watch = WatchProcess.onPipesIn(project, "watch", "--bin", "node", "--build", "sh -c \"$(cat main.sh)\"")) {
+        Path source =
+                Files.writeString(project.resolve("main.sh"), "echo $$ >pid; echo broken >main.sh; exec sleep 999");
+        try (var watch =
+                WatchProcess.onPipesIn(project, "watch", "--bin", "node", "--build", "sh -c \"$(cat main.sh)\"")) {
             watch.await("Changed: " + source.getFileName(), "exited with code 127");
 
             long pid = Long.parseLong(Files.readString(project.resolve("pid")).strip());
-            assertFalse(ProcessHandle.of(pid).flatMap(process -> process.info().command()).isPresent());
+            assertFalse(ProcessHandle.of(pid)
+                    .flatMap(process -> process.info().command())
+                    .isPresent());
         }
     }
 }

@@ -55,7 +55,8 @@ public final class NodeCheck {
     private volatile boolean stopped;
     private Optional<Explainer> lastExplainer = Optional.empty();
 
-    private NodeCheck(Target target, List<Trial> trials, Runner runner, Optional<Simulated> simulated, int seedsAtOnce) {
+    private NodeCheck(
+            Target target, List<Trial> trials, Runner runner, Optional<Simulated> simulated, int seedsAtOnce) {
         this.target = target;
         this.trials = List.copyOf(trials);
         this.runner = runner;

@@ -330,8 +330,7 @@ final class CheckCommand implements Callable<Integer> {
         table.print(result, replay);
         if (interrupted) table.print(List.of(INTERRUPTED));
         if (failure == null || interrupted || noStory) return result;
-        return job.explainer(table, trace)
-                .explain(result, found.failure().orElseThrow(), replay);
+        return job.explainer(table, trace).explain(result, found.failure().orElseThrow(), replay);
     }
 
     private StageResult judge(NodeCheck job, Table table, Output operations) throws SourceProblem {

@@ -36,7 +36,14 @@ final class ProcessOptions {
     private static final int MAX_JOBS = 64;
 
     private static final List<String> NEED_PROCESSES = List.of(
-            "--jobs", "--store", "--log-stderr", "--log-net-send", "--log-net-recv", "--nodes", "--node", "--nodes-file");
+            "--jobs",
+            "--store",
+            "--log-stderr",
+            "--log-net-send",
+            "--log-net-recv",
+            "--nodes",
+            "--node",
+            "--nodes-file");
 
     @Spec(Spec.Target.MIXEE)
     private CommandSpec spec;
@@ -86,7 +93,8 @@ final class ProcessOptions {
         if (program().isPresent() && given.contains(WORKLOAD)) {
             // Maelstrom passes every positional parameter to the program, even before "--".
             Predicate<String> isOurs = word -> Stage.find(word).isPresent() || word.endsWith(".java");
-            programOptions.addArguments(stageWords.stream().filter(isOurs.negate()).toList());
+            programOptions.addArguments(
+                    stageWords.stream().filter(isOurs.negate()).toList());
             stageWords = stageWords.stream().filter(isOurs).toList();
         }
         programOptions.addArguments(programOptions.trailingWords(command));
@@ -137,7 +145,9 @@ final class ProcessOptions {
             throw new UserError("--bin takes one stage (check 3c --bin PROGRAM), or a --workload."
                     + " Arguments for the program go after --.");
         }
-        Optional<Stage> stage = stageWords.stream().findFirst().flatMap(word -> Target.named(word).stage());
+        Optional<Stage> stage = stageWords.stream()
+                .findFirst()
+                .flatMap(word -> Target.named(word).stage());
         if (stage.isEmpty() && !stageWords.isEmpty() && !given.contains(WORKLOAD)) {
             throw new UserError(stageWords.getFirst() + " is not a stage. Arguments for the program go after --.");
         }
@@ -177,7 +187,9 @@ final class ProcessOptions {
         if (jobs != null) {
             return jobs;
         }
-        return logs.isAnySet() ? 1 : SideBySide.runs(trials, Runtime.getRuntime().availableProcessors());
+        return logs.isAnySet()
+                ? 1
+                : SideBySide.runs(trials, Runtime.getRuntime().availableProcessors());
     }
 
     /** Builds the node if it is a Java file, and returns its check. */

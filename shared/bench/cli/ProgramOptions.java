@@ -47,7 +47,8 @@ final class ProgramOptions {
         if (program == null && !arguments.isEmpty()) {
             throw new UserError("--bin-arg passes an argument to a program. Name the program with --bin.");
         }
-        return words.subList(0, words.size() - afterEndOfOptions(command.expandedArgs()).size());
+        return words.subList(
+                0, words.size() - afterEndOfOptions(command.expandedArgs()).size());
     }
 
     /** Returns the words after {@code --} as they were typed, without reading a word such as {@code @x} as a file. */

@@ -68,7 +68,8 @@ final class Searching {
             throw new UserError("--schedule needs the --seed that --search printed with it.");
         if ((search || schedule != null) && inProcesses)
             throw new UserError((search ? "--search" : "--schedule")
-                    + " controls the order of events, so it works only in the simulator. Remove --processes and --bin.");
+                    + " controls the order of events, so it works only in the simulator. Remove --processes"
+                    + " and --bin.");
         if (search && manySeeds)
             throw new UserError("--search does not use --seeds. Remove it, and use --time to set how long to search.");
         if (search && writesHistory)

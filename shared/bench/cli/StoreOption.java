@@ -57,7 +57,8 @@ final class StoreOption {
             current = Optional.of(new ResultsFolder(new Store(root), trials));
         } catch (IOException e) {
             String reason = Files.isRegularFile(root) ? "it is a file" : UserError.reason(e);
-            String problem = "cannot keep the results in " + root + ": " + reason + ". Name another folder with " + NAME;
+            String problem =
+                    "cannot keep the results in " + root + ": " + reason + ". Name another folder with " + NAME;
             if (isExplicit()) {
                 throw new UserError(problem);
             }

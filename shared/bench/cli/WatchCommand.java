@@ -70,9 +70,8 @@ final class WatchCommand implements Callable<Integer> {
     @Option(
             names = "--sources",
             paramLabel = "PATH",
-            description =
-                    "With --bin: a file or folder to watch. May be repeated. Default: the working directory with"
-                            + " --build, otherwise the files beside the program.")
+            description = "With --bin: a file or folder to watch. May be repeated. Default: the working directory with"
+                    + " --build, otherwise the files beside the program.")
     private List<Path> sources = List.of();
 
     @Override

@@ -89,7 +89,8 @@ public final class Catalog {
 
     /** Returns the exercises that can be solved in any language. The others ask for a bug in a Java file. */
     public Catalog withoutFindTheBug() {
-        return new Catalog(exercises.stream().filter(exercise -> !exercise.isFindTheBug()).toList(), anomalyHints);
+        return new Catalog(
+                exercises.stream().filter(exercise -> !exercise.isFindTheBug()).toList(), anomalyHints);
     }
 
     public List<String> ids() {

@@ -74,7 +74,8 @@ public final class ProgramJudge implements AutoCloseable {
         var judge = new StepwiseJudge(candidate, listener::accept);
         Judgement judgement = judge.judge();
         finished = Optional.of(judge);
-        judge.failure().ifPresent(run -> results.promote(run.trial(), run.outcome().seed()));
+        judge.failure()
+                .ifPresent(run -> results.promote(run.trial(), run.outcome().seed()));
         Path latest = results.markAsLatest();
         listener.accept(new JudgeEvent.Judged(judgement));
         if (judgement instanceof Judgement.Failed) {
@@ -90,8 +91,8 @@ public final class ProgramJudge implements AutoCloseable {
 
     /** Adds the HTML report to the results of the latest submission, once that has been judged. */
     public void writeReport(Consumer<JudgeEvent> listener) {
-        thread.execute(() -> listener.accept(finished.map(
-                        judge -> judge.writeReport(previousResults.orElseThrow().path().resolve("report.html")))
+        thread.execute(() -> listener.accept(finished.map(judge ->
+                        judge.writeReport(previousResults.orElseThrow().path().resolve("report.html")))
                 .orElse(new JudgeEvent.NoReport("No run has finished."))));
     }
 

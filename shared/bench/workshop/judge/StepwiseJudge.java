@@ -98,8 +98,9 @@ public final class StepwiseJudge {
         } catch (SourceProblem e) {
             return new Judgement.NotRunnable(e.getMessage());
         }
-        List<RunPlan> shortPlans =
-                plans.stream().flatMap(plan -> candidate.shortened(plan).stream()).toList();
+        List<RunPlan> shortPlans = plans.stream()
+                .flatMap(plan -> candidate.shortened(plan).stream())
+                .toList();
         failedRun = runStep(Step.SHORT_RUN, shortPlans)
                 .or(() -> runStep(Step.OFFICIAL_RUN, plans))
                 .or(() -> runStep(Step.MORE_SEEDS, plans));
@@ -117,7 +118,9 @@ public final class StepwiseJudge {
     }
 
     private Optional<FailedRun> runStep(Step step, List<RunPlan> plans) {
-        int runs = plans.stream().mapToInt(plan -> candidate.seeds(step, plan).size()).sum();
+        int runs = plans.stream()
+                .mapToInt(plan -> candidate.seeds(step, plan).size())
+                .sum();
         if (runs == 0) {
             return Optional.empty();
         }
@@ -148,7 +151,8 @@ public final class StepwiseJudge {
     private List<Outcome> run(RunPlan plan, List<Long> seeds, Runnable afterEachRun) {
         NodeCheck ofPlan = check.with(List.of(plan.trial()));
         check = check.withoutFirstSeedChecks();
-        var histories = check.simulated().isPresent() ? SeedPlan.Histories.OF_FAILURES : SeedPlan.Histories.OF_DECISIVE_RUNS;
+        var histories =
+                check.simulated().isPresent() ? SeedPlan.Histories.OF_FAILURES : SeedPlan.Histories.OF_DECISIVE_RUNS;
         return ofPlan.run(new SeedPlan(seeds, true, histories), afterEachRun)
                 .runs()
                 .getFirst();
@@ -226,7 +230,8 @@ public final class StepwiseJudge {
             return ExplanationText.unwrapped(found.explanation());
         } catch (Investigation.Unrepeatable e) {
             Nodes nodes = check.simulated().orElseThrow().nodes();
-            return List.of(NO_EXPLANATION + Simulation.notDeterministic("outcomes", nodes).text() + ".");
+            return List.of(NO_EXPLANATION
+                    + Simulation.notDeterministic("outcomes", nodes).text() + ".");
         } catch (SourceProblem e) {
             return List.of(NO_EXPLANATION + e.getMessage());
         }
@@ -243,7 +248,8 @@ public final class StepwiseJudge {
             try (OutputStream out = Files.newOutputStream(file)) {
                 HtmlReport.write(run, out);
             }
-            return new JudgeEvent.ReportWritten(file.toAbsolutePath().normalize().toString());
+            return new JudgeEvent.ReportWritten(
+                    file.toAbsolutePath().normalize().toString());
         } catch (SourceProblem e) {
             return new JudgeEvent.NoReport(e.getMessage());
         } catch (IOException e) {
@@ -260,6 +266,7 @@ public final class StepwiseJudge {
         NodeCheck.Simulated node = check.simulated().get();
         return explained.isPresent()
                 ? Reports.ofExplained(node, explained.get())
-                : Reports.ofSimulated(target.name(), node, new DecisiveRun(run.plan().trial(), run.outcome()), replay);
+                : Reports.ofSimulated(
+                        target.name(), node, new DecisiveRun(run.plan().trial(), run.outcome()), replay);
     }
 }

@@ -30,9 +30,10 @@ import java.util.zip.CheckedInputStream;
 final class SourceWatcher {
     static final int MAX_FILES = 20_000;
 
-    private static final Pattern SOURCE_FILE = Pattern.compile("Makefile|[^.#].*\\.(c|cabal|cc|clj|cljc|cpp|cr|cs|csproj"
-            + "|d|dart|erl|ex|exs|fs|gleam|go|gradle|h|hpp|hs|java|jl|js|kt|kts|lisp|lua|mjs|ml|mli|mod|nim|odin|php|pl"
-            + "|py|rb|rkt|rs|sbt|scala|scm|sh|swift|toml|ts|zig)");
+    private static final Pattern SOURCE_FILE =
+            Pattern.compile("Makefile|[^.#].*\\.(c|cabal|cc|clj|cljc|cpp|cr|cs|csproj"
+                + "|d|dart|erl|ex|exs|fs|gleam|go|gradle|h|hpp|hs|java|jl|js|kt|kts|lisp|lua|mjs|ml|mli|mod|nim|odin|php|pl"
+                + "|py|rb|rkt|rs|sbt|scala|scm|sh|swift|toml|ts|zig)");
 
     private static final Pattern OUTPUT_FOLDER =
             Pattern.compile("\\..+|_build|__pycache__|build|dist|dist-newstyle|node_modules|obj|target|venv|zig-out");
