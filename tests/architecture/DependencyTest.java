@@ -147,7 +147,6 @@ class DependencyTest {
                 "bench.explain.finding",
                 "bench.run",
                 "bench.trace",
-                "bench.source",
                 "bench.world.faults",
                 "bench.checker",
                 "bench.history"),

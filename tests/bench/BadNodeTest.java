@@ -217,11 +217,11 @@ final class BadNodeTest {
     @Test
     void isToldWhatItWasAboutWhenItEnded() throws IOException {
         check("System.exit(3); return null;")
-                .failsWith("  Why: n0 exited the process with code 3 (1-test.java:" + Check.HANDLER_LINE
-                        + "), when it handled c1's echo.");
+                .failsWith("  Why: While handling c1's `echo` at line " + Check.HANDLER_LINE
+                        + ", n0 exited the process with code 3.");
         check("record Hello() implements node.Notice {} send(\"n7\", new Hello()); return new EchoOk(m.echo());")
-                .failsWith("  Why: n0 sent a message to n7, which does not exist (1-test.java:" + Check.HANDLER_LINE
-                        + ").");
+                .failsWith("  Why: n0 sent a message to n7, which does not exist: `hello` at line " + Check.HANDLER_LINE
+                        + ".");
     }
 
     @Test

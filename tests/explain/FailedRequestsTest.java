@@ -74,8 +74,8 @@ class FailedRequestsTest {
             on(Echo.class, m -> { rpc(peers().getFirst(), new Ask()); return new EchoOk(m.echo()); });
             on(Ask.class, m -> { throw new IllegalStateException("two\\nlines"); });
             """);
-        assertFinding(run.finding(), Cause.UNCAUGHT_EXCEPTION, 14, "n1's handler for n0's ask threw", "two lines");
-        assertSays(run.fromWire(), "n1 replied to n0's ask with error 13");
+        assertFinding(run.finding(), Cause.UNCAUGHT_EXCEPTION, 14, "n1's handler for n0's `ask` threw", "two lines");
+        assertSays(run.fromWire(), "n1 replied to n0's `ask` with `error 13");
     }
 
     @Tag("long")
@@ -84,7 +84,7 @@ class FailedRequestsTest {
         Run run = run("unanswered", """
             on(Echo.class, m -> { rpc(peers().getFirst(), new Ask()); return new EchoOk(m.echo()); });
             """);
-        assertFinding(run.finding(), null, 13, "n1 replied to n0's ask with error 10");
+        assertFinding(run.finding(), null, 13, "n1 replied to n0's `ask` with `error 10");
     }
 
     @Tag("long")
@@ -112,7 +112,7 @@ class FailedRequestsTest {
             });
             """);
         assertFinding(run.finding(), Cause.ENDLESS_WAIT, 21, "deadlock");
-        assertSays(run.fromWire(), "n0 received n1's ask and did not reply");
+        assertSays(run.fromWire(), "n0 received n1's `ask` and did not reply");
     }
 
     @Tag("long")
@@ -125,7 +125,7 @@ class FailedRequestsTest {
             });
             on(Ask.class, m -> null);
             """);
-        assertFinding(run.finding(), null, 17, "n1 did not reply to n0's ask: its handler ended without a reply");
+        assertFinding(run.finding(), null, 17, "n1 did not reply to n0's `ask`: its handler ended without a reply");
     }
 
     @Tag("long")
@@ -137,8 +137,8 @@ class FailedRequestsTest {
                 return new EchoOk(m.echo());
             });
             """);
-        assertFinding(run.finding(), Cause.ENDLESS_WAIT, 14, "sent cas to lin-kv 5 times", "error 20");
-        assertSays(run.fromWire(), "lin-kv rejected n0's cas missing: 0 → 1 with error 20");
+        assertFinding(run.finding(), Cause.ENDLESS_WAIT, 14, "sent `cas` to lin-kv 5 times", "error 20");
+        assertSays(run.fromWire(), "lin-kv rejected n0's `cas missing: 0 → 1` with `error 20");
     }
 
     @Tag("long")
@@ -152,7 +152,7 @@ class FailedRequestsTest {
     @Test
     void findsAnExceptionDuringInitialisation() throws Exception {
         Run run = run(Outcome.NODE_FAILURE, "whenInitialised(() -> nodes().get(2));");
-        assertFinding(run.finding(), Cause.UNCAUGHT_EXCEPTION, 13, "init threw", "IndexOutOfBounds");
+        assertFinding(run.finding(), Cause.UNCAUGHT_EXCEPTION, 13, "`init` threw", "IndexOutOfBounds");
     }
 
     @Tag("long")

@@ -150,6 +150,7 @@ public final class Timeline {
                     case Event.Awaits _ -> line(id, who, "awaits", place);
                     case Event.Resumes _ -> line(id, who, "resumes after an await", "");
                     case Event.Woke _ -> line(id, who, "a timer fires", "");
+                    case Event.Threw threw when threw.isStop() -> line(id, who, threw.message(), place);
                     case Event.Threw threw -> line(id, who, "throws " + simpleName(threw.type()), place);
                     case Event.Logged logged -> line(id, who, "logs " + logged.line(), place);
                     case Event.Ended _ -> line(id, who, "the task ends", place);

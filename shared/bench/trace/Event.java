@@ -1,5 +1,6 @@
 package bench.trace;
 
+import bench.source.Guard;
 import bench.world.faults.Act;
 import java.util.List;
 import java.util.Optional;
@@ -98,7 +99,12 @@ public sealed interface Event {
             String message,
             Optional<Integer> errorCode,
             List<Place> frames)
-            implements Event {}
+            implements Event {
+        /** Whether the simulator stopped the node, for example at an exit. Then the message says what the node did. */
+        public boolean isStop() {
+            return type.equals(Guard.NodeEnded.class.getName());
+        }
+    }
 
     /** A task goes on after an await. */
     record Resumes(long timeNanos, int task, String node) implements Event {}

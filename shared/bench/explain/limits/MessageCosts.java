@@ -25,6 +25,7 @@ import java.util.stream.Stream;
 /** Says where the messages of a run go: by type, by line, and by what they achieve. */
 final class MessageCosts {
     private static final int MAX_ROWS = 5;
+    private static final int MAX_QUOTE = 40;
     private static final int MAX_HANDLER_LINES = 4;
 
     /** A smaller share of all messages does not explain a missed limit. */
@@ -120,17 +121,17 @@ final class MessageCosts {
     private String example(Kind kind, List<TracedMessage> messages) {
         TracedMessage message = typical(messages);
         Series series = kinds.series(message);
-        String sent = " For example, " + message.src() + " sent "
-                + Phrases.abbreviate(Phrases.message(message.body()), 40) + " to " + message.dest()
-                + message.place().map(place -> " (" + graph.phrase(place) + ")").orElse("");
-        String repeats = series.sends.size() == 1 ? "" : " " + series.sends.size() + " times";
+        String sent = " For example, " + message.src() + " sent " + message.dest() + " `"
+                + Phrases.abbreviate(Phrases.message(message.body()), MAX_QUOTE) + "`"
+                + (series.sends.size() == 1 ? "" : " " + series.sends.size() + " times")
+                + message.place().map(place -> " at " + graph.phrase(place)).orElse("");
         events.add(message.sent());
         events.add(series.sends.getFirst().sent());
         String remark = switch (kind) {
-            case RESENT_AFTER_REPLY -> repeats + ", although " + reply(series);
-            case RESENT -> repeats + (series.replyArrival.isEmpty() ? " without a reply" : "; " + reply(series));
+            case RESENT_AFTER_REPLY -> ", although " + reply(series);
+            case RESENT -> series.replyArrival.isEmpty() ? " and got no reply" : "; " + reply(series);
             case KNOWN -> origin(message);
-            default -> repeats;
+            default -> "";
         };
         if (kind == Kind.RESENT_AFTER_REPLY) {
             source.backwards(series.replyArrival.orElseThrow()).stream()
@@ -147,7 +148,7 @@ final class MessageCosts {
         events.add(reply.sent());
         long nanos = graph.nanos(arrival.start())
                 - graph.nanos(series.sends.getFirst().sent());
-        return reply.type() + " arrived " + Phrases.time(nanos) + " after the first"
+        return "`" + reply.type() + "` arrived " + Phrases.time(nanos) + " after the first"
                 + arrival.lastPlace()
                         .map(place -> " and ran " + graph.phrase(place))
                         .orElse("");

@@ -69,10 +69,10 @@ final class Facts {
         return Optional.of(new Finding(cause, String.join(" ", kept), shown, List.of(events.getLast()), lines));
     }
 
-    /** Returns {@code " (line 12)"}, or nothing if the event has no source line. */
+    /** Returns {@code " at line 12"}, or nothing if the event has no source line. */
     String at(int event) {
         return graph.placeOf(event)
-                .map(place -> " (" + graph.phrase(place) + ")")
+                .map(place -> " at " + graph.phrase(place))
                 .orElse("");
     }
 
@@ -81,12 +81,16 @@ final class Facts {
         return Phrases.time(graph.nanos(Math.min(to, graph.size() - 1)) - graph.nanos(from));
     }
 
-    /** Returns {@code c3's add}. */
+    /** Returns {@code c3's `add`}. */
     static String name(TracedMessage message) {
-        return message.src() + "'s " + quote(message.type());
+        return message.src() + "'s " + type(message);
     }
 
-    /** Returns {@code n0's handler for c3's add}. */
+    static String type(TracedMessage message) {
+        return "`" + quote(message.type()) + "`";
+    }
+
+    /** Returns {@code n0's handler for c3's `add`}. */
     static String name(TracedTask task) {
         return task.message()
                 .map(message -> task.node() + "'s handler for " + name(message))
@@ -95,7 +99,7 @@ final class Facts {
 
     /** Returns a message's type and payload. */
     static String content(TracedMessage message) {
-        return quote(Phrases.message(message.body()));
+        return "`" + quote(Phrases.message(message.body())) + "`";
     }
 
     /** Makes text that a node wrote fit into a sentence. */

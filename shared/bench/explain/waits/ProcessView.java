@@ -2,7 +2,7 @@ package bench.explain.waits;
 
 import static bench.explain.waits.Facts.content;
 import static bench.explain.waits.Facts.name;
-import static bench.explain.waits.Facts.quote;
+import static bench.explain.waits.Facts.type;
 
 import bench.explain.graph.Endpoints;
 import bench.explain.graph.EventGraph;
@@ -105,7 +105,7 @@ final class ProcessView {
         long answered =
                 alike.stream().filter(other -> !other.replies().isEmpty()).count();
         return "; it replied to " + answered + " of "
-                + Phrases.count(alike.size(), "recorded " + quote(request.type()) + " request");
+                + Phrases.count(alike.size(), "recorded " + type(request) + " request");
     }
 
     private List<TracedMessage> sentBy(String node, int after, int before) {

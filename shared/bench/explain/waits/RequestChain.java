@@ -3,6 +3,7 @@ package bench.explain.waits;
 import static bench.explain.waits.Facts.content;
 import static bench.explain.waits.Facts.name;
 import static bench.explain.waits.Facts.quote;
+import static bench.explain.waits.Facts.type;
 
 import bench.explain.finding.Cause;
 import bench.explain.graph.Endpoints;
@@ -11,7 +12,6 @@ import bench.explain.graph.FaultPhrases;
 import bench.explain.graph.Phrases;
 import bench.explain.graph.TracedMessage;
 import bench.explain.graph.TracedTask;
-import bench.source.Guard;
 import bench.trace.Event;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -159,7 +159,7 @@ final class RequestChain {
             TracedMessage request = longest.call().get().request();
             facts.add(
                     request.sent(),
-                    waited + " for " + request.dest() + " to reply to " + quote(request.type())
+                    waited + " for " + request.dest() + " to reply to " + type(request)
                             + facts.at(request.sent()));
             follow(longest.call().get());
         } else {
@@ -196,7 +196,7 @@ final class RequestChain {
         TracedMessage request = last.request();
         facts.add(
                 request.sent(),
-                subject + " sent " + quote(request.type()) + " to " + request.dest() + " " + calls.size() + " times"
+                subject + " sent " + type(request) + " to " + request.dest() + " " + calls.size() + " times"
                         + facts.at(request.sent()) + (failed.isEmpty() ? "" : ", and " + failed.size() + " failed"));
         if (failed.size() == finished.size()) {
             facts.conclude(Optional.of(Cause.ENDLESS_WAIT));
@@ -251,7 +251,7 @@ final class RequestChain {
             facts.add(
                     error.sent(),
                     rejection + "error " + error.body().path("code") + facts.at(error.sent()) + " after its "
-                            + quote(request.type()) + " to " + request.dest() + " had failed");
+                            + type(request) + " to " + request.dest() + " had failed");
             follow(failed.get());
         } else {
             facts.add(error.sent(), rejection + content(error) + facts.at(error.sent()));
@@ -263,7 +263,7 @@ final class RequestChain {
     /** Names the last change to the state that a handler read, and the failure of the task that made it. */
     private void read(int input) {
         String change = quote(Phrases.change((Event.Changed) graph.event(input)));
-        facts.add(input, "The last change to the state that the handler read was \"" + change + "\"" + facts.at(input));
+        facts.add(input, "The last change to the state that the handler read was `" + change + "`" + facts.at(input));
         graph.taskOf(input).flatMap(tasks::exception).ifPresent(facts::show);
     }
 
@@ -271,14 +271,13 @@ final class RequestChain {
     void threw(int event) {
         var exception = (Event.Threw) graph.event(event);
         TracedTask task = graph.taskOf(event).orElseThrow();
-        String type = exception
-                .errorCode()
-                .map(code -> "error " + code)
-                .orElse(exception.type().replaceAll(".*[.$]", ""));
-        boolean isStopped = exception.type().equals(Guard.NodeEnded.class.getName());
-        String message = exception.message().isBlank() ? "" : ": " + quote(exception.message());
-        facts.add(event, name(task) + (isStopped ? " was stopped" : " threw " + type) + facts.at(event) + message);
-        if (!isStopped) {
+        String message = quote(exception.message());
+        if (exception.isStop()) {
+            String work = task.message().map(request -> "While handling " + name(request)).orElse("In a background task");
+            facts.add(event, work + facts.at(event) + ", " + task.node() + " " + message);
+        } else {
+            String type = exception.errorCode().map(code -> "error " + code).orElse(exception.type().replaceAll(".*[.$]", ""));
+            facts.add(event, name(task) + " threw " + type + facts.at(event) + (message.isEmpty() ? "" : ": " + message));
             facts.conclude(Optional.of(Cause.UNCAUGHT_EXCEPTION));
         }
         facts.suspect(exception.frames().stream().limit(MAX_INPUTS).toList());
