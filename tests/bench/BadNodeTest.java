@@ -70,10 +70,10 @@ final class BadNodeTest {
     void isToldWhichLineThrew() throws IOException {
         int line = Check.HANDLER_LINE;
         check("int[] seen = new int[1];\nint n = m.echo().length();\nseen[n] = 1;\nreturn null;")
-                .failsWith("the handler on n0 threw an exception (1-test.java:" + (line + 2) + ")");
+                .failsWith("`echo` threw ArrayIndexOutOfBoundsException at line " + (line + 2) + ":");
         check("interface Endless {\nrecord Next(int n) {}\nstatic int f(int n) {\nreturn 1 + f(new Next(n).n()); } }"
                         + " return new EchoOk(\"\" + Endless.f(0));")
-                .failsWith("the handler on n0 threw an exception (1-test.java:" + (line + 3) + ")");
+                .failsWith("`echo` threw StackOverflowError at line " + (line + 3) + ".");
     }
 
     @Test
@@ -136,7 +136,12 @@ final class BadNodeTest {
     @Test
     void answersWithWhatIsNoAnswer() throws IOException {
         check("return new EchoOk(null);")
-                .failsWith("malformed answer", "n0 sent a malformed reply to echo", "echo_ok", "is none: echo is null");
+                .failsWith(
+                        "malformed answer",
+                        "n0 sent a malformed reply to echo",
+                        "echo_ok",
+                        "Why: n0 replied to c1's `echo` with `echo_ok nil`",
+                        "Problem: n0 sent a malformed reply to echo: echo is null");
     }
 
     @Test
@@ -274,7 +279,7 @@ final class BadNodeTest {
     /** Its line is its own, and not that of a record which Jackson made for it. */
     @Test
     void endsWithoutAnAnswer() throws IOException {
-        check("return null;").failsWith("without an answer (1-test.java:" + Check.HANDLER_LINE + ")");
+        check("return null;").failsWith("ended without a reply at line " + Check.HANDLER_LINE + ".");
     }
 
     @Tag("long")

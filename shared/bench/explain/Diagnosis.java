@@ -50,13 +50,18 @@ record Diagnosis(
                 events,
                 run.anomaly().text(),
                 cause.map(Cause::label).orElse(null),
-                finding.statement(),
+                finding.statement() + caveat(heading),
                 Stream.concat(experiments.stream().map(Experiment::sentence), repair.stream())
                         .toList(),
                 culprits(),
                 quotes,
                 cause.map(Cause::advice).orElse(null),
                 heading.replay());
+    }
+
+    private String caveat(Heading heading) {
+        boolean lacksState = heading.shrunk() != null && !run.graph().trace().looksIntoNodes();
+        return lacksState ? " The run is too large to trace the nodes' state throughout." : "";
     }
 
     /** A wrong cause is worse than none, so a cause goes if a re-run shows that the failure does not need its premise. */

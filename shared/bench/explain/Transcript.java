@@ -71,7 +71,9 @@ public final class Transcript {
                 task(signalled.node(), signalled.task()) + " wakes task " + signalled.waiter();
             case Event.Resumes resumes -> task(resumes.node(), resumes.task()) + " resumes";
             case Event.Threw threw ->
-                task(threw.node(), threw.task()) + (threw.isStop() ? " " : " throws " + threw.type() + ": ") + threw.message()
+                task(threw.node(), threw.task())
+                        + (threw.isStop() ? " " : " throws " + threw.type() + ": ")
+                        + threw.message()
                         + at(threw.frames().stream().findFirst());
             case Event.Ended ended -> task(ended.node(), ended.task()) + " ends";
         };

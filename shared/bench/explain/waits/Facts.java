@@ -71,9 +71,7 @@ final class Facts {
 
     /** Returns {@code " at line 12"}, or nothing if the event has no source line. */
     String at(int event) {
-        return graph.placeOf(event)
-                .map(place -> " at " + graph.phrase(place))
-                .orElse("");
+        return graph.placeOf(event).map(place -> " at " + graph.phrase(place)).orElse("");
     }
 
     /** Returns the time between two events. The second may be the end of the graph. */

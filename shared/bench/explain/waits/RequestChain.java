@@ -159,8 +159,7 @@ final class RequestChain {
             TracedMessage request = longest.call().get().request();
             facts.add(
                     request.sent(),
-                    waited + " for " + request.dest() + " to reply to " + type(request)
-                            + facts.at(request.sent()));
+                    waited + " for " + request.dest() + " to reply to " + type(request) + facts.at(request.sent()));
             follow(longest.call().get());
         } else {
             blocked(task, longest, waited);
@@ -273,11 +272,17 @@ final class RequestChain {
         TracedTask task = graph.taskOf(event).orElseThrow();
         String message = quote(exception.message());
         if (exception.isStop()) {
-            String work = task.message().map(request -> "While handling " + name(request)).orElse("In a background task");
+            String work = task.message()
+                    .map(request -> "While handling " + name(request))
+                    .orElse("In a background task");
             facts.add(event, work + facts.at(event) + ", " + task.node() + " " + message);
         } else {
-            String type = exception.errorCode().map(code -> "error " + code).orElse(exception.type().replaceAll(".*[.$]", ""));
-            facts.add(event, name(task) + " threw " + type + facts.at(event) + (message.isEmpty() ? "" : ": " + message));
+            String type = exception
+                    .errorCode()
+                    .map(code -> "error " + code)
+                    .orElse(exception.type().replaceAll(".*[.$]", ""));
+            facts.add(
+                    event, name(task) + " threw " + type + facts.at(event) + (message.isEmpty() ? "" : ": " + message));
             facts.conclude(Optional.of(Cause.UNCAUGHT_EXCEPTION));
         }
         facts.suspect(exception.frames().stream().limit(MAX_INPUTS).toList());
