@@ -14,8 +14,8 @@ public enum Cause {
                     + " an update is new."),
     OVERWRITTEN(
             Premise.NONE,
-            "Merge an update into the existing state instead of replacing that state, and remove only what is no longer"
-                    + " needed."),
+            "That change assumes that the old content is no longer needed. Merge with what is there, remove only what"
+                    + " is known to be done, or make the write conditional."),
     LEFT_OUT(
             Premise.NONE,
             "The value was stored, so the mistake is between the state and the reply. Check which field, key and range"

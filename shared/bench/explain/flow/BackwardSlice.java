@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /**
  * What a reply to a client was made from: the tasks that worked on it, their requests to peers and stores, and the
@@ -82,6 +83,17 @@ final class BackwardSlice {
     /** Returns the node that replied. */
     String node() {
         return reply.src();
+    }
+
+    /** Returns the node that composed the reply. If the request was forwarded, that is not the one that replied. */
+    String author() {
+        JsonNode payload = Value.payload(reply);
+        return calls.reversed().stream()
+                .flatMap(call -> answer(call).stream())
+                .filter(answer -> answer.isBetweenNodes() && !payload.isEmpty() && Value.payload(answer).equals(payload))
+                .map(TracedMessage::src)
+                .findFirst()
+                .orElse(node());
     }
 
     /** Returns the event at which the client's request arrived. */

@@ -42,7 +42,8 @@ final class Conflicts {
                 .or(() -> Races.duringAwait(memory, second))
                 .or(() -> Races.duringAwait(memory, first))
                 .or(() -> separateNodes(witness.what(), first, second))
-                .orElseGet(() -> Computation.of(memory, "", List.of(second.reply())));
+                .or(() -> sameNode(witness.what(), first, second))
+                .orElseGet(() -> Computation.of(memory, "", List.of(first.reply(), second.reply())));
         Computation.citeInputs(second, facts);
         Computation.citeInputs(first, facts);
         return facts;
@@ -133,8 +134,8 @@ final class Conflicts {
     }
 
     private Optional<Facts> restart(String what, BackwardSlice first, BackwardSlice second) {
-        String node = second.nodes().getLast();
-        if (!first.nodes().contains(node)) {
+        String node = second.author();
+        if (!first.author().equals(node)) {
             return Optional.empty();
         }
         return memory.crash(node, first.startAt(node), second.startAt(node)).map(crash -> {
@@ -153,22 +154,37 @@ final class Conflicts {
         });
     }
 
-    private Optional<Facts> separateNodes(String what, BackwardSlice first, BackwardSlice second) {
-        String one = first.nodes().getLast();
-        String other = second.nodes().getLast();
-        if (one.equals(other) && first.node().equals(second.node())) {
+    /** One node gave out the value twice, so what matters is how its inputs changed in between. */
+    private Optional<Facts> sameNode(String what, BackwardSlice first, BackwardSlice second) {
+        if (!first.author().equals(second.author())) {
             return Optional.empty();
         }
-        boolean askedNobody = first.calls().isEmpty() && second.calls().isEmpty();
-        if (!askedNobody) {
-            return Optional.of(Computation.of(memory, "", List.of(first.reply(), second.reply())));
+        Facts facts = new Facts(graph)
+                .say("%s gave out %s %s and again %s.", first.author(), what, words.at(first.end()), words.at(second.end()))
+                .blame(second.end());
+        second.inputs().stream()
+                .filter(write -> write.time() > first.start() && !second.made(write))
+                .findFirst()
+                .ifPresent(write -> facts.say("Before the second time, %s had %s %s.", write.node(), Words.change(write), words.during(write.event()))
+                        .blame(write.event()));
+        return Optional.of(facts);
+    }
+
+    private Optional<Facts> separateNodes(String what, BackwardSlice first, BackwardSlice second) {
+        boolean askedNobody = Stream.of(first, second)
+                .allMatch(slice -> slice.calls().stream().noneMatch(call -> call.src().equals(slice.author())));
+        if (first.author().equals(second.author()) || !askedNobody) {
+            return Optional.empty();
         }
         Facts facts = new Facts(graph)
                 .because(Cause.UNCOORDINATED)
-                .say("%s and %s each chose %s without asking another node or a store.", one, other, what)
+                .say("%s each chose %s without asking another node or a store.", Words.some(Stream.of(first.author(), second.author()).sorted()), what)
                 .blame(first.end());
-        Stream.of(first, second).forEach(slice -> Computation.describeFields(memory, slice, facts));
-        return Optional.of(facts);
+        List<String> states = Stream.of(first, second)
+                .flatMap(slice -> Computation.state(memory, slice).stream()).sorted()
+                .toList();
+        Stream.of(first, second).flatMap(slice -> slice.calls().stream()).forEach(call -> facts.show(call.sent()));
+        return Optional.of(states.isEmpty() ? facts : facts.say("%s.", String.join("; ", states)));
     }
 
     /** Finds two writes of one operation with a write of the other between them, or two cells with opposite orders. */

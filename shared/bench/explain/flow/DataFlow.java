@@ -1,5 +1,7 @@
 package bench.explain.flow;
 
+import bench.checker.linearizable.KvAction;
+import bench.checker.txn.Txn;
 import bench.explain.finding.Cause;
 import bench.explain.finding.Finding;
 import bench.explain.graph.FailedRun;
@@ -38,10 +40,17 @@ public final class DataFlow {
         for (Witness witness : new Witnesses(run, memory).find()) {
             Optional<Facts> facts = flow.explain(witness);
             if (facts.isPresent()) {
-                return facts.map(Facts::toFinding);
+                return facts.map(found -> withoutMergeAdvice(run, found).toFinding());
             }
         }
         return Optional.empty();
+    }
+
+    /** In a register, replacing a value is what a write is for, so the advice to merge would be wrong. */
+    private static Facts withoutMergeAdvice(FailedRun run, Facts facts) {
+        Object action = run.evidence().getFirst().operation().action();
+        boolean hasRegisters = action instanceof KvAction || action instanceof Txn;
+        return hasRegisters && facts.cause().equals(Optional.of(Cause.OVERWRITTEN)) ? facts.withoutCause() : facts;
     }
 
     private Optional<Facts> explain(Witness witness) {
@@ -64,8 +73,15 @@ public final class DataFlow {
 
     /** Says how the intermediate value reached the reader, and why the final one did not. */
     private Facts intermediate(Witness.Written seen, Witness.Missing last) {
-        Facts facts = new ExtraValue(memory, seen, last.reply()).leaked().orElse(new Facts(memory.graph()));
-        return facts.and(missing(last)).withoutCause();
+        Facts missing = missing(last);
+        if (missing.cause().equals(Optional.of(Cause.OVERWRITTEN))) {
+            return missing;
+        }
+        return new ExtraValue(memory, seen, last.reply())
+                .leaked()
+                .map(leak -> leak.and(missing))
+                .orElse(missing)
+                .withoutCause();
     }
 
     /** If one of the two values was lost on its way, that is enough. Otherwise both nodes had both and disagreed. */

@@ -175,7 +175,7 @@ final class ExtraValue {
                 .findFirst();
         String reason = unconfirmed
                 .map(call -> "The reply to " + call.src() + "'s " + Words.type(call) + " was lost, and ")
-                .orElse("Nevertheless, ");
+                .orElse("Yet ");
         facts.because(Cause.WRONG_OUTCOME)
                 .say("%s%s rejected %s with %s.", reason, error.src(), Words.requestOf(error), Words.reply(error));
         unconfirmed.ifPresent(call -> facts.show(call.sent()));

@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.BiFunction;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
@@ -53,8 +52,8 @@ final class LogWitnesses {
 
     Stream<? extends Witness> find() {
         Stream<Optional<? extends Witness>> candidates = switch (run.anomaly().type()) {
-            case "inconsistent-offsets" -> Stream.of(sameOffset(), movedMessage(), displaced());
-            case "duplicate" -> Stream.of(atLast(Witness.Repeated::new), movedMessage());
+            case "inconsistent-offsets" -> Stream.of(sameOffset(), polledTwice(), movedMessage(), displaced());
+            case "duplicate" -> Stream.of(polledTwice(), movedMessage());
             case "lost-write", "unseen" -> Stream.of(neverPolled());
             case "poll-skip", "int-poll-skip", "diverged" -> Stream.of(skipped(last));
             case "G1a", "G1c-realtime", "phantom" ->
@@ -65,8 +64,15 @@ final class LogWitnesses {
         return candidates.flatMap(Optional::stream);
     }
 
-    private <W extends Witness> Optional<W> atLast(BiFunction<Written, TracedMessage, W> kind) {
-        return Witnesses.between(written(value), last, kind);
+    /** Polls returned one message at two offsets. */
+    private Optional<? extends Witness> polledTwice() {
+        Map<Object, Long> offsets = new HashMap<>();
+        for (Placement poll : placements) {
+            if (!poll.isSend() && offsets.computeIfAbsent(poll.message(), _ -> poll.offset()) != poll.offset()) {
+                return Witnesses.between(written(poll.message()), poll.operation(), Witness.Repeated::new);
+            }
+        }
+        return Optional.empty();
     }
 
     private List<KafkaAction.Entry> polled(TracedOperation operation) {
@@ -154,11 +160,17 @@ final class LogWitnesses {
                 .mapToLong(Placement::offset)
                 .max()
                 .orElse(Long.MAX_VALUE);
-        return graph.operations().reversed().stream()
-                .filter(poll -> poll.operation().isOk()
-                        && position(poll).filter(from -> from <= offset).isPresent())
-                .findFirst()
-                .flatMap(poll -> Witnesses.between(written(value), poll, Witness.Missing::new));
+        Optional<TracedOperation> lastPoll = graph.operations().reversed().stream()
+                .filter(poll -> poll.operation().isOk() && position(poll).filter(from -> from <= offset).isPresent())
+                .findFirst();
+        if (lastPoll.isPresent()) {
+            return Witnesses.between(written(value), lastPoll.get(), Witness.Missing::new);
+        }
+        String observation = "No poll that asked for offset " + offset + " of key " + key + " succeeded in time.";
+        var replies = graph.operations().reversed().stream()
+                .filter(operation -> position(operation).isPresent() || operation == run.evidence().getFirst())
+                .flatMap(operation -> operation.reply().stream());
+        return Optional.of(new Witness.Miscomputed(observation, replies.limit(2).toList()));
     }
 
     /** The witness is the first message from the poll's position on that the poll did not return. */

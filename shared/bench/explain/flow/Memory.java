@@ -29,6 +29,7 @@ final class Memory {
     private final Map<Cell, List<Write>> writesByCell = new HashMap<>();
     private final List<StoreRead> reads = new ArrayList<>();
     private final Map<String, List<Integer>> crashes = new HashMap<>();
+    private final Map<String, JsonNode> parsed = new HashMap<>();
 
     Memory(EventGraph graph) {
         this.graph = graph;
@@ -121,20 +122,19 @@ final class Memory {
     }
 
     /** A trace records a field as text, or as a list of texts. Records and numbers in it are JSON. */
-    private static JsonNode json(Object state) {
-        if (state == null) {
-            return ABSENT;
-        }
-        if (state instanceof List<?> list) {
-            return Json.MAPPER
-                    .createArrayNode()
-                    .addAll(list.stream().map(Memory::json).toList());
-        }
+    private JsonNode json(Object state) {
+        return switch (state) {
+            case null -> ABSENT;
+            case List<?> list -> Json.MAPPER.createArrayNode().addAll(list.stream().map(this::json).toList());
+            default -> parsed.computeIfAbsent(state.toString(), Memory::parse);
+        };
+    }
+
+    private static JsonNode parse(String text) {
         try {
-            JsonNode parsed = Json.MAPPER.readTree(state.toString());
-            return parsed.isMissingNode() ? StringNode.valueOf(state.toString()) : parsed;
+            return text.isBlank() ? StringNode.valueOf(text) : Json.MAPPER.readTree(text);
         } catch (JacksonException notJson) {
-            return StringNode.valueOf(state.toString());
+            return StringNode.valueOf(text);
         }
     }
 }

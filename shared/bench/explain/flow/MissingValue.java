@@ -7,6 +7,7 @@ import bench.explain.graph.FaultPhrases;
 import bench.explain.graph.Phrases;
 import bench.explain.graph.TracedMessage;
 import bench.explain.graph.TracedTask;
+import bench.trace.Event;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -85,16 +86,17 @@ final class MissingValue {
     }
 
     private Facts leftOut(TracedMessage call, String source) {
-        Facts facts = facts().because(Cause.LEFT_OUT)
-                .say("%s received %s from %s, but %s.", call.src(), value, source, outcome())
+        Facts facts = facts().say("%s got %s from %s, but %s.", call.src(), value, source, outcome(call.src()))
                 .blame(read.end())
                 .show(call.sent());
         read.tasks().forEach(task -> facts.citeEndOf(task, 3));
-        return facts;
+        return Value.payload(read.reply()).isEmpty() ? facts : facts.because(Cause.LEFT_OUT);
     }
 
-    private String outcome() {
-        return read.node() + " replied " + Words.reply(read.reply()) + " to " + Words.requestOf(read.reply());
+    /** Returns what the client was told, as a clause that follows one about {@code subject}. */
+    private String outcome(String subject) {
+        String replier = subject.equals(read.node()) ? "" : read.node() + " ";
+        return replier + "replied " + Words.reply(read.reply()) + " to " + Words.requestOf(read.reply());
     }
 
     /** Every attempt to put the value in a store failed. */
@@ -121,7 +123,7 @@ final class MissingValue {
             acknowledgement()
                     .ifPresent(reply -> facts.because(Cause.WRONG_OUTCOME)
                             .say(
-                                    "It never reached the store, yet %s acknowledged %s.",
+                                    "The store never held the value, yet %s acknowledged %s.",
                                     reply.src(), Words.requestOf(reply))
                             .show(reply.sent()));
             last.sender().ifPresent(task -> facts.citeEndOf(task, 3));
@@ -139,7 +141,7 @@ final class MissingValue {
     private Optional<Facts> unansweredCall() {
         return read.calls().stream()
                 .filter(call -> call.isBetweenNodes()
-                        && call.sender().filter(read.tasks()::contains).isPresent())
+                        && call.sender().isPresent())
                 .filter(call -> !read.nodes().contains(call.dest()))
                 .filter(call -> trail.arrivalsAt(call.dest()).stream().anyMatch(task -> task.start() < call.sent()))
                 .filter(_ -> trail.arrivalsAt(read.node()).stream().noneMatch(task -> task.start() < read.end()))
@@ -149,7 +151,7 @@ final class MissingValue {
                         .say("%s had received %s, and %s had not.", call.dest(), value, read.node())
                         .say(
                                 "%s sent %s to %s, but %s without having an answer.",
-                                call.src(), Words.type(call), call.dest(), outcome()));
+                                call.src(), Words.type(call), call.dest(), outcome(call.src())));
     }
 
     /** The value was in a key that the reader did not read. */
@@ -171,7 +173,7 @@ final class MissingValue {
         Facts facts = facts().say("%s stored %s in %s %s.", gain.node(), value, gain.cell(), words.at(gain.time()));
         String request = Words.requestOf(read.reply());
         if (read.reads(gain.cell())) {
-            facts.say("%s had read that key before then, and used the old value for %s.", read.node(), request);
+            facts.say("By then, %s had already read that key for %s.", read.node(), request);
         } else if (read.storeReads().isEmpty()) {
             facts.say("%s replied to %s without reading that key.", read.node(), request);
         } else {
@@ -190,28 +192,42 @@ final class MissingValue {
 
     /** The value had been in one of the given fields by the time of the read. */
     private Optional<Facts> inFields(Predicate<Cell> filter) {
-        List<Holding> holdings = trail.holdings(cell -> !cell.isInStore() && filter.test(cell), read.end()).stream()
-                .filter(holding ->
-                        holding.gain().time() < read.startAt(holding.cell().owner()))
-                .toList();
-        Optional<Holding> current = holdings.stream()
-                .filter(holding -> holding.end() > read.end()
-                        || holding.removal().filter(read::made).isPresent())
-                .findFirst();
+        List<Holding> holdings = heldBeforeRead(filter);
+        Optional<Holding> current = holdings.stream().filter(this::lastedUntilRead).findFirst();
         if (current.isPresent()) {
             return current.map(this::heldButNotReturned);
         }
-        return holdings.stream().max(Comparator.comparing(Holding::end)).map(this::removed);
+        return holdings.stream().max(Comparator.comparing(Holding::end)).map(lost -> {
+            Facts facts = removed(lost);
+            heldBeforeRead(cell -> cell.owner().equals(lost.cell().owner())).stream()
+                    .filter(this::lastedUntilRead)
+                    .findFirst()
+                    .ifPresent(kept -> facts.withoutCause().say("It was still in %s, which the handler did not read.", kept.cell()));
+            return facts;
+        });
+    }
+
+    private List<Holding> heldBeforeRead(Predicate<Cell> filter) {
+        return trail.holdings(cell -> !cell.isInStore() && filter.test(cell), read.end()).stream()
+                .filter(holding -> holding.gain().time() < read.startAt(holding.cell().owner()))
+                .toList();
+    }
+
+    private boolean lastedUntilRead(Holding holding) {
+        return holding.end() > read.end() || holding.removal().filter(read::made).isPresent();
     }
 
     private Facts heldButNotReturned(Holding holding) {
         Cell cell = holding.cell();
-        Facts facts = facts().because(Cause.LEFT_OUT)
-                .say("%s had %s in %s when the request arrived, but %s.", cell.owner(), value, cell, outcome());
-        if (!read.reads(cell)) {
-            facts.say("The handler did not read %s.", cell);
-            read.calls().forEach(call -> facts.show(call.sent()));
-            facts.show(holding.gain().event());
+        Facts facts = facts().say("%s had %s in %s, but %s.", cell.owner(), value, cell, outcome(cell.owner()));
+        if (!read.author().equals(cell.owner()) && read.node().equals(cell.owner())) {
+            facts.say("It had that reply from %s.", read.author());
+            read.calls().forEach(call -> facts.blame(call.sent()));
+        } else if (!read.reads(cell)) {
+            facts.say("The handler did not read %s.", cell).show(holding.gain().event());
+        }
+        if (read.author().equals(cell.owner()) && !Value.payload(read.reply()).isEmpty()) {
+            facts.because(Cause.LEFT_OUT);
         }
         facts.blame(read.end()).show(holding.gain().event());
         read.inputs().stream()
@@ -227,82 +243,91 @@ final class MissingValue {
         if (holding.crash().isPresent()) {
             int crash = holding.crash().get();
             return facts().because(Cause.LOST_IN_RESTART)
-                    .say(
-                            "%s kept %s in %s and lost it when it crashed %s.",
-                            gain.node(), value, gain.cell(), words.at(crash))
+                    .say("%s kept %s in %s and lost it when it crashed %s.", gain.node(), value, gain.cell(), words.at(crash))
                     .blame(gain.event())
                     .show(crash);
         }
         Write removal = holding.removal().orElseThrow();
-        String change = removal.after().isMissingNode()
-                        || removal.after().isArray() && removal.after().isEmpty()
+        boolean isEmptied = removal.after().isMissingNode() || removal.after().isContainer() && removal.after().isEmpty();
+        String change = isEmptied
                 ? "removed it"
-                : "overwrote it with " + Words.content(removal.after());
+                : "replaced " + Words.content(removal.before()) + " with " + Words.content(removal.after());
+        String actor = removal.node().equals(gain.node()) ? "but later" : "but then " + removal.node();
         return facts().because(Cause.OVERWRITTEN)
-                .say(
-                        "%s stored %s in %s, and %s %s %s.",
-                        gain.node(),
-                        value,
-                        gain.cell(),
-                        removal.node().equals(gain.node()) ? "later" : removal.node(),
-                        change,
-                        words.during(removal.event()))
+                .say("%s stored %s in %s, %s %s %s.", gain.node(), value, gain.cell(), actor, change, words.during(removal.event()))
                 .blame(removal.event())
                 .show(gain.event())
                 .refinedBy(Races.behind(memory, gain, removal));
     }
 
-    /** The value arrived at a node of the read, and no field is known to have held it. */
+    /** The value arrived at the author of the reply, and no field is known to have held it. */
     private Optional<Facts> receivedOnly() {
-        for (String node : read.nodes().reversed()) {
-            List<TracedTask> arrivals = trail.arrivalsAt(node).stream()
-                    .filter(arrival -> arrival.start() < read.startAt(node))
-                    .toList();
-            boolean passedOn = trail.carriers().stream()
-                    .anyMatch(carrier ->
-                            carrier.src().equals(node) && read.nodes().contains(carrier.dest()));
-            boolean isOnlyARelay =
-                    passedOn && node.equals(read.node()) && read.nodes().size() > 1;
-            if (!arrivals.isEmpty() && !isOnlyARelay) {
-                return Optional.of(received(arrivals));
-            }
+        String node = read.author();
+        List<TracedTask> arrivals = trail.arrivalsAt(node).stream()
+                .filter(arrival -> arrival.start() < read.startAt(node))
+                .toList();
+        if (arrivals.isEmpty()) {
+            return Optional.empty();
         }
-        return Optional.empty();
+        TracedTask first = arrivals.getFirst();
+        TracedMessage message = first.message().orElseThrow();
+        String arrival = node + " received " + value + " in " + Words.request(message) + " " + words.at(first.start());
+        Facts facts = crashedAfter(arrivals.getLast(), arrival)
+                .or(() -> storedLate(node, arrival))
+                .or(() -> passedOn(node, arrival))
+                .orElseGet(() -> notStored(first, arrival));
+        TracedTask consumer = message.request().flatMap(TracedMessage::sender).orElse(first);
+        facts.citeEndOf(consumer, 4).blame(message.sent());
+        read.inputs().stream().limit(2).forEach(write -> facts.show(write.event()));
+        return Optional.of(facts);
     }
 
-    private Facts received(List<TracedTask> arrivals) {
-        TracedTask first = arrivals.getFirst();
-        String node = first.node();
-        TracedMessage message = first.message().orElseThrow();
-        String arrival =
-                String.format("%s received %s in %s %s", node, value, Words.request(message), words.at(first.start()));
-        Optional<Integer> crash = memory.crash(node, arrivals.getLast().start(), read.end());
-        Optional<Write> late =
-                trail.holdings(cell -> cell.owner().equals(node) || cell.isInStore(), Integer.MAX_VALUE).stream()
-                        .map(Holding::gain)
-                        .findFirst();
-        Facts facts = facts();
-        if (crash.isPresent()) {
-            facts.because(Cause.LOST_IN_RESTART)
-                    .say(
-                            "%s and crashed %s. No message brought it back before the read.",
-                            arrival, words.at(crash.get()))
-                    .show(crash.get());
-        } else if (late.isPresent()) {
-            Write gain = late.get();
-            facts.say(
-                            "%s, but it was not in %s until %s.",
-                            arrival, gain.cell(), Phrases.time(memory.graph().nanos(gain.time())))
-                    .say("%s had arrived before then.", Words.requestOf(read.reply()))
-                    .blame(gain.event());
-        } else if (memory.seesFields()) {
-            facts.because(Cause.NOT_STORED).say("%s, but never stored it in a field.", arrival);
-        } else {
-            facts.say("%s, but later %s.", arrival, outcome());
+    private Optional<Facts> crashedAfter(TracedTask last, String arrival) {
+        return memory.crash(last.node(), last.start(), read.start())
+                .map(crash -> facts().because(Cause.LOST_IN_RESTART)
+                        .say("%s and crashed %s. No message brought it back before the read.", arrival, words.at(crash))
+                        .show(crash));
+    }
+
+    private Optional<Facts> storedLate(String node, String arrival) {
+        return trail.holdings(cell -> cell.owner().equals(node) || cell.isInStore(), Integer.MAX_VALUE).stream()
+                .map(Holding::gain)
+                .findFirst()
+                .map(gain -> facts().say("%s, but it was not in %s until %s.", arrival, gain.cell(), Phrases.time(memory.graph().nanos(gain.time())))
+                        .say("In between, %s began to handle %s.", node, Words.requestOf(read.reply()))
+                        .blame(gain.event()));
+    }
+
+    /** The node that the client wrote to left the value to a peer, and did not ask that peer for the read. */
+    private Optional<Facts> passedOn(String node, String arrival) {
+        return trail.carriers().stream()
+                .filter(carrier -> memory.seesFields() && node.equals(trail.origin().dest()))
+                .filter(carrier -> carrier.src().equals(node) && !read.nodes().contains(carrier.dest()))
+                .filter(carrier -> carrier.isBetweenNodes() && carrier.sent() < read.start())
+                .findFirst()
+                .map(carrier -> {
+                    Facts facts = facts().say("%s and sent it on to %s without storing it.", arrival, carrier.dest())
+                            .say("Later it %s without asking %s.", outcome(node), carrier.dest())
+                            .show(carrier.sent());
+                    read.calls().forEach(call -> facts.show(call.sent()));
+                    return facts.blame(read.end());
+                });
+    }
+
+    private Facts notStored(TracedTask handler, String arrival) {
+        // If no field anywhere shows the value, the node may have stored it in a form that the judge cannot recognise.
+        boolean isRecognisable = trail.holdings().stream().anyMatch(holding -> !holding.cell().isInStore());
+        if (!memory.seesFields() || !isRecognisable) {
+            Facts facts = facts().say("%s, but later %s.", arrival, outcome(handler.node()));
+            memory.writes().stream()
+                    .filter(write -> handler.events().contains(write.event()))
+                    .forEach(write -> facts.show(write.event()));
+            return facts;
         }
-        TracedTask consumer = message.request().flatMap(TracedMessage::sender).orElse(first);
-        facts.citeEndOf(consumer, 3).blame(message.sent());
-        read.inputs().stream().limit(2).forEach(write -> facts.show(write.event()));
+        Facts facts = facts().because(Cause.NOT_STORED).say("%s, but never stored it.", arrival);
+        handler.events().stream()
+                .filter(id -> memory.graph().event(id) instanceof Event.Threw)
+                .forEach(id -> facts.withoutCause().say("The handler %s.", words.threw(id)).blame(id));
         return facts;
     }
 }

@@ -3,6 +3,7 @@ package bench.explain.flow;
 import bench.explain.finding.Cause;
 import bench.explain.graph.EventGraph;
 import bench.explain.graph.Phrases;
+import bench.explain.graph.TracedMessage;
 import bench.explain.graph.TracedTask;
 import bench.trace.Event;
 import java.util.Optional;
@@ -32,6 +33,10 @@ final class Races {
     static Optional<Facts> behind(Memory memory, Write earlier, Write later) {
         EventGraph graph = memory.graph();
         Optional<TracedTask> task = graph.taskOf(later.event());
+        Optional<Facts> fault = repeatedMessage(graph, later).or(() -> restart(memory, earlier, later));
+        if (fault.isPresent()) {
+            return fault;
+        }
         if (task.isPresent() && task.equals(graph.taskOf(earlier.event()))) {
             return Optional.empty();
         }
@@ -44,6 +49,7 @@ final class Races {
                                     lineOf(graph, await))
                             .show(await));
         }
+        
         return basisOf(memory, later).flatMap(read -> {
             if (read.time() > earlier.time()) {
                 return read.isStale() ? Optional.of(staleRead(memory, read)) : Optional.empty();
@@ -51,10 +57,31 @@ final class Races {
             return Optional.of(new Facts(graph)
                     .because(Cause.INTERLEAVED)
                     .say(
-                            "%s had read the key before the first of these writes, and got %s.",
-                            later.node(), Words.content(read.returned()))
+                            "%s had last read the key before the first write, and got %s.", task.isPresent() ? "That handler" : later.node(), Words.content(read.returned()))
                     .show(read.request().sent()));
         });
+    }
+
+    private static Optional<Facts> repeatedMessage(EventGraph graph, Write write) {
+        return graph.taskOf(write.time()).flatMap(task -> task.message()
+                .filter(message -> message.deliveries().indexOf(task) > 0)
+                .map(message -> new Facts(graph)
+                        .say("That was a second copy of an older %s, which the network had duplicated.", Words.type(message))
+                        .show(message.sent())));
+    }
+
+    /** Both writes came from one node, which forgot the first one in a crash. */
+    private static Optional<Facts> restart(Memory memory, Write earlier, Write later) {
+        EventGraph graph = memory.graph();
+        Optional<TracedMessage> first = graph.taskOf(earlier.time()).flatMap(TracedTask::message);
+        return graph.taskOf(later.time()).flatMap(TracedTask::message)
+                .filter(second -> first.isPresent() && first.get().src().equals(second.src()))
+                .flatMap(second -> memory.crash(second.src(), first.get().sent(), second.sent())
+                        .map(crash -> new Facts(graph)
+                                .because(Cause.LOST_IN_RESTART)
+                                .say("%s had crashed and restarted in between.", second.src())
+                                .show(crash)
+                                .show(second.sent())));
     }
 
     /** Returns the last read of a key by the task that then wrote it, or by the same node if tasks are unknown. */
@@ -74,18 +101,15 @@ final class Races {
         for (Write write : slice.inputs()) {
             for (TracedTask task : slice.tasks()) {
                 Optional<Integer> await = awaitAround(graph, task, write.time());
-                if (await.isPresent() && write.cell().owner().equals(task.node()) && !slice.made(write)) {
+                if (await.isPresent() && write.cell().owner().equals(task.node()) && !slice.made(write) && !wakes(graph, write, task)) {
                     Facts facts = new Facts(graph)
                             .because(Cause.INTERLEAVED)
                             .say(
-                                    "While %s's handler for %s was waiting%s, another task changed %s from %s to %s"
-                                            + " %s.",
+                                    "%s's handler for %s waited%s. Meanwhile another task %s %s.",
                                     task.node(),
                                     task.message().map(Words::request).orElse("a timer"),
                                     lineOf(graph, await.get()),
-                                    write.cell(),
-                                    Words.content(write.before()),
-                                    Words.content(write.after()),
+                                    Words.change(write),
                                     words.during(write.event()))
                             .blame(write.event())
                             .show(await.get())
@@ -95,6 +119,13 @@ final class Races {
             }
         }
         return Optional.empty();
+    }
+
+    /** A task that hands a result or a lock to a waiting task does not race with it. */
+    private static boolean wakes(EventGraph graph, Write write, TracedTask waiter) {
+        return graph.taskOf(write.event()).stream()
+                .flatMap(writer -> writer.events().stream())
+                .anyMatch(id -> graph.event(id) instanceof Event.Signalled signal && signal.waiter() == waiter.number());
     }
 
     /** Returns the await in which a task was suspended at the given event. */
@@ -109,6 +140,6 @@ final class Races {
     }
 
     static String lineOf(EventGraph graph, int event) {
-        return graph.placeOf(event).map(place -> " at line " + place.line()).orElse("");
+        return graph.placeOf(event).map(place -> " at " + graph.phrase(place)).orElse("");
     }
 }

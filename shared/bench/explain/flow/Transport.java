@@ -8,10 +8,12 @@ import bench.explain.graph.TracedMessage;
 import bench.explain.graph.TracedTask;
 import bench.trace.Event;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -19,6 +21,8 @@ import java.util.stream.Collectors;
 
 /** Explains why a value had not reached any node that a read asked: it came late, was dropped, or was never sent. */
 final class Transport {
+    private static final Pattern NODE_ID = Pattern.compile("\\[n[0-9]+]");
+
     private final Memory memory;
     private final EventGraph graph;
     private final Words words;
@@ -39,7 +43,7 @@ final class Transport {
         this.target = read.nodes().reversed().stream()
                 .filter(node -> !trail.carriersTo(node).isEmpty())
                 .findFirst()
-                .orElse(read.nodes().size() == 2 ? read.nodes().getLast() : read.node());
+                .orElse(read.author());
     }
 
     Facts explain() {
@@ -63,20 +67,13 @@ final class Transport {
 
     private Facts late(TracedTask arrival) {
         TracedMessage message = arrival.message().orElseThrow();
+        String delay = Phrases.time(graph.nanos(arrival.start()) - graph.nanos(read.startAt(target)));
         Facts facts = new Facts(graph)
-                .say(
-                        "%s began to handle %s %s, and %s did not reach it until %s, in %s.",
-                        target,
-                        Words.requestOf(read.reply()),
-                        words.at(read.startAt(target)),
-                        value,
-                        Phrases.time(graph.nanos(arrival.start())),
-                        Words.request(message))
+                .say("%s did not have %s yet when it began to handle %s.", target, value, Words.requestOf(read.reply()))
+                .say("It arrived %s later, in %s.", delay, Words.request(message))
                 .blame(read.end());
         read.calls().forEach(call -> facts.show(call.sent()));
-        return message == trail.origin()
-                ? facts
-                : facts.because(Cause.STALE_COPY).show(message.sent());
+        return message == trail.origin() ? facts : facts.because(Cause.STALE_COPY).show(message.sent());
     }
 
     private Facts dropped(List<TracedMessage> sent) {
@@ -93,9 +90,10 @@ final class Transport {
                         last.dest())
                 .blame(last.sent())
                 .show(sent.getFirst().sent());
-        forgotten(last.src(), facts);
+        senderGaveUp(last.src(), facts);
         last.sender().ifPresent(task -> citeDecisions(task, facts));
         citeBookkeeping(last.src(), facts);
+        citeTraffic(last.sent(), facts);
         return facts;
     }
 
@@ -116,65 +114,86 @@ final class Transport {
                 .filter(TracedMessage::isBetweenNodes)
                 .collect(Collectors.groupingBy(TracedMessage::dest, TreeMap::new, Collectors.toList()));
         for (var sent : byReceiver.entrySet()) {
-            boolean allDropped =
-                    sent.getValue().stream().allMatch(message -> message.drop().isPresent());
+            boolean allDropped = sent.getValue().stream().allMatch(message -> message.drop().isPresent());
             if (allDropped && trail.arrivalsAt(sent.getKey()).isEmpty()) {
                 // That node may have been the way to the target, or the loss may have nothing to do with it.
                 return dropped(sent.getValue()).withoutCause().say("No node ever sent it to %s.", target);
             }
         }
-        List<TracedMessage> others = graph.messages().stream()
-                .filter(message -> message.isBetweenServers() && message.dest().equals(target))
-                .filter(message -> message.sent() > trail.origin().sent())
-                .toList();
+        List<TracedMessage> others = messagesToTarget(trail.origin().sent());
         Facts facts = new Facts(graph);
-        String received =
-                origin + " received " + value + " from " + trail.origin().src();
+        String received = origin + " received " + value + " from " + trail.origin().src();
         if (!byReceiver.isEmpty()) {
-            facts.say(
-                    "%s. It was sent on to %s, but no message to %s contained it.",
-                    received, Words.some(byReceiver.keySet().stream()), target);
+            String receivers = Words.some(byReceiver.keySet().stream().map(node -> node.equals(origin) ? origin + " itself" : node));
+            facts.say("%s. It was sent on to %s, but no message to %s contained it.", received, receivers, target);
         } else if (others.isEmpty()) {
-            facts.say("%s and never passed it on: after that, no server sent %s any message.", received, target);
+            facts.say("%s, but after that no message from a node or a store reached %s.", received, target);
         } else {
-            facts.say(
-                    "%s, but no message to %s contained it: %s only got %s.",
-                    received, target, target, Words.some(others.stream().map(Words::type)));
+            facts.say("%s. After that %s got %s, but no message to %s contained it.", received, target, Phrases.count(others.size(), "server message"), target);
         }
-        // A process may encode its values in a way that the judge does not recognise.
+        // A node may encode its values in a way that the judge does not recognise.
         if (others.isEmpty() || !byReceiver.isEmpty() || !trail.holdings().isEmpty()) {
             facts.because(Cause.NOT_SENT);
         }
-        Optional<Integer> crash = memory.crash(origin, trail.origin().sent(), read.end());
-        if (crash.isPresent()) {
-            facts.because(Cause.LOST_IN_RESTART)
-                    .say("%s crashed %s.", origin, words.at(crash.get()))
-                    .show(crash.get());
-        } else {
-            forgotten(origin, facts);
-        }
+        senderGaveUp(origin, facts);
         trail.carriers().stream().limit(2).forEach(carrier -> facts.show(carrier.sent()));
         trail.origin().deliveries().forEach(handler -> citeDecisions(handler, facts));
         citeBookkeeping(origin, facts);
-        others.stream().limit(1).forEach(other -> facts.show(other.sent()));
-        others.forEach(other -> facts.cite(other.sent()));
+        citeTraffic(trail.origin().sent(), facts);
         return facts;
     }
 
-    /** Reports that the sender took the value out of a field, such as an outbox. */
-    private void forgotten(String sender, Facts facts) {
-        trail.holdings(cell -> cell.owner().equals(sender), read.end()).stream()
-                .flatMap(holding -> holding.removal().stream())
-                .filter(removal -> trail.holdings(removal.cell()::equals, Integer.MAX_VALUE)
-                                .getLast()
-                                .end()
-                        == removal.time())
-                .max(Comparator.comparing((Write removal) -> mentionsTarget(removal))
-                        .thenComparing(Write::time))
-                .ifPresent(removal -> facts.say(
-                                "%s removed it from %s %s.", sender, removal.cell(), words.during(removal.event()))
-                        .blame(removal.event()));
+    private List<TracedMessage> messagesToTarget(int after) {
+        return graph.messages().stream()
+                .filter(message -> message.isBetweenServers() && message.dest().equals(target))
+                .filter(message -> message.sent() > after && !message.deliveries().isEmpty())
+                .toList();
     }
+
+    /** Adds the messages that reached the target without the value, and could have brought it. */
+    private void citeTraffic(int after, Facts facts) {
+        List<TracedMessage> others = messagesToTarget(after);
+        others.stream().limit(1).forEach(other -> facts.show(other.sent()));
+        others.forEach(other -> facts.cite(other.sent()));
+        others.stream().limit(1).forEach(other -> facts.citeEndOf(other.deliveries().getFirst(), 1));
+    }
+
+    /** Reports what kept a node that had the value from sending it later, if the graph shows that. */
+    private void senderGaveUp(String sender, Facts facts) {
+        int since = trail.arrivalsAt(sender).stream().mapToInt(TracedTask::start).max().orElse(read.end());
+        Optional<Integer> crash = memory.crash(sender, since, read.end());
+        if (crash.isPresent()) {
+            facts.because(Cause.LOST_IN_RESTART)
+                    .say("%s crashed %s.", sender, words.at(crash.get()))
+                    .show(crash.get());
+            return;
+        }
+        trail.holdings(cell -> cell.owner().equals(sender), read.end()).stream()
+                .filter(holding -> trail.holdings(holding.cell()::equals, Integer.MAX_VALUE).getLast() == holding)
+                .flatMap(holding -> holding.removal().stream())
+                .filter(removal -> mentionsTarget(removal) || !NODE_ID.matcher(removal.cell().name()).find())
+                .max(Comparator.comparing(this::mentionsTarget).thenComparing(Write::time))
+                .ifPresentOrElse(
+                        removal -> facts.say("%s removed it from %s %s.", sender, removal.cell(), words.during(removal.event()))
+                                .blame(removal.event()),
+                        () -> reportException(sender, since, facts));
+    }
+
+    /** An exception is worth a sentence only in a task that had the value. Any other one merely gets its line cited. */
+    private void reportException(String sender, int since, Facts facts) {
+        Set<TracedTask> involved = new HashSet<>(trail.arrivalsAt(sender));
+        trail.carriers().forEach(carrier -> carrier.sender().ifPresent(involved::add));
+        List<Integer> exceptions = graph.idsOf(Event.Threw.class)
+                .filter(id -> since < id && id < read.end() && graph.endpointOf(id).equals(Optional.of(sender)))
+                .boxed()
+                .toList();
+        exceptions.stream()
+                .filter(id -> involved.contains(graph.taskOf(id).orElseThrow()))
+                .findFirst()
+                .ifPresent(id -> facts.say("On %s, a task that had the value %s.", sender, words.threw(id)).show(id));
+        exceptions.stream().limit(1).forEach(facts::show);
+    }
+
 
     /** Adds how a task that had the value ended, and what else it changed. */
     private void citeDecisions(TracedTask task, Facts facts) {

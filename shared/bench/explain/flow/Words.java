@@ -4,8 +4,10 @@ import bench.explain.graph.Endpoints;
 import bench.explain.graph.EventGraph;
 import bench.explain.graph.Phrases;
 import bench.explain.graph.TracedMessage;
+import bench.trace.Event;
 import java.util.List;
 import java.util.stream.Stream;
+import node.RpcError;
 import tools.jackson.databind.JsonNode;
 
 /** Phrases that the analyses of this package share. */
@@ -33,6 +35,14 @@ final class Words {
                 .orElseGet(() -> at(event));
     }
 
+    /** Returns how a task ended: {@code ended with a timeout}, {@code threw NullPointerException}. */
+    String threw(int event) {
+        Event.Threw threw = (Event.Threw) graph.event(event);
+        return threw.errorCode()
+                .map(code -> code == RpcError.TIMEOUT ? "ended with a timeout" : "ended with error " + code)
+                .orElse("threw " + threw.type().substring(threw.type().lastIndexOf('.') + 1));
+    }
+
     /** Returns {@code c1's `read`} or {@code `gossip` from n1}. */
     static String request(TracedMessage message) {
         return Endpoints.isClient(message.src())
@@ -43,6 +53,14 @@ final class Words {
     /** Returns the request that a reply to a client answers: {@code c1's `read`}. */
     static String requestOf(TracedMessage reply) {
         return reply.request().map(Words::request).orElse(reply.dest() + "'s request");
+    }
+
+    /** Returns {@code changed `sum` from 10 to 20} or {@code set `sum` to 10}. */
+    static String change(Write write) {
+        if (write.before().isMissingNode()) {
+            return "set " + write.cell() + " to " + content(write.after());
+        }
+        return "changed " + write.cell() + " from " + content(write.before()) + " to " + content(write.after());
     }
 
     static String type(TracedMessage message) {
