@@ -5,6 +5,8 @@ import bench.explain.graph.TracedMessage;
 import bench.explain.graph.TracedTask;
 import bench.trace.Event;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -90,10 +92,20 @@ final class BackwardSlice {
         JsonNode payload = Value.payload(reply);
         return calls.reversed().stream()
                 .flatMap(call -> answer(call).stream())
-                .filter(answer -> answer.isBetweenNodes() && !payload.isEmpty() && Value.payload(answer).equals(payload))
+                .filter(answer -> answer.isBetweenNodes()
+                        && !payload.isEmpty()
+                        && Value.payload(answer).equals(payload))
                 .map(TracedMessage::src)
                 .findFirst()
                 .orElse(node());
+    }
+
+    /** Returns the nodes whose state can be in the reply, the author first. A node that only forwards is not one. */
+    List<String> sources() {
+        String author = author();
+        return Stream.concat(Stream.of(author), nodes().stream().skip(1))
+                .distinct()
+                .toList();
     }
 
     /** Returns the event at which the client's request arrived. */
@@ -138,6 +150,13 @@ final class BackwardSlice {
 
     List<StoreRead> storeReads() {
         return storeReads;
+    }
+
+    /** Returns the last read of each key. */
+    Collection<StoreRead> lastStoreReads() {
+        Map<Cell, StoreRead> last = new LinkedHashMap<>();
+        storeReads.forEach(read -> last.put(read.cell(), read));
+        return last.values();
     }
 
     /** Returns whether the slice read a cell. For a map, that means some entry of the map. */

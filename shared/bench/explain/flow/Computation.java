@@ -20,6 +20,7 @@ final class Computation {
         for (TracedMessage reply : replies) {
             BackwardSlice slice = new BackwardSlice(memory, reply);
             Facts own = new Facts(memory.graph()).blame(reply.sent());
+            slice.tasks().reversed().forEach(task -> own.citeEndOf(task, 4));
             if (observation.isEmpty()) {
                 describe(slice, own);
             }
@@ -41,7 +42,12 @@ final class Computation {
                 .filter(cell -> cell.owner().equals(slice.node()))
                 .map(cell -> "`" + cell.fields().getFirst() + "`");
         String inputs = Words.some(Stream.of(keys, peers, fields).flatMap(each -> each));
-        facts.say("%s replied %s to %s%s.", slice.node(), Words.reply(slice.reply()), Words.requestOf(slice.reply()), inputs.isEmpty() ? "" : " after reading " + inputs);
+        facts.say(
+                "%s replied %s to %s%s.",
+                slice.node(),
+                Words.reply(slice.reply()),
+                Words.requestOf(slice.reply()),
+                inputs.isEmpty() ? "" : " after reading " + inputs);
         slice.calls().reversed().stream().limit(2).forEach(call -> facts.show(call.sent()));
     }
 
@@ -53,14 +59,14 @@ final class Computation {
         });
     }
 
-
     /** Returns the values that the author's fields had when the request arrived, for the fields that it read. */
     static Optional<String> state(Memory memory, BackwardSlice slice) {
         String node = slice.author();
         int start = slice.startAt(node);
         Map<Cell, JsonNode> values = new LinkedHashMap<>();
         for (Write write : slice.inputs()) {
-            if (write.cell().owner().equals(node) && memory.crash(node, write.time(), start).isEmpty()) {
+            if (write.cell().owner().equals(node)
+                    && memory.crash(node, write.time(), start).isEmpty()) {
                 if (write.time() > start) {
                     values.put(write.cell(), write.before());
                 } else {

@@ -7,12 +7,9 @@ import bench.explain.graph.Phrases;
 import bench.explain.graph.TracedMessage;
 import bench.explain.graph.TracedTask;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -51,8 +48,8 @@ final class Conflicts {
 
     /** Both operations ended up with the same value from the same key of a store. */
     private Optional<Facts> sameRead(BackwardSlice first, BackwardSlice second) {
-        for (StoreRead one : lastReads(first)) {
-            for (StoreRead other : lastReads(second)) {
+        for (StoreRead one : first.lastStoreReads()) {
+            for (StoreRead other : second.lastStoreReads()) {
                 if (!one.equals(other)
                         && one.cell().equals(other.cell())
                         && one.returned().equals(other.returned())) {
@@ -68,12 +65,6 @@ final class Conflicts {
             }
         }
         return Optional.empty();
-    }
-
-    private static Collection<StoreRead> lastReads(BackwardSlice slice) {
-        Map<Cell, StoreRead> last = new LinkedHashMap<>();
-        slice.storeReads().forEach(read -> last.put(read.cell(), read));
-        return last.values();
     }
 
     private Optional<Facts> bothWrote(StoreRead one, BackwardSlice first, StoreRead other, BackwardSlice second) {
@@ -160,28 +151,39 @@ final class Conflicts {
             return Optional.empty();
         }
         Facts facts = new Facts(graph)
-                .say("%s gave out %s %s and again %s.", first.author(), what, words.at(first.end()), words.at(second.end()))
+                .say(
+                        "%s gave out %s %s and again %s.",
+                        first.author(),
+                        what,
+                        words.at(Math.min(first.end(), second.end())),
+                        words.at(Math.max(first.end(), second.end())))
                 .blame(second.end());
         second.inputs().stream()
                 .filter(write -> write.time() > first.start() && !second.made(write))
                 .findFirst()
-                .ifPresent(write -> facts.say("Before the second time, %s had %s %s.", write.node(), Words.change(write), words.during(write.event()))
+                .ifPresent(write -> facts.say(
+                                "Before the second time, %s had %s %s.",
+                                write.node(), Words.change(write), words.during(write.event()))
                         .blame(write.event()));
         return Optional.of(facts);
     }
 
     private Optional<Facts> separateNodes(String what, BackwardSlice first, BackwardSlice second) {
         boolean askedNobody = Stream.of(first, second)
-                .allMatch(slice -> slice.calls().stream().noneMatch(call -> call.src().equals(slice.author())));
+                .allMatch(slice ->
+                        slice.calls().stream().noneMatch(call -> call.src().equals(slice.author())));
         if (first.author().equals(second.author()) || !askedNobody) {
             return Optional.empty();
         }
         Facts facts = new Facts(graph)
                 .because(Cause.UNCOORDINATED)
-                .say("%s each chose %s without asking another node or a store.", Words.some(Stream.of(first.author(), second.author()).sorted()), what)
+                .say(
+                        "%s each chose %s without asking another node or a store.",
+                        Words.some(Stream.of(first.author(), second.author()).sorted()), what)
                 .blame(first.end());
         List<String> states = Stream.of(first, second)
-                .flatMap(slice -> Computation.state(memory, slice).stream()).sorted()
+                .flatMap(slice -> Computation.state(memory, slice).stream())
+                .sorted()
                 .toList();
         Stream.of(first, second).flatMap(slice -> slice.calls().stream()).forEach(call -> facts.show(call.sent()));
         return Optional.of(states.isEmpty() ? facts : facts.say("%s.", String.join("; ", states)));

@@ -6,6 +6,7 @@ import bench.explain.graph.EventGraph;
 import bench.explain.graph.FaultPhrases;
 import bench.explain.graph.Phrases;
 import bench.explain.graph.TracedMessage;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -41,18 +42,16 @@ final class CounterAudit {
     Optional<Facts> explain() {
         return staleRead()
                 .or(this::lostUpdate)
-                .or(this::retriedUpdate)
+                .or(this::storeBalance)
                 .or(this::ownAddsOnly)
-                .or(this::deliveredDeltas);
+                .or(this::deliveredDeltas)
+                .or(this::lastMessages);
     }
 
+    /** Only the last read of a key counts: a node may read again because it noticed that the first one was stale. */
     private Optional<Facts> staleRead() {
-        return read.storeReads().reversed().stream()
-                .filter(each -> each.isStale() && each.returned().isNumber()
-                        || each.isStale() && each.returned().isMissingNode())
-                .filter(each -> read.storeReads().stream()
-                        .noneMatch(later ->
-                                later.time() > each.time() && later.cell().equals(each.cell())))
+        return read.lastStoreReads().stream()
+                .filter(StoreRead::isStale)
                 .findFirst()
                 .map(stale -> Races.staleRead(memory, stale));
     }
@@ -86,54 +85,94 @@ final class CounterAudit {
         return Optional.empty();
     }
 
-    /** A node added more to a store than its clients asked for, and one of its updates had lost its reply. */
-    private Optional<Facts> retriedUpdate() {
+    /** Compares what each node added to a store with what its clients asked for. */
+    private Optional<Facts> storeBalance() {
         Map<String, List<Write>> byNode = read.inputs().reversed().stream()
                 .filter(write -> write.cell().isInStore() && write.after().isNumber())
                 .collect(Collectors.groupingBy(Write::node, TreeMap::new, Collectors.toList()));
-        for (List<Write> writes : byNode.values()) {
-            String node = writes.getFirst().node();
-            long added = writes.stream().mapToLong(CounterAudit::increment).sum();
-            List<Write> unconfirmed = writes.stream()
-                    .filter(write -> graph.messageOf(write.event())
-                            .flatMap(ExtraValue::lostReply)
-                            .isPresent())
-                    .toList();
-            long excess = added - ownAdds(node);
-            if (excess != 0
-                    && excess
-                            == unconfirmed.stream()
-                                    .mapToLong(CounterAudit::increment)
-                                    .sum()) {
-                Write first = unconfirmed.getFirst();
-                Facts facts = new Facts(graph)
-                        .because(Cause.APPLIED_TWICE)
-                        .say(
-                                "%s changed %s from %s to %s, but the reply was lost.",
-                                node, first.cell(), Words.content(first.before()), Words.content(first.after()))
-                        .say(
-                                "In all, %s added %d for clients that asked for %d, and the difference is exactly the"
-                                        + " amount of its %s without a reply.",
-                                node, added, ownAdds(node), Phrases.count(unconfirmed.size(), "update"))
-                        .blame(first.event());
-                writes.stream()
-                        .filter(write -> write.time() > first.time() && increment(write) == increment(first))
-                        .findFirst()
-                        .ifPresent(retry -> facts.show(retry.event()));
-                return Optional.of(facts);
-            }
+        if (!adds.stream().allMatch(add -> byNode.containsKey(add.dest()))) {
+            return Optional.empty();
         }
-        return Optional.empty();
+        return byNode.values().stream()
+                .flatMap(writes -> retried(writes).stream())
+                .findFirst()
+                .or(() -> byNode.values().stream()
+                        .flatMap(writes -> unbalanced(writes).stream())
+                        .findFirst());
     }
 
-    private static long increment(Write write) {
-        return write.after().asLong(0) - write.before().asLong(0);
+    /** A node added too much, by exactly the amount of the updates whose replies were lost. */
+    private Optional<Facts> retried(List<Write> writes) {
+        String node = writes.getFirst().node();
+        List<Write> unconfirmed = writes.stream()
+                .filter(write -> graph.messageOf(write.event())
+                        .flatMap(ExtraValue::lostReply)
+                        .isPresent())
+                .toList();
+        long excess = increments(writes) - ownAdds(node);
+        if (excess == 0 || excess != increments(unconfirmed)) {
+            return Optional.empty();
+        }
+        Write first = unconfirmed.getFirst();
+        return Optional.of(new Facts(graph)
+                .because(Cause.APPLIED_TWICE)
+                .say("%s %s, but the reply was lost.", node, Words.change(first))
+                .say(
+                        "In all, %s added %d more than its clients asked for, exactly the amount of the updates whose"
+                                + " replies were lost.",
+                        node, excess)
+                .blame(first.event()));
+    }
+
+    private Optional<Facts> unbalanced(List<Write> writes) {
+        String node = writes.getFirst().node();
+        long acknowledged = adds.stream()
+                .filter(add -> add.dest().equals(node) && add.replies().stream().anyMatch(reply -> !reply.isError()))
+                .mapToLong(CounterAudit::amount)
+                .sum();
+        if (increments(writes) == acknowledged) {
+            return Optional.empty();
+        }
+        Write last = writes.getLast();
+        return Optional.of(new Facts(graph)
+                .say(
+                        "%s acknowledged adds of %d in all, but its updates added %d to %s.",
+                        node,
+                        acknowledged,
+                        increments(writes),
+                        Words.some(writes.stream().map(Write::cell)))
+                .blame(last.event()));
+    }
+
+    /** The amounts do not add up in any known way, so this shows what the node had to go on. */
+    private Optional<Facts> lastMessages() {
+        Map<String, TracedMessage> last = new TreeMap<>();
+        messagesTo(read.node()).stream()
+                .filter(message -> message.isBetweenNodes()
+                        && arrivals(message) > 0
+                        && !Value.payload(message).isEmpty())
+                .forEach(message -> last.put(message.src(), message));
+        if (last.isEmpty() || memory.seesFields()) {
+            return Optional.empty();
+        }
+        Facts facts = new Facts(graph)
+                .say("%s replied %d, and its own clients had added %d.", read.node(), total, ownAdds(read.node()))
+                .say("The timeline shows the last data that it received from %s.", Words.some(last.keySet().stream()))
+                .blame(read.end());
+        last.values().forEach(message -> facts.show(message.sent()));
+        return Optional.of(facts);
+    }
+
+    private static long increments(List<Write> writes) {
+        return writes.stream()
+                .mapToLong(write -> write.after().asLong(0) - write.before().asLong(0))
+                .sum();
     }
 
     private long ownAdds(String node) {
         return adds.stream()
                 .filter(add -> add.dest().equals(node) && arrivals(add) > 0)
-                .mapToLong(add -> add.body().path("delta").asLong(0))
+                .mapToLong(CounterAudit::amount)
                 .sum();
     }
 
@@ -153,8 +192,7 @@ final class CounterAudit {
     private Optional<Facts> ownAddsOnly() {
         String node = read.node();
         Optional<TracedMessage> foreign = adds.stream()
-                .filter(add ->
-                        !add.dest().equals(node) && add.body().path("delta").asLong(0) != 0)
+                .filter(add -> !add.dest().equals(node) && amount(add) != 0)
                 .findFirst();
         if (total != ownAdds(node) || foreign.isEmpty() || !messagesTo(node).isEmpty()) {
             return Optional.empty();
@@ -163,7 +201,7 @@ final class CounterAudit {
                 .because(Cause.NOT_SENT)
                 .say("%s's total of %d is exactly the sum of the adds that its own clients sent.", node, total)
                 .say(
-                        "No server sent %s any message, so it never learned of the adds at %s.",
+                        "No node or store sent %s any message, so it never learned of the adds at %s.",
                         node, foreign.get().dest())
                 .blame(read.end())
                 .show(foreign.get().sent()));
@@ -173,50 +211,76 @@ final class CounterAudit {
     private Optional<Facts> deliveredDeltas() {
         String node = read.node();
         Map<String, Long> sums = new TreeMap<>();
+        Map<String, Long> dropped = new HashMap<>();
         Map<String, Set<TracedMessage>> carriers = new HashMap<>();
-        for (TracedMessage message : messagesTo(node)) {
+        for (TracedMessage message :
+                messagesTo(node).stream().filter(TracedMessage::isBetweenNodes).toList()) {
             for (Occurrence amount : Occurrence.find(Value.payload(message), number -> number != 0)) {
                 String slot = message.type() + amount.slot();
                 sums.merge(slot, amount.number() * arrivals(message), Long::sum);
+                dropped.merge(slot, arrivals(message) == 0 ? amount.number() : 0, Long::sum);
                 carriers.computeIfAbsent(slot, _ -> new LinkedHashSet<>()).add(message);
             }
         }
         return sums.keySet().stream()
                 .filter(slot -> ownAdds(node) + sums.get(slot) == total)
-                .flatMap(slot -> miscounted(List.copyOf(carriers.get(slot))).stream())
+                .map(slot -> miscounted(List.copyOf(carriers.get(slot)), dropped.getOrDefault(slot, 0L)))
                 .findFirst();
     }
 
-    private Optional<Facts> miscounted(List<TracedMessage> deltas) {
-        long asked = adds.stream()
-                .mapToLong(add -> add.body().path("delta").asLong(0))
-                .sum();
+    /** {@code dropped} is the sum of the amounts in those of the messages that never arrived. */
+    private Facts miscounted(List<TracedMessage> deltas, long dropped) {
+        long asked = adds.stream().mapToLong(CounterAudit::amount).sum();
         Facts facts = new Facts(graph)
                 .say(
                         "%s's total of %d is exactly its own clients' adds plus every %s that it received.",
                         read.node(), total, Words.type(deltas.getFirst()));
         for (TracedMessage delta : deltas) {
-            String sent = delta.src() + " sent `" + Phrases.abbreviate(Phrases.message(delta.body()), Words.WIDTH)
-                    + "` " + new Words(graph).at(delta.sent());
-            if (total < asked && delta.drop().isPresent()) {
-                facts.say(
-                        "%s, and %s.",
-                        sent, FaultPhrases.dropClause(delta.drop().get().fault()));
-                return Optional.of(facts.because(Cause.NOT_RESENT).blame(delta.sent()));
+            if (total + dropped == asked && delta.drop().isPresent()) {
+                return facts.because(Cause.NOT_RESENT)
+                        .say(
+                                "The missing %d was in messages that never arrived: %s, and %s.",
+                                dropped,
+                                sent(delta),
+                                FaultPhrases.dropClause(delta.drop().get().fault()))
+                        .blame(delta.sent());
             }
             if (total > asked && arrivals(delta) > 1) {
-                facts.say("%s, and the network delivered it twice.", sent);
-                return Optional.of(facts.because(Cause.APPLIED_TWICE).blame(delta.sent()));
+                return facts.because(Cause.APPLIED_TWICE)
+                        .say("%s, and the network delivered it twice.", sent(delta))
+                        .blame(delta.sent());
             }
             Optional<TracedMessage> retry = total > asked ? retryOf(delta, deltas) : Optional.empty();
             if (retry.isPresent()) {
-                facts.say("%s, the reply was lost, and %s received the same message again.", sent, read.node());
-                return Optional.of(facts.because(Cause.APPLIED_TWICE)
+                return facts.because(Cause.APPLIED_TWICE)
+                        .say("%s, the reply was lost, and %s sent the same again.", sent(delta), delta.src())
                         .blame(retry.get().sent())
-                        .show(delta.sent()));
+                        .show(delta.sent());
             }
         }
-        return Optional.empty();
+        long own = ownAdds(read.node());
+        return facts.say(
+                        "Those messages add up to %d, but the other nodes' clients added %d.", total - own, asked - own)
+                .blame(read.end())
+                .show(deltas.getFirst().sent());
+    }
+
+    private String sent(TracedMessage message) {
+        String content = Phrases.abbreviate(Phrases.message(message.body()), Words.WIDTH);
+        return message.src() + " sent `" + content + "` " + new Words(graph).at(message.sent());
+    }
+
+    private static long amount(TracedMessage add) {
+        return add.body().path("delta").asLong(0);
+    }
+
+    /** A message that a node sends while it handles an add may belong to that add, however much it looks like a retry. */
+    private boolean isForNewAdd(TracedMessage message) {
+        return adds.stream()
+                .filter(add -> add.dest().equals(message.src()) && add.sent() < message.sent())
+                .filter(add -> !Occurrence.find(Value.payload(message), number -> number == amount(add))
+                        .isEmpty())
+                .anyMatch(add -> add.replies().stream().anyMatch(reply -> reply.sent() > message.sent()));
     }
 
     private Optional<TracedMessage> retryOf(TracedMessage first, List<TracedMessage> deltas) {
@@ -225,6 +289,6 @@ final class CounterAudit {
                         .filter(later ->
                                 later.sent() > first.sent() && later.src().equals(first.src()) && arrivals(later) > 0)
                         .filter(later -> Value.payload(later).equals(Value.payload(first)))
-                        .findFirst());
+                        .min(Comparator.comparing(this::isForNewAdd)));
     }
 }

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import node.RpcError;
 import tools.jackson.databind.JsonNode;
 
 /** Explains how a value got into a reply that should not have had it, or should have had it only once. */
@@ -144,6 +145,10 @@ final class ExtraValue {
 
     /** Says where the read found the value, and how that relates to the outcome of the write. */
     Optional<Facts> leaked() {
+        Optional<TracedMessage> refusal = trail.origin().replies().stream()
+                .filter(reply -> reply.isError()
+                        && RpcError.isDefinite(reply.body().path("code").asInt(0)))
+                .findFirst();
         Optional<Write> stored = sources().stream()
                 .findFirst()
                 .or(() -> trail.holdings(_ -> true, read.end()).stream().findFirst())
@@ -153,18 +158,16 @@ final class ExtraValue {
             Write gain = stored.get();
             facts.say("%s stored %s in %s %s.", gain.node(), value, gain.cell(), words.during(gain.event()))
                     .blame(gain.event());
-        } else if (!trail.arrivalsAt(read.node()).isEmpty()) {
+        } else if (!trail.arrivalsAt(read.node()).isEmpty()
+                && !read.node().equals(trail.origin().dest())) {
             TracedTask arrival = trail.arrivalsAt(read.node()).getFirst();
             TracedMessage message = arrival.message().orElseThrow();
             facts.say("%s received %s in %s %s.", read.node(), value, Words.request(message), words.at(arrival.start()))
                     .blame(message.sent());
-        } else {
+        } else if (refusal.isEmpty()) {
             return Optional.empty();
         }
-        trail.origin().replies().stream()
-                .filter(TracedMessage::isError)
-                .findFirst()
-                .ifPresent(error -> refused(error, facts));
+        refusal.ifPresent(error -> refused(error, facts));
         return Optional.of(citePath(facts));
     }
 
@@ -175,9 +178,11 @@ final class ExtraValue {
                 .findFirst();
         String reason = unconfirmed
                 .map(call -> "The reply to " + call.src() + "'s " + Words.type(call) + " was lost, and ")
-                .orElse("Yet ");
+                .orElse("");
         facts.because(Cause.WRONG_OUTCOME)
-                .say("%s%s rejected %s with %s.", reason, error.src(), Words.requestOf(error), Words.reply(error));
+                .say(
+                        "%s%s rejected %s with %s, yet %s saw the value.",
+                        reason, error.src(), Words.requestOf(error), Words.reply(error), Words.requestOf(read.reply()));
         unconfirmed.ifPresent(call -> facts.show(call.sent()));
         facts.blame(error.sent());
         new BackwardSlice(memory, error).calls().reversed().forEach(call -> facts.show(call.sent()));

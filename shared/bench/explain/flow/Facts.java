@@ -101,7 +101,7 @@ final class Facts {
                 cause,
                 String.join(" ", sentences),
                 events.stream().limit(MAX_EVENTS).toList(),
-                List.copyOf(culprits),
+                culprits.isEmpty() ? events.stream().limit(1).toList() : List.copyOf(culprits),
                 lines.stream().limit(MAX_LINES).toList());
     }
 }

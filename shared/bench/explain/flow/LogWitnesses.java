@@ -116,7 +116,7 @@ final class LogWitnesses {
             if (send != null && send.offset() != poll.offset()) {
                 String observation = String.format(
                         Locale.ROOT,
-                        "%s acknowledged %s with offset %d, but %s's reply to a poll has it at offset %d.",
+                        "%s acknowledged message %s with offset %d, but %s's reply to a poll has it at offset %d.",
                         send.operation().server(),
                         send.message(),
                         send.offset(),
@@ -161,14 +161,16 @@ final class LogWitnesses {
                 .max()
                 .orElse(Long.MAX_VALUE);
         Optional<TracedOperation> lastPoll = graph.operations().reversed().stream()
-                .filter(poll -> poll.operation().isOk() && position(poll).filter(from -> from <= offset).isPresent())
+                .filter(poll -> poll.operation().isOk()
+                        && position(poll).filter(from -> from <= offset).isPresent())
                 .findFirst();
         if (lastPoll.isPresent()) {
             return Witnesses.between(written(value), lastPoll.get(), Witness.Missing::new);
         }
         String observation = "No poll that asked for offset " + offset + " of key " + key + " succeeded in time.";
         var replies = graph.operations().reversed().stream()
-                .filter(operation -> position(operation).isPresent() || operation == run.evidence().getFirst())
+                .filter(operation -> position(operation).isPresent()
+                        || operation == run.evidence().getFirst())
                 .flatMap(operation -> operation.reply().stream());
         return Optional.of(new Witness.Miscomputed(observation, replies.limit(2).toList()));
     }
@@ -196,7 +198,7 @@ final class LogWitnesses {
                 .max(Comparator.comparingLong(offset))
                 .map(request -> {
                     long committed = offset.applyAsLong(request);
-                    return new Written(new Literal(graph, committed, key, "committed offset " + committed), request);
+                    return new Written(new Literal(graph, request, key, committed, "committed offset"), request);
                 });
         return Witnesses.between(commit, last, Witness.Missing::new);
     }

@@ -97,7 +97,9 @@ final class Memory {
         TracedMessage request = delivery.message().orElseThrow();
         Cell cell = keyOf(request);
         Optional<Write> latest = writesTo(cell).reversed().stream().findFirst();
-        Optional<TracedMessage> reply = delivery.sent().stream().findFirst();
+        Optional<TracedMessage> reply = request.replies().stream()
+                .filter(answer -> answer.sent() > delivery.start())
+                .findFirst();
         JsonNode value = valueOf(request);
         if (reply.isEmpty()) {
             return;
@@ -125,7 +127,10 @@ final class Memory {
     private JsonNode json(Object state) {
         return switch (state) {
             case null -> ABSENT;
-            case List<?> list -> Json.MAPPER.createArrayNode().addAll(list.stream().map(this::json).toList());
+            case List<?> list ->
+                Json.MAPPER
+                        .createArrayNode()
+                        .addAll(list.stream().map(this::json).toList());
             default -> parsed.computeIfAbsent(state.toString(), Memory::parse);
         };
     }

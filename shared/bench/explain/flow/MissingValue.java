@@ -41,7 +41,9 @@ final class MissingValue {
                 .or(() -> inFields(read::reads))
                 .or(this::inOtherKey)
                 .or(() -> inFields(cell -> read.nodes().contains(cell.owner())))
-                .or(this::receivedOnly)
+                .or(() -> read.sources().stream()
+                        .flatMap(node -> receivedOnly(node).stream())
+                        .findFirst())
                 .orElseGet(() -> new Transport(memory, trail, read).explain());
         trail.holdings().forEach(holding -> facts.cite(holding.gain().event()));
         trail.carriers().stream().limit(10).forEach(carrier -> facts.cite(carrier.sent()));
@@ -78,8 +80,10 @@ final class MissingValue {
     private Optional<Facts> inReplyOfPeer() {
         return read.calls().stream()
                 .filter(TracedMessage::isBetweenNodes)
-                .filter(call ->
-                        read.answer(call).filter(trail.carriers()::contains).isPresent())
+                .filter(call -> read.answer(call)
+                        .filter(trail.carriers()::contains)
+                        .filter(answer -> value.countIn(answer) > value.countIn(read.reply()))
+                        .isPresent())
                 .filter(call -> call.src().equals(read.node()))
                 .findFirst()
                 .map(call -> leftOut(call, call.dest()));
@@ -96,7 +100,12 @@ final class MissingValue {
     /** Returns what the client was told, as a clause that follows one about {@code subject}. */
     private String outcome(String subject) {
         String replier = subject.equals(read.node()) ? "" : read.node() + " ";
-        return replier + "replied " + Words.reply(read.reply()) + " to " + Words.requestOf(read.reply());
+        String request = Words.requestOf(read.reply());
+        if (Phrases.reply(read.reply().body()).length() > Words.WIDTH
+                && !read.reply().isError()) {
+            return replier + "left it out of the reply to " + request;
+        }
+        return replier + "replied " + Words.reply(read.reply()) + " to " + request;
     }
 
     /** Every attempt to put the value in a store failed. */
@@ -140,8 +149,7 @@ final class MissingValue {
     /** The reader asked a node that had the value, and replied without its answer. */
     private Optional<Facts> unansweredCall() {
         return read.calls().stream()
-                .filter(call -> call.isBetweenNodes()
-                        && call.sender().isPresent())
+                .filter(call -> call.isBetweenNodes() && call.sender().isPresent())
                 .filter(call -> !read.nodes().contains(call.dest()))
                 .filter(call -> trail.arrivalsAt(call.dest()).stream().anyMatch(task -> task.start() < call.sent()))
                 .filter(_ -> trail.arrivalsAt(read.node()).stream().noneMatch(task -> task.start() < read.end()))
@@ -162,7 +170,7 @@ final class MissingValue {
         }
         Holding last = holdings.getLast();
         Optional<StoreRead> stale =
-                read.storeReads().stream().filter(StoreRead::isStale).findFirst();
+                read.lastStoreReads().stream().filter(StoreRead::isStale).findFirst();
         if (stale.isPresent()) {
             return Optional.of(Races.staleRead(memory, stale.get()));
         }
@@ -193,7 +201,8 @@ final class MissingValue {
     /** The value had been in one of the given fields by the time of the read. */
     private Optional<Facts> inFields(Predicate<Cell> filter) {
         List<Holding> holdings = heldBeforeRead(filter);
-        Optional<Holding> current = holdings.stream().filter(this::lastedUntilRead).findFirst();
+        Optional<Holding> current =
+                holdings.stream().filter(this::lastedUntilRead).findFirst();
         if (current.isPresent()) {
             return current.map(this::heldButNotReturned);
         }
@@ -202,19 +211,22 @@ final class MissingValue {
             heldBeforeRead(cell -> cell.owner().equals(lost.cell().owner())).stream()
                     .filter(this::lastedUntilRead)
                     .findFirst()
-                    .ifPresent(kept -> facts.withoutCause().say("It was still in %s, which the handler did not read.", kept.cell()));
+                    .ifPresent(kept -> facts.withoutCause()
+                            .say("It was still in %s, which the handler did not read.", kept.cell()));
             return facts;
         });
     }
 
     private List<Holding> heldBeforeRead(Predicate<Cell> filter) {
         return trail.holdings(cell -> !cell.isInStore() && filter.test(cell), read.end()).stream()
-                .filter(holding -> holding.gain().time() < read.startAt(holding.cell().owner()))
+                .filter(holding ->
+                        holding.gain().time() < read.startAt(holding.cell().owner()))
                 .toList();
     }
 
     private boolean lastedUntilRead(Holding holding) {
-        return holding.end() > read.end() || holding.removal().filter(read::made).isPresent();
+        return holding.end() > read.end()
+                || holding.removal().filter(read::made).isPresent();
     }
 
     private Facts heldButNotReturned(Holding holding) {
@@ -243,26 +255,30 @@ final class MissingValue {
         if (holding.crash().isPresent()) {
             int crash = holding.crash().get();
             return facts().because(Cause.LOST_IN_RESTART)
-                    .say("%s kept %s in %s and lost it when it crashed %s.", gain.node(), value, gain.cell(), words.at(crash))
+                    .say(
+                            "%s kept %s in %s and lost it when it crashed %s.",
+                            gain.node(), value, gain.cell(), words.at(crash))
                     .blame(gain.event())
                     .show(crash);
         }
         Write removal = holding.removal().orElseThrow();
-        boolean isEmptied = removal.after().isMissingNode() || removal.after().isContainer() && removal.after().isEmpty();
+        boolean isEmptied = removal.after().isMissingNode()
+                || removal.after().isContainer() && removal.after().isEmpty();
         String change = isEmptied
                 ? "removed it"
                 : "replaced " + Words.content(removal.before()) + " with " + Words.content(removal.after());
         String actor = removal.node().equals(gain.node()) ? "but later" : "but then " + removal.node();
         return facts().because(Cause.OVERWRITTEN)
-                .say("%s stored %s in %s, %s %s %s.", gain.node(), value, gain.cell(), actor, change, words.during(removal.event()))
+                .say(
+                        "%s stored %s in %s, %s %s %s.",
+                        gain.node(), value, gain.cell(), actor, change, words.during(removal.event()))
                 .blame(removal.event())
                 .show(gain.event())
                 .refinedBy(Races.behind(memory, gain, removal));
     }
 
-    /** The value arrived at the author of the reply, and no field is known to have held it. */
-    private Optional<Facts> receivedOnly() {
-        String node = read.author();
+    /** The value arrived at a node that the read asked, and no field is known to have held it. */
+    private Optional<Facts> receivedOnly(String node) {
         List<TracedTask> arrivals = trail.arrivalsAt(node).stream()
                 .filter(arrival -> arrival.start() < read.startAt(node))
                 .toList();
@@ -293,7 +309,11 @@ final class MissingValue {
         return trail.holdings(cell -> cell.owner().equals(node) || cell.isInStore(), Integer.MAX_VALUE).stream()
                 .map(Holding::gain)
                 .findFirst()
-                .map(gain -> facts().say("%s, but it was not in %s until %s.", arrival, gain.cell(), Phrases.time(memory.graph().nanos(gain.time())))
+                .map(gain -> facts().say(
+                                "%s, but it was not in %s until %s.",
+                                arrival,
+                                gain.cell(),
+                                Phrases.time(memory.graph().nanos(gain.time())))
                         .say("In between, %s began to handle %s.", node, Words.requestOf(read.reply()))
                         .blame(gain.event()));
     }
@@ -301,7 +321,8 @@ final class MissingValue {
     /** The node that the client wrote to left the value to a peer, and did not ask that peer for the read. */
     private Optional<Facts> passedOn(String node, String arrival) {
         return trail.carriers().stream()
-                .filter(carrier -> memory.seesFields() && node.equals(trail.origin().dest()))
+                .filter(carrier ->
+                        memory.seesFields() && node.equals(trail.origin().dest()))
                 .filter(carrier -> carrier.src().equals(node) && !read.nodes().contains(carrier.dest()))
                 .filter(carrier -> carrier.isBetweenNodes() && carrier.sent() < read.start())
                 .findFirst()
@@ -316,7 +337,8 @@ final class MissingValue {
 
     private Facts notStored(TracedTask handler, String arrival) {
         // If no field anywhere shows the value, the node may have stored it in a form that the judge cannot recognise.
-        boolean isRecognisable = trail.holdings().stream().anyMatch(holding -> !holding.cell().isInStore());
+        boolean isRecognisable =
+                trail.holdings().stream().anyMatch(holding -> !holding.cell().isInStore());
         if (!memory.seesFields() || !isRecognisable) {
             Facts facts = facts().say("%s, but later %s.", arrival, outcome(handler.node()));
             memory.writes().stream()
@@ -327,7 +349,9 @@ final class MissingValue {
         Facts facts = facts().because(Cause.NOT_STORED).say("%s, but never stored it.", arrival);
         handler.events().stream()
                 .filter(id -> memory.graph().event(id) instanceof Event.Threw)
-                .forEach(id -> facts.withoutCause().say("The handler %s.", words.threw(id)).blame(id));
+                .forEach(id -> facts.withoutCause()
+                        .say("The handler %s.", words.threw(id))
+                        .blame(id));
         return facts;
     }
 }

@@ -45,11 +45,11 @@ final class Races {
                     .map(await -> new Facts(graph)
                             .because(Cause.INTERLEAVED)
                             .say(
-                                    "The second task had started first, and was waiting%s when the value was stored.",
+                                    "That task had been waiting%s since before the value was stored.",
                                     lineOf(graph, await))
                             .show(await));
         }
-        
+
         return basisOf(memory, later).flatMap(read -> {
             if (read.time() > earlier.time()) {
                 return read.isStale() ? Optional.of(staleRead(memory, read)) : Optional.empty();
@@ -57,24 +57,29 @@ final class Races {
             return Optional.of(new Facts(graph)
                     .because(Cause.INTERLEAVED)
                     .say(
-                            "%s had last read the key before the first write, and got %s.", task.isPresent() ? "That handler" : later.node(), Words.content(read.returned()))
+                            "%s had last read the key before the first write, and got %s.",
+                            task.isPresent() ? "That handler" : later.node(), Words.content(read.returned()))
                     .show(read.request().sent()));
         });
     }
 
     private static Optional<Facts> repeatedMessage(EventGraph graph, Write write) {
-        return graph.taskOf(write.time()).flatMap(task -> task.message()
-                .filter(message -> message.deliveries().indexOf(task) > 0)
-                .map(message -> new Facts(graph)
-                        .say("That was a second copy of an older %s, which the network had duplicated.", Words.type(message))
-                        .show(message.sent())));
+        return graph.taskOf(write.time())
+                .flatMap(task -> task.message()
+                        .filter(message -> message.deliveries().indexOf(task) > 0)
+                        .map(message -> new Facts(graph)
+                                .say(
+                                        "That was a second copy of an older %s, which the network had duplicated.",
+                                        Words.type(message))
+                                .show(message.sent())));
     }
 
     /** Both writes came from one node, which forgot the first one in a crash. */
     private static Optional<Facts> restart(Memory memory, Write earlier, Write later) {
         EventGraph graph = memory.graph();
         Optional<TracedMessage> first = graph.taskOf(earlier.time()).flatMap(TracedTask::message);
-        return graph.taskOf(later.time()).flatMap(TracedTask::message)
+        return graph.taskOf(later.time())
+                .flatMap(TracedTask::message)
                 .filter(second -> first.isPresent() && first.get().src().equals(second.src()))
                 .flatMap(second -> memory.crash(second.src(), first.get().sent(), second.sent())
                         .map(crash -> new Facts(graph)
@@ -84,14 +89,23 @@ final class Races {
                                 .show(second.sent())));
     }
 
-    /** Returns the last read of a key by the task that then wrote it, or by the same node if tasks are unknown. */
-    static Optional<StoreRead> basisOf(Memory memory, Write write) {
-        Optional<TracedTask> task = memory.graph().taskOf(write.event());
+    /**
+     * Returns the last read of a key by the task that then wrote it. A process shows no tasks, so there it is the node's
+     * last read, unless the node wrote the key in between. A cas has no such basis, because the store checks it.
+     */
+    private static Optional<StoreRead> basisOf(Memory memory, Write write) {
+        TracedMessage request = memory.graph().messageOf(write.event()).orElseThrow();
+        Optional<TracedTask> task = request.sender();
         return memory.reads().reversed().stream()
-                .filter(read -> read.time() < write.event() && read.cell().equals(write.cell()))
-                .filter(read -> read.request().src().equals(write.node())
-                        && read.request().sender().equals(task))
-                .findFirst();
+                .filter(read -> request.type().equals("write") && read.time() < write.event())
+                .filter(read ->
+                        read.cell().equals(write.cell()) && read.request().src().equals(write.node()))
+                .filter(read -> read.request().sender().equals(task))
+                .findFirst()
+                .filter(read -> task.isPresent()
+                        || memory.writesTo(write.cell()).stream()
+                                .filter(other -> other.node().equals(write.node()))
+                                .noneMatch(other -> other.event() < write.event() && read.time() < other.time()));
     }
 
     /** Finds a field that a task of the slice read, and that another task changed while the first one was waiting. */
@@ -101,7 +115,10 @@ final class Races {
         for (Write write : slice.inputs()) {
             for (TracedTask task : slice.tasks()) {
                 Optional<Integer> await = awaitAround(graph, task, write.time());
-                if (await.isPresent() && write.cell().owner().equals(task.node()) && !slice.made(write) && !wakes(graph, write, task)) {
+                if (await.isPresent()
+                        && write.cell().owner().equals(task.node())
+                        && !slice.made(write)
+                        && !wakes(graph, write, task)) {
                     Facts facts = new Facts(graph)
                             .because(Cause.INTERLEAVED)
                             .say(
@@ -125,7 +142,8 @@ final class Races {
     private static boolean wakes(EventGraph graph, Write write, TracedTask waiter) {
         return graph.taskOf(write.event()).stream()
                 .flatMap(writer -> writer.events().stream())
-                .anyMatch(id -> graph.event(id) instanceof Event.Signalled signal && signal.waiter() == waiter.number());
+                .anyMatch(
+                        id -> graph.event(id) instanceof Event.Signalled signal && signal.waiter() == waiter.number());
     }
 
     /** Returns the await in which a task was suspended at the given event. */

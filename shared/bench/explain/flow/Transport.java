@@ -23,6 +23,9 @@ import java.util.stream.Collectors;
 final class Transport {
     private static final Pattern NODE_ID = Pattern.compile("\\[n[0-9]+]");
 
+    /** A shorter delay would be printed as 0.0 ms. */
+    private static final long MIN_DELAY_NANOS = 50_000;
+
     private final Memory memory;
     private final EventGraph graph;
     private final Words words;
@@ -40,7 +43,7 @@ final class Transport {
         this.read = read;
         this.value = trail.value();
         this.origin = trail.origin().dest();
-        this.target = read.nodes().reversed().stream()
+        this.target = read.sources().stream()
                 .filter(node -> !trail.carriersTo(node).isEmpty())
                 .findFirst()
                 .orElse(read.author());
@@ -67,13 +70,16 @@ final class Transport {
 
     private Facts late(TracedTask arrival) {
         TracedMessage message = arrival.message().orElseThrow();
-        String delay = Phrases.time(graph.nanos(arrival.start()) - graph.nanos(read.startAt(target)));
+        long nanos = graph.nanos(arrival.start()) - graph.nanos(read.startAt(target));
+        String delay = nanos < MIN_DELAY_NANOS ? "a moment" : Phrases.time(nanos);
         Facts facts = new Facts(graph)
                 .say("%s did not have %s yet when it began to handle %s.", target, value, Words.requestOf(read.reply()))
                 .say("It arrived %s later, in %s.", delay, Words.request(message))
                 .blame(read.end());
         read.calls().forEach(call -> facts.show(call.sent()));
-        return message == trail.origin() ? facts : facts.because(Cause.STALE_COPY).show(message.sent());
+        return message == trail.origin()
+                ? facts
+                : facts.because(Cause.STALE_COPY).show(message.sent());
     }
 
     private Facts dropped(List<TracedMessage> sent) {
@@ -81,13 +87,13 @@ final class Transport {
         Facts facts = new Facts(graph)
                 .because(Cause.NOT_RESENT)
                 .say(
-                        "%s sent %s to %s %s, %s, and no later message to %s contained it.",
+                        "%s sent %s to %s %s, %s, and %s.",
                         Words.some(sent.stream().map(TracedMessage::src)),
                         value,
                         last.dest(),
                         Words.times(sent.size()),
                         drops(sent),
-                        last.dest())
+                        notContained("later message", last.dest(), last.sent()))
                 .blame(last.sent())
                 .show(sent.getFirst().sent());
         senderGaveUp(last.src(), facts);
@@ -95,6 +101,21 @@ final class Transport {
         citeBookkeeping(last.src(), facts);
         citeTraffic(last.sent(), facts);
         return facts;
+    }
+
+    /** Says that no message had the value, but more cautiously if one had a number that may be the value. */
+    private String notContained(String noun, String node, int after) {
+        return isUncertain(node, after)
+                ? "the judge did not recognise it in any " + noun + " to " + node
+                : "no " + noun + " to " + node + " contained it";
+    }
+
+    private boolean isUncertain(String node, int after) {
+        Set<String> understood =
+                trail.carriers().stream().map(TracedMessage::type).collect(Collectors.toSet());
+        return graph.messages().stream()
+                .filter(message -> message.isBetweenServers() && message.dest().equals(node) && message.sent() > after)
+                .anyMatch(message -> !understood.contains(message.type()) && value.mayBeIn(message));
     }
 
     private static String drops(List<TracedMessage> sent) {
@@ -110,29 +131,37 @@ final class Transport {
     }
 
     private Facts neverSent() {
+        String absent = notContained("message", target, trail.origin().sent());
         Map<String, List<TracedMessage>> byReceiver = trail.carriers().stream()
                 .filter(TracedMessage::isBetweenNodes)
                 .collect(Collectors.groupingBy(TracedMessage::dest, TreeMap::new, Collectors.toList()));
         for (var sent : byReceiver.entrySet()) {
-            boolean allDropped = sent.getValue().stream().allMatch(message -> message.drop().isPresent());
+            boolean allDropped =
+                    sent.getValue().stream().allMatch(message -> message.drop().isPresent());
             if (allDropped && trail.arrivalsAt(sent.getKey()).isEmpty()) {
                 // That node may have been the way to the target, or the loss may have nothing to do with it.
-                return dropped(sent.getValue()).withoutCause().say("No node ever sent it to %s.", target);
+                return dropped(sent.getValue()).withoutCause().say("Also, %s.", absent);
             }
         }
         List<TracedMessage> others = messagesToTarget(trail.origin().sent());
         Facts facts = new Facts(graph);
-        String received = origin + " received " + value + " from " + trail.origin().src();
+        String received =
+                origin + " received " + value + " from " + trail.origin().src();
         if (!byReceiver.isEmpty()) {
-            String receivers = Words.some(byReceiver.keySet().stream().map(node -> node.equals(origin) ? origin + " itself" : node));
-            facts.say("%s. It was sent on to %s, but no message to %s contained it.", received, receivers, target);
+            String receivers = Words.some(
+                    byReceiver.keySet().stream().map(node -> node.equals(origin) ? origin + " itself" : node));
+            facts.say("%s. It was sent on to %s, but %s.", received, receivers, absent);
         } else if (others.isEmpty()) {
             facts.say("%s, but after that no message from a node or a store reached %s.", received, target);
         } else {
-            facts.say("%s. After that %s got %s, but no message to %s contained it.", received, target, Phrases.count(others.size(), "server message"), target);
+            facts.say(
+                    "%s, but %s, although %s got %s from servers after that.",
+                    received, absent, target, Phrases.count(others.size(), "message"));
         }
         // A node may encode its values in a way that the judge does not recognise.
-        if (others.isEmpty() || !byReceiver.isEmpty() || !trail.holdings().isEmpty()) {
+        boolean isRecognisable =
+                others.isEmpty() || !byReceiver.isEmpty() || !trail.holdings().isEmpty();
+        if (isRecognisable && !isUncertain(target, trail.origin().sent())) {
             facts.because(Cause.NOT_SENT);
         }
         senderGaveUp(origin, facts);
@@ -146,7 +175,8 @@ final class Transport {
     private List<TracedMessage> messagesToTarget(int after) {
         return graph.messages().stream()
                 .filter(message -> message.isBetweenServers() && message.dest().equals(target))
-                .filter(message -> message.sent() > after && !message.deliveries().isEmpty())
+                .filter(message ->
+                        message.sent() > after && !message.deliveries().isEmpty())
                 .toList();
     }
 
@@ -155,12 +185,17 @@ final class Transport {
         List<TracedMessage> others = messagesToTarget(after);
         others.stream().limit(1).forEach(other -> facts.show(other.sent()));
         others.forEach(other -> facts.cite(other.sent()));
-        others.stream().limit(1).forEach(other -> facts.citeEndOf(other.deliveries().getFirst(), 1));
+        others.stream()
+                .limit(1)
+                .forEach(other -> facts.citeEndOf(other.deliveries().getFirst(), 1));
     }
 
     /** Reports what kept a node that had the value from sending it later, if the graph shows that. */
     private void senderGaveUp(String sender, Facts facts) {
-        int since = trail.arrivalsAt(sender).stream().mapToInt(TracedTask::start).max().orElse(read.end());
+        int since = trail.arrivalsAt(sender).stream()
+                .mapToInt(TracedTask::start)
+                .max()
+                .orElse(read.end());
         Optional<Integer> crash = memory.crash(sender, since, read.end());
         if (crash.isPresent()) {
             facts.because(Cause.LOST_IN_RESTART)
@@ -169,12 +204,17 @@ final class Transport {
             return;
         }
         trail.holdings(cell -> cell.owner().equals(sender), read.end()).stream()
-                .filter(holding -> trail.holdings(holding.cell()::equals, Integer.MAX_VALUE).getLast() == holding)
+                .filter(holding -> trail.holdings(holding.cell()::equals, Integer.MAX_VALUE)
+                                .getLast()
+                        == holding)
                 .flatMap(holding -> holding.removal().stream())
-                .filter(removal -> mentionsTarget(removal) || !NODE_ID.matcher(removal.cell().name()).find())
+                .filter(removal -> mentionsTarget(removal)
+                        || !NODE_ID.matcher(removal.cell().name()).find())
                 .max(Comparator.comparing(this::mentionsTarget).thenComparing(Write::time))
                 .ifPresentOrElse(
-                        removal -> facts.say("%s removed it from %s %s.", sender, removal.cell(), words.during(removal.event()))
+                        removal -> facts.say(
+                                        "%s removed it from %s %s.",
+                                        sender, removal.cell(), words.during(removal.event()))
                                 .blame(removal.event()),
                         () -> reportException(sender, since, facts));
     }
@@ -184,16 +224,17 @@ final class Transport {
         Set<TracedTask> involved = new HashSet<>(trail.arrivalsAt(sender));
         trail.carriers().forEach(carrier -> carrier.sender().ifPresent(involved::add));
         List<Integer> exceptions = graph.idsOf(Event.Threw.class)
-                .filter(id -> since < id && id < read.end() && graph.endpointOf(id).equals(Optional.of(sender)))
+                .filter(id ->
+                        since < id && id < read.end() && graph.endpointOf(id).equals(Optional.of(sender)))
                 .boxed()
                 .toList();
         exceptions.stream()
                 .filter(id -> involved.contains(graph.taskOf(id).orElseThrow()))
                 .findFirst()
-                .ifPresent(id -> facts.say("On %s, a task that had the value %s.", sender, words.threw(id)).show(id));
+                .ifPresent(id -> facts.say("On %s, a task that had the value %s.", sender, words.threw(id))
+                        .show(id));
         exceptions.stream().limit(1).forEach(facts::show);
     }
-
 
     /** Adds how a task that had the value ended, and what else it changed. */
     private void citeDecisions(TracedTask task, Facts facts) {

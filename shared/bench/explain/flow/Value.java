@@ -15,6 +15,11 @@ interface Value {
     /** Returns how many times a cell with this content contains the value. */
     int countIn(Cell cell, JsonNode content);
 
+    /** Returns whether a message has something that looks like the value, even if it was not counted as the value. */
+    default boolean mayBeIn(TracedMessage message) {
+        return countIn(message) > 0;
+    }
+
     /** Returns the data in a message: no message ids, and of a cas to a store only the new value. */
     static JsonNode payload(TracedMessage message) {
         if (Endpoints.isService(message.dest())) {

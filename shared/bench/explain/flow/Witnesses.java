@@ -57,8 +57,8 @@ final class Witnesses {
         if (!(value instanceof Long number) || writer.requests().isEmpty()) {
             return Optional.empty();
         }
-        return Optional.of(
-                new Written(new Literal(graph, number, key), writer.requests().getFirst()));
+        TracedMessage request = writer.requests().getFirst();
+        return Optional.of(new Written(new Literal(graph, request, key, number, "value"), request));
     }
 
     /** Combines a written value with the reply that a reader got. */

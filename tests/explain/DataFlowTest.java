@@ -1,0 +1,245 @@
+package explain;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import bench.checker.Anomaly;
+import bench.checker.counter.CounterAction;
+import bench.checker.set.SetAction;
+import bench.explain.finding.Cause;
+import bench.explain.finding.Finding;
+import bench.explain.flow.DataFlow;
+import bench.explain.graph.EventGraph;
+import bench.explain.graph.FailedRun;
+import bench.gallery.Exhibit;
+import bench.run.Outcome;
+import bench.run.Script;
+import bench.run.Simulation;
+import bench.run.Trial;
+import bench.source.NodeSource;
+import bench.source.SourceProblem;
+import bench.trace.Trace;
+import bench.workload.Recognisable;
+import bench.workload.Workloads;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import node.Node;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Each test breaks the path of a value at one point. The statements of its node start at line 2. */
+class DataFlowTest {
+    private static final String NODE = """
+        import java.time.*; import java.util.*; import node.*; final class Wrong extends Node { Wrong() {
+        %s}
+        %s
+        record Read() implements Request<ReadOk> {}
+        void main() { serve(); } }
+        //MAIN Wrong
+        """;
+
+    private static final String SET = """
+        record Add(long element) implements Request<AddOk> {}
+        record AddOk() {}
+        record ReadOk(Set<Long> value) {}
+        record Copy(long element, int count) implements Notice {}
+        record Beat(int count) implements Notice {}
+        Set<Long> seen = new TreeSet<>();
+        """;
+
+    private static final String COUNTER = """
+        record Add(long delta) implements Request<AddOk> {}
+        record AddOk() {}
+        record ReadOk(long value) {}
+        kv.Kv<Long> lin = new kv.Kv<>(this, kv.Kv.LIN, Long.class);
+        long sum;
+        """;
+
+    private static final String READ_SET = "on(Read.class, m -> new ReadOk(seen));\n";
+    private static final String READ_KEY = "on(Read.class, m -> new ReadOk(lin.read(\"sum\").orElse(0L)));\n";
+    private static final String SEND_ONCE = """
+        on(Add.class, m -> { seen.add(m.element());
+            peers().forEach(peer -> send(peer, new Copy(m.element(), seen.size()))); return new AddOk(); });
+        """;
+
+    private static final List<Object> ONE_ELEMENT = List.of(new SetAction.Add(0));
+    private static final List<Object> TWO_ADDS = List.of(new CounterAction.Add(1), new CounterAction.Add(1));
+    private static final List<Object> GENERATED = List.of();
+
+    private record Run(Anomaly anomaly, Outcome outcome, Trace trace) {
+        Finding finding() {
+            return analyse(trace);
+        }
+
+        Finding fromWire() {
+            return analyse(Wire.of(trace));
+        }
+
+        private Finding analyse(Trace events) {
+            EventGraph graph = EventGraph.of(outcome.history(), events);
+            return DataFlow.analyse(new FailedRun(anomaly, graph, Optional.empty()))
+                    .orElseThrow();
+        }
+    }
+
+    @TempDir
+    private Path directory;
+
+    @Test
+    void findsAValueThatArrivedAndWasNotStored() throws Exception {
+        Run run = set("--node-count 2", ONE_ELEMENT, SEND_ONCE + """
+            on(Copy.class, (Copy m) -> { if (m.count() > 1) seen.add(m.element()); });
+            """);
+        assertFinding(run.finding(), Cause.NOT_STORED, 4, "n1 received 701 in `copy` from n0", "never stored it");
+        assertWire(run, null, "n1 received 701 in `copy` from n0", "later replied `[]`");
+    }
+
+    @Test
+    void findsALostUpdateInAStore() throws Exception {
+        Run run = counter("--node-count 2", TWO_ADDS, """
+            on(Add.class, m -> { long old = lin.read("sum").orElse(0L); sleep(Duration.ofMillis(50));
+                lin.write("sum", old + m.delta()); return new AddOk(); });
+            """ + READ_KEY);
+        assertFinding(run.finding(), Cause.INTERLEAVED, 3, "stored the add of 10", "replaced 10 with 100");
+        assertWire(run, Cause.INTERLEAVED, "n1 had last read the key before the first write");
+    }
+
+    @Tag("long")
+    @Test
+    void findsAValueThatWasNeverSent() throws Exception {
+        Run run = set(
+                "--node-count 2", ONE_ELEMENT, "on(Add.class, m -> { seen.add(m.element()); return new AddOk(); });\n");
+        assertFinding(run.finding(), Cause.NOT_SENT, 2, "no message from a node or a store reached n1");
+        assertWire(run, Cause.NOT_SENT, "n0 received 701");
+    }
+
+    @Tag("long")
+    @Test
+    void findsAValueThatWasDroppedAndNotResent() throws Exception {
+        Run run =
+                set("--node-count 2 --rate 20 --nemesis partition --nemesis-interval 0.2", GENERATED, SEND_ONCE + """
+                    on(Copy.class, (Copy m) -> { seen.add(m.element()); });
+                    """);
+        assertFinding(run.finding(), Cause.NOT_RESENT, 3, "once, the partition dropped it, and no later message");
+        assertWire(run, Cause.NOT_RESENT, "once, the partition dropped it, and no later message");
+    }
+
+    @Tag("long")
+    @Test
+    void doesNotTakeASequenceNumberForAValueNorRuleItOut() throws Exception {
+        Run run = set("--node-count 2 --rate 20", GENERATED, """
+            on(Add.class, m -> { seen.add(m.element()); return new AddOk(); });
+            int[] beats = {0}; on(Beat.class, (Beat m) -> {});
+            every(Duration.ofMillis(900), () -> { for (int i = 0; i < 9; i++) send(peers().getFirst(), new Beat(beats[0]++)); });
+            """);
+        assertWire(run, null, "the judge did not recognise it in any message");
+    }
+
+    @Tag("long")
+    @Test
+    void findsAValueThatWasRemoved() throws Exception {
+        Run run = set("--node-count 1", ONE_ELEMENT, """
+            on(Add.class, m -> { seen.add(m.element()); return new AddOk(); });
+            every(Duration.ofSeconds(3), () -> seen = new TreeSet<>());
+            """);
+        assertFinding(run.finding(), Cause.OVERWRITTEN, 3, "stored 701 in `seen`, but later removed it");
+    }
+
+    @Tag("long")
+    @Test
+    void findsAValueThatWasLostInARestart() throws Exception {
+        Run run = set(
+                "--node-count 1 --rate 20 --faults crash",
+                GENERATED,
+                "on(Add.class, m -> { seen.add(m.element()); return new AddOk(); });\n");
+        assertFinding(run.finding(), Cause.LOST_IN_RESTART, 2, "in `seen` and lost it when it crashed");
+        assertWire(run, Cause.LOST_IN_RESTART, "No message brought it back");
+    }
+
+    @Tag("long")
+    @Test
+    void findsAValueUnderAnotherKey() throws Exception {
+        Run run = counter("--node-count 1", TWO_ADDS.subList(0, 1), """
+            on(Add.class, m -> { lin.write("total", m.delta()); return new AddOk(); });
+            """ + READ_KEY);
+        assertFinding(run.finding(), null, 3, "in key `total` of lin-kv", "read `sum`, but not that key");
+    }
+
+    @Tag("long")
+    @Test
+    void findsAnAddThatWasAppliedTwice() throws Exception {
+        Run run = counter("--node-count 1", TWO_ADDS, """
+            on(Add.class, m -> { sum += m.delta();
+                if (sum > 10) sum += m.delta(); return new AddOk(); });
+            on(Read.class, m -> new ReadOk(sum));
+            """);
+        assertFinding(run.finding(), Cause.APPLIED_TWICE, 3, "already included the add of 100", "from 110 to 210");
+    }
+
+    @Tag("long")
+    @Test
+    void balancesAStoreWhenAddsCannotBeToldApart() throws Exception {
+        Run run = counter("--node-count 1 --rate 50 --faults service-timeout", GENERATED, """
+            on(Add.class, m -> retry(() -> { while (true) { long old = lin.read("sum").orElse(0L);
+                if (lin.casOrCreate("sum", old, old + m.delta())) return new AddOk(); } }));
+            """ + READ_KEY);
+        assertWire(run, Cause.APPLIED_TWICE, "but the reply was lost", "more than its clients asked for");
+    }
+
+    private static void assertFinding(Finding finding, Cause cause, int line, String... facts) {
+        assertSays(finding, cause, facts);
+        assertFalse(finding.culprits().isEmpty());
+        assertTrue(finding.lines().stream().limit(2).anyMatch(place -> place.line() == line), finding::toString);
+    }
+
+    private static void assertWire(Run run, Cause cause, String... facts) {
+        Finding finding = run.fromWire();
+        assertSays(finding, cause, facts);
+        assertEquals(List.of(), finding.lines());
+    }
+
+    private static void assertSays(Finding finding, Cause cause, String... facts) {
+        for (String fact : facts) {
+            assertTrue(finding.statement().contains(fact), finding::statement);
+        }
+        assertEquals(Optional.ofNullable(cause), finding.cause(), finding::statement);
+    }
+
+    private Run set(String options, List<Object> actions, String statements) throws IOException, SourceProblem {
+        return run("g-set", options, actions, NODE.formatted(statements + READ_SET, SET), "lost");
+    }
+
+    private Run counter(String options, List<Object> actions, String statements) throws IOException, SourceProblem {
+        return run("g-counter", options, actions, NODE.formatted(statements, COUNTER), "wrong final read");
+    }
+
+    /** Plays the actions 10 ms apart on alternating threads, or a generated workload if there are none. */
+    private Run run(String workload, String options, List<Object> actions, String source, String anomalyType)
+            throws IOException, SourceProblem {
+        Trial generated =
+                Exhibit.trials("-w " + workload + " --time-limit 2 " + options).getFirst();
+        List<Object> distinct = Recognisable.distinct(actions);
+        List<Script.Cue> cues = IntStream.range(0, distinct.size())
+                .mapToObj(i ->
+                        new Script.Cue(i * 10_000_000L, i % generated.options().concurrency(), distinct.get(i)))
+                .toList();
+        Trial trial = cues.isEmpty() ? generated : generated.with(new Script(cues));
+        Path file = Files.writeString(directory.resolve("wrong.java"), source);
+        Supplier<Node> nodes = NodeSource.read(file).loadProbed();
+        for (long seed = 1; seed <= 20; seed++) {
+            Trace trace = new Trace();
+            Outcome outcome = Simulation.run(nodes, Workloads.named(workload), trial, seed, trace);
+            if (outcome.failsFor(anomalyType) && outcome.gravest().type().equals(anomalyType)) {
+                return new Run(outcome.gravest(), outcome, trace);
+            }
+        }
+        throw new AssertionError("no seed has the anomaly " + anomalyType);
+    }
+}
