@@ -6,6 +6,8 @@
 //DEPS info.picocli:picocli:4.7.7
 //RUNTIME_OPTIONS -XX:TieredStopAtLevel=1
 //SOURCES Exhibition.java
+//SOURCES Reports.java
+//SOURCES ReportTests.java
 //SOURCES Visitor.java
 //MAIN browser.BookInBrowser
 
@@ -45,6 +47,9 @@ public final class BookInBrowser implements Callable<Integer> {
 
     private static final List<Integer> WIDTHS = List.of(400, 1000, 1600);
 
+    /** Reports are all made alike, so those of stages 3c and 6c stand for the rest. */
+    private static final String OTHER_REPORTS = "report-(?![36]c-).*";
+
     @Parameters(
             arity = "0..1",
             paramLabel = "PATTERN",
@@ -78,8 +83,10 @@ public final class BookInBrowser implements Callable<Integer> {
         var slowest = new ArrayList<Visitor.Ready>();
         try (var threads = Executors.newFixedThreadPool(2)) {
             var book = Exhibition.build(root);
+            var samples = ReportTests.Samples.make(root);
             var visits = threads.invokeAll(List.<Callable<Visitor>>of(
-                    () -> visit(book, axe, ColorScheme.LIGHT), () -> visit(book, axe, ColorScheme.DARK)));
+                    () -> visit(book, samples, axe, ColorScheme.LIGHT),
+                    () -> visit(book, samples, axe, ColorScheme.DARK)));
             for (var visit : visits) {
                 passed += visit.get().passed();
                 failed += visit.get().failed();
@@ -97,11 +104,12 @@ public final class BookInBrowser implements Callable<Integer> {
     }
 
     /** All widths in one colour scheme, with a browser for this thread. */
-    private Visitor visit(Path book, String axe, ColorScheme scheme) throws IOException {
+    private Visitor visit(Path book, ReportTests.Samples samples, String axe, ColorScheme scheme) throws IOException {
         try (var exhibition = Exhibition.at(book)) {
             var visitor = new Visitor(exhibition, axe, pattern, pictures);
             for (int width : WIDTHS) visitor.lookAtAll(pages(book), width, scheme);
             if (scheme == ColorScheme.LIGHT) visitor.clickOnEverything();
+            new ReportTests(visitor, exhibition, samples).run(scheme);
             return visitor;
         }
     }
@@ -110,6 +118,7 @@ public final class BookInBrowser implements Callable<Integer> {
     private static List<String> pages(Path book) throws IOException {
         try (Stream<Path> files = Files.list(book)) {
             var pages = files.filter(file -> file.toString().endsWith(".html"))
+                    .filter(file -> !file.getFileName().toString().matches(OTHER_REPORTS))
                     .collect(Collectors.partitioningBy(
                             file -> file.getFileName().toString().startsWith("code-")));
             var largest = Collections.max(

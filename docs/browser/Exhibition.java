@@ -73,11 +73,7 @@ record Exhibition(Path book, Playwright playwright, Browser browser) implements 
      * @return its folder; what an interrupted run leaves there, the next one replaces
      */
     static Path build(Path root) throws IOException, InterruptedException, Closed {
-        if (chromium().isEmpty())
-            throw new Closed(
-                    "Chromium was not found: install it (Debian: apt install chromium) or Google Chrome, or set"
-                            + " CHROMIUM to its path",
-                    UNAVAILABLE);
+        requireChromium();
         var book = root.resolve("build/exhibition");
         boolean isWindows = System.getProperty("os.name").startsWith("Windows");
         var launcher = root.resolve(isWindows ? "jbang.cmd" : "jbang").toString();
@@ -88,6 +84,14 @@ record Exhibition(Path book, Playwright playwright, Browser browser) implements 
                 .waitFor();
         if (exit != 0) throw new Closed("the book cannot be built", FAILED);
         return book;
+    }
+
+    static void requireChromium() throws Closed {
+        if (chromium().isEmpty())
+            throw new Closed(
+                    "Chromium was not found: install it (Debian: apt install chromium) or Google Chrome, or set"
+                            + " CHROMIUM to its path",
+                    UNAVAILABLE);
     }
 
     /** @param page such as {@code 3d.html} */

@@ -78,13 +78,13 @@ final class Visitor {
     }
 
     /** Something that has to hold, and does not. */
-    private static final class Wrong extends Exception {
+    static final class Wrong extends Exception {
         Wrong(String message) {
             super(message, null);
         }
     }
 
-    private interface Test {
+    interface Test {
         void run(Page page) throws Wrong;
     }
 
@@ -98,7 +98,7 @@ final class Visitor {
         }
     }
 
-    private BrowserContext context(int width, ColorScheme scheme) {
+    BrowserContext context(int width, ColorScheme scheme) {
         var context = exhibition
                 .browser()
                 .newContext(new Browser.NewContextOptions()
@@ -112,7 +112,7 @@ final class Visitor {
         return context;
     }
 
-    private void test(String name, Page page, Test test) {
+    void test(String name, Page page, Test test) {
         if (!name.contains(pattern)) return;
         requests.clear();
         complaints.clear();
@@ -127,7 +127,7 @@ final class Visitor {
         }
     }
 
-    private static void require(boolean holds, String otherwise) throws Wrong {
+    static void require(boolean holds, String otherwise) throws Wrong {
         if (!holds) throw new Wrong(otherwise);
     }
 
@@ -159,6 +159,11 @@ final class Visitor {
               .slice(0, 3).join("; ")\
             """, SMALLEST_TEXT_PX);
         require("".equals(tiny), "has text smaller than " + SMALLEST_TEXT_PX + " px: " + tiny);
+        requireAccessible(page);
+    }
+
+    /** Requires that axe-core finds nothing on the page as it is now, and that the browser has logged no error. */
+    void requireAccessible(Page page) throws Wrong {
         require(complaints.isEmpty(), "the browser complains: " + complaints);
         page.evaluate(axe);
         var violations = page.evaluate(VIOLATIONS);

@@ -4,6 +4,7 @@
 //DEPS org.jsoup:jsoup:1.24.1
 //DEPS tools.jackson.core:jackson-databind:3.3.0
 //DEPS org.jetbrains.lets-plot:lets-plot-kotlin-jvm:4.5.0
+//DEPS org.webjars.npm:uplot:1.6.30
 //DEPS org.slf4j:slf4j-nop:2.0.18
 //DEPS info.picocli:picocli:4.7.7
 // Asciidoctor is JRuby, which ends before more JIT pays, or its own:
@@ -12,6 +13,7 @@
 //RUNTIME_OPTIONS --enable-native-access=ALL-UNNAMED
 //RUNTIME_OPTIONS --sun-misc-unsafe-memory-access=allow
 //SOURCES *.java
+//SOURCES ../../shared/bench/report/html/ReportPage.java
 //SOURCES ../../shared/bench/support/Location.java
 //SOURCES ../../shared/bench/support/Stdout.java
 //MAIN site.Book

@@ -1,5 +1,6 @@
 package site;
 
+import bench.report.html.ReportPage;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -146,8 +147,18 @@ public final class Measurement {
     }
 
     private void keepFailure(Recipe recipe) throws IOException {
+        Path report = Files.createTempFile("book-", ".html");
+        try {
+            keepFailure(recipe, report);
+            write(recipe.file(".json"), ReportPage.dataIn(Files.readString(report)));
+        } finally {
+            Files.deleteIfExists(report);
+        }
+    }
+
+    private void keepFailure(Recipe recipe, Path report) throws IOException {
         var arguments = new ArrayList<>(recipe.arguments());
-        arguments.add("--trace");
+        arguments.addAll(List.of("--trace", "--report", report.toString()));
         var console = new ArrayList<String>();
         JsonNode story = checks.results(arguments, console).at("/runs/0/story");
         if (!story.isObject()) {

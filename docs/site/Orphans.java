@@ -22,6 +22,7 @@ public final class Orphans {
         for (Course.Entry page : Course.written(root)) {
             used.add(page.source());
             used.addAll(referencedBy(root, page.source()));
+            used.addAll(FailureReports.dataFiles(root, page.source()));
             used.addAll(Numbers.sources(root, page.source()));
         }
         if (Files.exists(root.resolve(README))) {

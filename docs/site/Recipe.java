@@ -29,7 +29,7 @@ public record Recipe(String page, String name, Kind kind, String command) {
         TABLE("measure"),
         /** A plot and a table of the command's runs; see {@link RunPictures}. */
         PLOT("growth", "losses", "offsets", "over-time", "reads", "sizes", "waits"),
-        /** The explanation and the diagram of a failing run, in {@code docs/measured/failures}. */
+        /** The explanation, the diagram and the report of a failing run, in {@code docs/measured/failures}. */
         FAILURE("replay"),
         /** The command's output: {@code :output-NAME:} writes {@code docs/measured/NAME.txt}. */
         OUTPUT("output-");

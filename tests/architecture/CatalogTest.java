@@ -24,6 +24,7 @@ class CatalogTest {
             "bench-broker",
             "bench-judge",
             "bench-node",
+            "bench-report",
             "bench-stage",
             "bench-watch",
             "bin",

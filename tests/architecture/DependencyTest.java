@@ -185,6 +185,7 @@ class DependencyTest {
                 "node"),
         HTML_REPORT(
                 "bench.report.html",
+                "bench.report",
                 "bench.support",
                 "bench.explain..",
                 "bench.run",

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import node.Json;
+import org.jsoup.Jsoup;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -38,6 +39,10 @@ class BookTest extends WithPress {
             assertTrue(html.contains("aria-current=\"page\""), page + " does not say where one is");
             assertTrue(!page.isChapter() || html.contains("class=\"keyword\""), page + " shows no code");
             assertTrue(!html.matches("(?s).*<(script|link|img)[^>]+(src|href)=\"(https?:)?//.*"), page + " fetches");
+            assertEquals(
+                    Jsoup.parse(html).select("svg.spacetime").size(),
+                    Jsoup.parse(html).select(".imageblock a[href^=report-]").size(),
+                    page + " has a failure without a report");
         }
     }
 

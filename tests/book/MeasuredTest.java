@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import bench.cli.Check;
+import bench.report.html.ReportPage;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Writer;
@@ -13,6 +14,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import node.Json;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -69,6 +71,14 @@ class MeasuredTest {
                 }
             }
         }
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("failures")
+    void eachFailureHasAReportThatThePageCanRead(Recipe recipe) throws IOException {
+        var report = Json.MAPPER.readTree(Files.readString(recipe.file(".json")));
+        assertEquals(ReportPage.DATA_VERSION, report.get("version").asInt(), refresh(recipe));
+        assertEquals(recipe.command(), report.get("replay").asString(), refresh(recipe));
     }
 
     static Stream<Recipe> failures() throws IOException {

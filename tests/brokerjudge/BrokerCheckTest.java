@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import bench.cli.Check;
 import bench.process.Children;
+import bench.report.html.ReportPage;
 import bench.run.Outcome;
 import bench.run.Verdict;
 import bench.support.ExitCodes;
@@ -31,7 +32,7 @@ final class BrokerCheckTest {
     private Path folder;
 
     @Test
-    void theBrokerPassesUnderFaults() {
+    void theBrokerPassesUnderFaults() throws IOException {
         var json = folder.resolve("result.json");
         var history = folder.resolve("history.edn");
         var check = Check.run(
@@ -41,6 +42,7 @@ final class BrokerCheckTest {
                 "--time-limit=15",
                 "--nemesis-interval=2",
                 "--json=" + json,
+                "--report=" + folder.resolve("report.html"),
                 "--history=" + history);
         assertEquals(ExitCodes.PASS, check.exit(), check::toString);
         assertTrue(check.out().matches("(?s).*\n7 +pass .* during [1-9][0-9]* kill.*"), check::toString);
@@ -48,6 +50,9 @@ final class BrokerCheckTest {
         var result = Json.MAPPER.readTree(json).path("runs").path(0);
         assertEquals("pass", result.path("verdict").asString());
         assertTrue(result.path("msgs_per_op").isNull(), result::toString);
+
+        var report = Json.MAPPER.readTree(ReportPage.dataIn(Files.readString(folder.resolve("report.html"))));
+        assertEquals(result.path("ops").asInt(), report.path("operations").size());
 
         var judged = Check.run("judge", "kafka", history.toString());
         assertEquals(ExitCodes.PASS, judged.exit(), judged::toString);

@@ -103,7 +103,8 @@ class WatchTest {
             watch.await("Exercise 3a passed", "Press n");
             watch.type("report\n");
             watch.await("report-3a.html");
-            assertTrue(Files.readString(workspace.folder().resolve("store/report-3a.html")).contains("\"verdict\":\"pass\""));
+            assertTrue(Files.readString(workspace.folder().resolve("store/report-3a.html"))
+                    .contains("\"verdict\":\"pass\""));
             watch.type("next\n");
             watch.await("Begin with your code from 3a");
             watch.type("y\nsolution\nyes\nnonsense\n1-bug\n");

@@ -61,7 +61,8 @@ final class ReportOption {
      */
     void choose(NodeCheck job, DecisiveRun run, Explanation explanation, String replay) {
         if (isAsked()) {
-            choice = Optional.of(new Choice(job, run, explanation, replay + run.outcome().seed()));
+            choice = Optional.of(
+                    new Choice(job, run, explanation, replay + run.outcome().seed()));
         }
     }
 

@@ -84,7 +84,7 @@ record Diagnosis(
     private Optional<Culprit> culprit(int id) {
         double millis = run.graph().nanos(id) / 1e6;
         if (run.graph().event(id) instanceof Event.Changed changed) {
-            return Optional.of(new Culprit(null, millis, changed.node(), Phrases.change(changed)));
+            return Optional.of(new Culprit(null, millis, changed.node(), Phrases.change(changed), id));
         }
         return run.graph()
                 .messageOf(id)
@@ -92,6 +92,7 @@ record Diagnosis(
                         message.number(),
                         millis,
                         message.src() + " -> " + message.dest(),
-                        Phrases.message(message.body())));
+                        Phrases.message(message.body()),
+                        id));
     }
 }

@@ -61,8 +61,19 @@ public record Explanation(
      * @param who the actor, or the sender and the receiver
      * @param what the message or the action
      * @param note its result; may be empty
+     * @param event its index in the run's trace; null if the line does not come from a trace
      */
-    public record Line(String time, Double timeMs, String who, String what, String note) {}
+    public record Line(
+            String time,
+            Double timeMs,
+            String who,
+            String what,
+            String note,
+            @JsonIgnore Integer event) {
+        public Line(String time, Double timeMs, String who, String what, String note) {
+            this(time, timeMs, who, what, note, null);
+        }
+    }
 
     /**
      * A message or a state change, as {@code --trace} shows it.
@@ -70,8 +81,14 @@ public record Explanation(
      * @param message the message's number; null for a state change
      * @param timeMs since the run began
      * @param who the node, or the sender and the receiver
+     * @param event its index in the run's trace
      */
-    public record Culprit(Integer message, double timeMs, String who, String what) {}
+    public record Culprit(
+            Integer message,
+            double timeMs,
+            String who,
+            String what,
+            @JsonIgnore int event) {}
 
     /** A source line with its text. */
     public record Quote(Place place, String text) {}

@@ -163,9 +163,9 @@ public final class Timeline {
     private Line line(int id, String who, String what, String note) {
         long nanos = graph.nanos(id);
         if (nanos < 0) {
-            return new Line("at init", nanos / 1e6, who, what, note);
+            return new Line("at init", nanos / 1e6, who, what, note, id);
         }
-        return new Line(Phrases.time(nanos), nanos / 1e6, who, what, note);
+        return new Line(Phrases.time(nanos), nanos / 1e6, who, what, note, id);
     }
 
     private static String simpleName(String className) {

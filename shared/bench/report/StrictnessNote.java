@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** The line below a verdict that says when {@code --official} or {@code --strict} would change it. */
-final class StrictnessNote {
+public final class StrictnessNote {
     static final String ADD_STRICT = "To treat warnings as failures, add --strict.";
 
     private StrictnessNote() {}
@@ -24,7 +24,7 @@ final class StrictnessNote {
     }
 
     /** @param official the tool whose verdict {@code --official} gives */
-    static Optional<String> of(String verdict, List<Anomaly> anomalies, String official) {
+    public static Optional<String> of(String verdict, List<Anomaly> anomalies, String official) {
         if (failsOnlyHere(anomalies)) {
             return Optional.of(acceptedBy(official));
         }

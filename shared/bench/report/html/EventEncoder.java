@@ -12,6 +12,7 @@ import bench.trace.Place;
 import bench.world.faults.Act;
 import bench.world.faults.Effect;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
@@ -26,6 +27,7 @@ final class EventEncoder {
     /** What a reply has to match to answer a request. */
     private record RequestId(String from, String to, long msgId) {}
 
+    private final List<Event> trace;
     private final Pool<String> texts;
     private final Operations operations;
     private final StateChanges changes;
@@ -39,15 +41,30 @@ final class EventEncoder {
 
     private final long startNanos;
 
-    /** Most timers find nothing to do, so a timer is shown only once its task has done something. */
-    private Optional<Event.Woke> idleTimer = Optional.empty();
+    /** By index in the trace: the step that shows the event. */
+    private final int[] stepsByEvent;
+
+    /** The index of an event in the trace. Most timers find nothing to do, so one is shown only if its task acts. */
+    private int idleTimer = NONE;
+
+    /** The step of a reply that the kernel has sent for the running handler, and that has no source line yet. */
+    private int unplacedReply = NONE;
 
     EventEncoder(History<?> history, List<Event> trace, Operations operations, Pool<String> texts) {
+        this.trace = trace;
         this.texts = texts;
         this.operations = operations;
         this.changes = new StateChanges(texts);
         this.startNanos = startNanos(history, trace);
-        trace.forEach(this::encode);
+        this.stepsByEvent = new int[trace.size()];
+        Arrays.fill(stepsByEvent, NONE);
+        for (int index = 0; index < trace.size(); index++) {
+            int stepsBefore = steps.size();
+            encode(index, trace.get(index));
+            if (steps.size() > stepsBefore) {
+                stepsByEvent[index] = steps.size() - 1;
+            }
+        }
         for (Op<?> line : history.ops()) {
             if (!tracedLines.get(line.index())) {
                 encodeUntraced(line);
@@ -58,14 +75,15 @@ final class EventEncoder {
     /** The trace's clock starts before the nodes are initialised, and the history's clock after that. */
     private static long startNanos(History<?> history, List<Event> trace) {
         for (Event event : trace) {
-            if (event instanceof Event.Invoked invoked && invoked.op() < history.ops().size()) {
+            if (event instanceof Event.Invoked invoked
+                    && invoked.op() < history.ops().size()) {
                 return invoked.timeNanos() - history.ops().get(invoked.op()).timeNanos();
             }
         }
         return 0;
     }
 
-    private void encode(Event event) {
+    private void encode(int index, Event event) {
         switch (event) {
             case Event.Invoked invoked -> addOperation(Kind.INVOKE, event, invoked.client(), invoked.op());
             case Event.Completed completed -> addOperation(Kind.COMPLETE, event, completed.client(), completed.op());
@@ -79,8 +97,8 @@ final class EventEncoder {
             case Event.Befell befell -> strike(befell.message(), befell.act());
             case Event.Began began -> addFault(Kind.FAULT_BEGIN, event, began.act());
             case Event.Over over -> addFault(Kind.FAULT_END, event, over.act());
-            case Event.Woke woke -> idleTimer = Optional.of(woke).filter(timer -> Endpoints.isNode(timer.node()));
-            case Event.Ended _ -> idleTimer = Optional.empty();
+            case Event.Woke woke -> idleTimer = Endpoints.isNode(woke.node()) ? index : NONE;
+            case Event.Ended ended -> endTask(ended);
             case Event.Changed changed -> {
                 int place = place(Optional.ofNullable(changed.place()));
                 add(Kind.CHANGE, event, changed.node(), changes.add(changed), place);
@@ -89,7 +107,12 @@ final class EventEncoder {
                 add(Kind.LOG, event, logged.node(), texts.add(logged.line()), place(logged.place()));
             case Event.Threw threw -> {
                 int text = texts.add(threw.type() + (threw.message().isEmpty() ? "" : ": " + threw.message()));
-                addAtServer(Kind.THROW, event, threw.node(), text, place(threw.frames().stream().findFirst()));
+                addAtServer(
+                        Kind.THROW,
+                        event,
+                        threw.node(),
+                        text,
+                        place(threw.frames().stream().findFirst()));
             }
             case Event.Awaits awaits -> addAtServer(Kind.AWAIT, event, awaits.node(), NONE, place(awaits.place()));
             case Event.Resumes resumes -> addAtServer(Kind.RESUME, event, resumes.node(), NONE, NONE);
@@ -134,6 +157,21 @@ final class EventEncoder {
                 request,
                 NONE));
         add(Kind.SEND, sent, message.src(), sent.message(), place(sent.place()));
+        boolean isUnplacedReply =
+                request != NONE && sent.task().isPresent() && sent.place().isEmpty();
+        unplacedReply = isUnplacedReply ? steps.size() - 1 : NONE;
+    }
+
+    /** The kernel sends what a handler returns, so such a reply gets the last line that the handler ran. */
+    private void endTask(Event.Ended ended) {
+        if (unplacedReply != NONE) {
+            RunData.Step reply = steps.get(unplacedReply);
+            if (reply.endpoint() == endpoint(ended.node())) {
+                steps.set(unplacedReply, reply.at(place(ended.place())));
+            }
+        }
+        unplacedReply = NONE;
+        idleTimer = NONE;
     }
 
     private void strike(int message, Act act) {
@@ -155,8 +193,11 @@ final class EventEncoder {
     }
 
     private void add(Kind kind, Event event, String endpoint, int subject, int place) {
-        idleTimer.ifPresent(timer -> steps.add(new RunData.Step(Kind.TIMER, micros(timer), endpoint(timer.node()), NONE, NONE)));
-        idleTimer = Optional.empty();
+        if (idleTimer != NONE && trace.get(idleTimer) instanceof Event.Woke timer) {
+            stepsByEvent[idleTimer] = steps.size();
+            steps.add(new RunData.Step(Kind.TIMER, micros(timer), endpoint(timer.node()), NONE, NONE));
+            idleTimer = NONE;
+        }
         steps.add(new RunData.Step(kind, micros(event), endpoint(endpoint), subject, place));
     }
 
@@ -172,6 +213,11 @@ final class EventEncoder {
     private int place(Optional<Place> place) {
         return place.map(found -> places.add(new RunData.SourceLine(found.file(), found.line())))
                 .orElse(NONE);
+    }
+
+    /** Returns the step that shows an event of the trace, or {@link RunData#NONE}. */
+    int stepOf(int event) {
+        return stepsByEvent[event];
     }
 
     List<RunData.Step> steps() {
@@ -200,6 +246,7 @@ final class EventEncoder {
 
     private static RunData.Fault fault(Act act) {
         List<String> nodes = act.effect() instanceof Effect.OfNode effect ? List.of(effect.node()) : List.of();
-        return new RunData.Fault(FaultPhrases.begin(act), FaultPhrases.end(act), nodes, act.effect() instanceof Effect.Crash);
+        return new RunData.Fault(
+                FaultPhrases.begin(act), FaultPhrases.end(act), nodes, act.effect() instanceof Effect.Crash);
     }
 }

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import bench.checker.Anomaly;
 import bench.explain.Explanation;
+import bench.report.StrictnessNote;
 import bench.run.Outcome;
 import bench.run.Verdict;
 import bench.source.NodeSource;
@@ -23,7 +24,7 @@ import tools.jackson.databind.json.JsonMapper;
 /** Writes the report of a run: one HTML page that needs no other file and no network. */
 public final class HtmlReport {
     /** A browser parses this much text in well under a second. */
-    private static final long TEXT_BUDGET_CHARS = 32_000_000;
+    private static final long TEXT_BUDGET_CHARS = 16_000_000;
 
     /** Escaping keeps a node's unpaired surrogates, which UTF-8 cannot encode. */
     private static final JsonMapper MAPPER =
@@ -50,7 +51,7 @@ public final class HtmlReport {
         return new RunData(
                 ReportPage.DATA_VERSION,
                 run.subject(),
-                outcome.verdict().name().toLowerCase(Locale.ROOT),
+                verdict(outcome),
                 Long.toString(run.explanation().map(Explanation::seed).orElse(outcome.seed())),
                 run.replay(),
                 notes(run, maxLength),
@@ -71,8 +72,14 @@ public final class HtmlReport {
                 texts);
     }
 
+    private static String verdict(Outcome outcome) {
+        return outcome.verdict().name().toLowerCase(Locale.ROOT);
+    }
+
     private static List<String> notes(ReportedRun run, OptionalInt maxTextLength) {
         var notes = new ArrayList<>(run.notes());
+        StrictnessNote.of(verdict(run.outcome()), run.outcome().anomalies(), "Maelstrom")
+                .ifPresent(notes::add);
         if (run.outcome().verdict() == Verdict.VACUOUS) {
             notes.add("This run is inconclusive: " + run.outcome().opinion().vacuous() + ".");
         }
@@ -84,7 +91,8 @@ public final class HtmlReport {
         }
         maxTextLength.ifPresent(length -> notes.add(String.format(
                 Locale.ROOT,
-                "To keep this page small, message bodies and other texts are cut after %,d characters.",
+                "To keep this page small, message bodies and other texts are cut after %,d characters. The value"
+                        + " filter cannot find what was cut.",
                 length)));
         return notes;
     }

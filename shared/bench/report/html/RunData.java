@@ -72,7 +72,11 @@ record RunData(
 
     /** An event, which happens at an endpoint unless it concerns a fault. */
     @JsonFormat(shape = JsonFormat.Shape.ARRAY)
-    record Step(Kind kind, long time, int endpoint, int subject, int place) {}
+    record Step(Kind kind, long time, int endpoint, int subject, int place) {
+        Step at(int otherPlace) {
+            return new Step(kind, time, endpoint, subject, otherPlace);
+        }
+    }
 
     /**
      * @param type a text

@@ -27,9 +27,8 @@ final class StateChanges {
         List<?> before = elements(change.before());
         List<?> after = elements(change.after());
         List<?> last = lastValues.put(new Field(change.node(), change.field()), after);
-        List<Integer> initial = before.equals(last)
-                ? null
-                : before.stream().map(this::text).toList();
+        List<Integer> initial =
+                before.equals(last) ? null : before.stream().map(this::text).toList();
         int field = texts.add(change.field());
         changes.add(
                 switch (change.after()) {

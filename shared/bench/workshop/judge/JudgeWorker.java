@@ -88,8 +88,10 @@ public final class JudgeWorker {
     private void handle(WorkerProtocol.Judge request) {
         boolean isReusable = false;
         try {
-            latest = latest.filter(judged -> request.reportFile() != null && judged.submission().equals(request.submission()));
-            StepwiseJudge judge = latest.map(Judged::judge).orElseGet(() -> new StepwiseJudge(request.submission(), this::report));
+            latest = latest.filter(judged ->
+                    request.reportFile() != null && judged.submission().equals(request.submission()));
+            StepwiseJudge judge =
+                    latest.map(Judged::judge).orElseGet(() -> new StepwiseJudge(request.submission(), this::report));
             workUntilCancelled(judge, request);
             isReusable = !judge.mayHaveDamagedJvm();
         } catch (RuntimeException | Error e) {

@@ -145,7 +145,8 @@ public final class WarmJudge implements AutoCloseable {
      * the submission is judged again, and the listener hears about that too.
      */
     public synchronized void writeReport(Submission latest, Path file, Consumer<JudgeEvent> listener) {
-        var request = new WorkerProtocol.Judge(latest, true, file.toAbsolutePath().toString());
+        var request =
+                new WorkerProtocol.Judge(latest, true, file.toAbsolutePath().toString());
         waitingReport = new Job(request, listener);
         startWaitingJob();
     }

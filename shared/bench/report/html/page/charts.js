@@ -1,6 +1,8 @@
 // Latency and throughput over time, drawn by uPlot.
 
-const CHART_INTERVALS = 100;
+const MIN_INTERVALS = 10;
+const MAX_INTERVALS = 100;
+const OPERATIONS_PER_INTERVAL = 5;
 const CHART_HEIGHT = 210;
 
 function showCharts(run) {
@@ -9,35 +11,51 @@ function showCharts(run) {
     byId("charts").hidden = true;
     return;
   }
-  const latency = operation => run.time(operation.completed) - run.time(operation.invoked);
-  const latencies = operations => Float64Array.from(withOutcome(operations, "ok"), latency).sort();
   const end = completed.reduce((latest, operation) => Math.max(latest, run.time(operation.completed)), 0);
-  const interval = roundStep(Math.max(1, end / clamp(completed.length / 5, 10, CHART_INTERVALS)));
-  const groupBy = eventOf => {
-    const groups = Array.from({ length: Math.floor(end / interval) + 1 }, () => []);
-    completed.forEach(operation => groups[Math.floor(Math.max(0, run.time(eventOf(operation))) / interval)].push(operation));
-    return groups;
-  };
-  const byInvocation = groupBy(operation => operation.invoked).map(latencies);
-  const byCompletion = groupBy(operation => operation.completed);
-  const seconds = byCompletion.map((_, position) => (position + 0.5) * interval / MICROS_PER_SECOND);
-  const millis = fraction => byInvocation.map(group => group.length ? quantile(group, fraction) / MICROS_PER_MILLI : null);
-  const perSecond = outcome => byCompletion.map(group => withOutcome(group, outcome).length * MICROS_PER_SECOND / interval);
+  const wanted = clamp(completed.length / OPERATIONS_PER_INTERVAL, MIN_INTERVALS, MAX_INTERVALS);
+  const length = roundStep(Math.max(1, end / wanted));
+  const intervals = { length, count: Math.floor(end / length) + 1 };
+  showLatency(run, withOutcome(completed, "ok"), intervals);
+  showThroughput(run, completed, intervals);
+}
 
-  const all = latencies(completed);
-  const [median, p95, max] = [0.5, 0.95, 1].map(fraction => formatDuration(quantile(all, fraction) ?? 0));
-  const [ok, failed, unknown] = ["ok", "fail", "info"].map(outcome => formatCount(withOutcome(completed, outcome).length));
+/** Groups operations by the interval in which one of their events falls. */
+function groupByInterval(run, operations, intervals, eventOf) {
+  const groups = Array.from({ length: intervals.count }, () => []);
+  for (const operation of operations) {
+    const time = Math.max(0, run.time(eventOf(operation)));
+    groups[Math.floor(time / intervals.length)].push(operation);
+  }
+  return groups;
+}
+
+function showLatency(run, succeeded, intervals) {
+  const latency = operation => run.time(operation.completed) - run.time(operation.invoked);
+  const sortedLatencies = operations => Float64Array.from(operations, latency).sort();
+  const groups = groupByInterval(run, succeeded, intervals, operation => operation.invoked).map(sortedLatencies);
+  const millis = fraction =>
+    groups.map(group => group.length === 0 ? null : quantile(group, fraction) / MICROS_PER_MILLI);
+  const all = sortedLatencies(succeeded);
+  const overall = fraction => formatDuration(quantile(all, fraction));
   byId("latency-caption").textContent = all.length === 0
     ? "Latency: no operation succeeded."
-    : `Latency of successful operations (ms), from request to reply: median ${median}, p95 ${p95}, max ${max}.`;
-  byId("throughput-caption").textContent =
-    `Throughput (operations per second). In total: ${ok} ok, ${failed} failed, ${unknown} with an unknown outcome.`;
-  plot(run, byId("latency"), seconds, [
+    : `Latency of successful operations (ms). Overall: median ${overall(0.5)}, p95 ${overall(0.95)}, `
+      + `max ${overall(1)}.`;
+  plot(run, byId("latency"), intervals, [
     { label: "max", colour: "state", values: millis(1) },
     { label: "p95", colour: "warning", values: millis(0.95) },
     { label: "median", colour: "link", values: millis(0.5) },
   ]);
-  plot(run, byId("throughput"), seconds, [
+}
+
+function showThroughput(run, completed, intervals) {
+  const groups = groupByInterval(run, completed, intervals, operation => operation.completed);
+  const perSecond = outcome =>
+    groups.map(group => withOutcome(group, outcome).length * MICROS_PER_SECOND / intervals.length);
+  const total = outcome => formatCount(withOutcome(completed, outcome).length);
+  byId("throughput-caption").textContent = "Throughput (operations per second). "
+    + `In total: ${total("ok")} ok, ${total("fail")} failed, ${total("info")} unknown.`;
+  plot(run, byId("throughput"), intervals, [
     { label: "unknown", colour: "warning", values: perSecond("info") },
     { label: "failed", colour: "fault", values: perSecond("fail") },
     { label: "ok", colour: "good", values: perSecond("ok") },
@@ -53,7 +71,9 @@ function quantile(sorted, fraction) {
 }
 
 /** Draws a chart, and draws it again when its width or the colour scheme changes. */
-function plot(run, holder, seconds, lines) {
+function plot(run, holder, intervals, lines) {
+  const step = intervals.length / MICROS_PER_SECOND;
+  const seconds = Array.from({ length: intervals.count }, (_, position) => (position + 0.5) * step);
   let chart = null;
   const draw = () => {
     const colours = readColours();
@@ -63,7 +83,7 @@ function plot(run, holder, seconds, lines) {
       height: CHART_HEIGHT,
       cursor: { drag: { x: false } },
       scales: {
-        x: { time: false, range: [0, seconds.at(-1) + seconds[0]] },
+        x: { time: false, range: [0, intervals.count * step] },
         y: { range: (_, min, max) => [0, max > 0 ? max * 1.1 : 1] },
       },
       axes: [{ ...axis, size: 30, values: (_, ticks) => ticks.map(tick => `${tick} s`) }, axis],
@@ -83,7 +103,10 @@ function plot(run, holder, seconds, lines) {
 
 function shadeFaults(run, chart, colour) {
   const { ctx, bbox } = chart;
-  const x = event => clamp(chart.valToPos(run.time(event) / MICROS_PER_SECOND, "x", true), bbox.left, bbox.left + bbox.width);
+  const x = event => {
+    const position = chart.valToPos(run.time(event) / MICROS_PER_SECOND, "x", true);
+    return clamp(position, bbox.left, bbox.left + bbox.width);
+  };
   ctx.save();
   ctx.globalAlpha = 0.1;
   ctx.fillStyle = colour;

@@ -55,10 +55,10 @@ function fillSelect(select, values, nameOf) {
 function showStatus({ run, filter, shown, selected }, diagram) {
   const total = counted(run.events.length, "event");
   const scope = filter.past ? `, in the causal past of the event at ${formatTime(run.time(filter.past.origin))}` : "";
-  const hint = diagram.isSummarised ? ". The bars show activity: zoom in to see single events." : "";
-  announce(byId("shown"), (isFiltering(filter) ? `${formatCount(shown.length)} of ${total}` : total) + scope + hint);
+  byId("summarised").hidden = !diagram.isSummarised;
+  announce(byId("shown"), (isFiltering(filter) ? `${formatCount(shown.length)} of ${total}` : total) + scope);
   announce(byId("current"),
-    selected === NONE ? "No event is selected." : `${formatTime(run.time(selected))}  ${describeEvent(run, selected)}`);
+    selected === NONE ? "" : `${formatTime(run.time(selected))}: ${describeEvent(run, selected)}`);
 }
 
 /** A screen reader reads a status line whenever it is written, so this writes only changes. */

@@ -10,7 +10,7 @@ class Details {
     this.run = explorer.run;
     this.panel = byId("details");
     this.panel.tabIndex = -1;
-    setChildren(this.panel, element("p", {}, "Select an event in the diagram or in the list to see its details."));
+    setChildren(this.panel, element("p", {}, "This run has no events."));
     explorer.on("select", () => this.#show(explorer.selected));
   }
 
@@ -85,13 +85,15 @@ class Details {
   }
 
   #source(index) {
-    const { kind, place } = this.run.events[index];
+    const { place } = this.run.events[index];
     if (place === NONE) {
       return null;
     }
     const { file, line } = this.run.data.places[place];
+    const message = this.run.messageOf(index);
+    const relation = message?.request === NONE ? "Sent by" : "Last line before the reply:";
     return [
-      element("h3", {}, `${kind === "SEND" ? "Sent by" : "At"} ${file}:${line}`),
+      element("h3", {}, `${message ? relation : "At"} ${file}:${line}`),
       quoteSource(this.run, { file, line }, SOURCE_CONTEXT_LINES),
     ];
   }
@@ -117,7 +119,8 @@ class Details {
       const value = elements.map(text => run.texts[text]).join(", ");
       return fieldRow(run.texts[name], isCollection ? `[${value}]` : value, changed === index);
     });
-    const list = element("div", { class: "code fields state", tabindex: -1 }, rows(newestFirst.slice(0, MAX_FIELDS_SHOWN)));
+    const list = element("div", { class: "code fields state", tabindex: -1 },
+      rows(newestFirst.slice(0, MAX_FIELDS_SHOWN)));
     if (newestFirst.length > MAX_FIELDS_SHOWN) {
       list.append(linkButton(`Show all ${formatCount(newestFirst.length)} entries`, () => {
         setChildren(list, rows(newestFirst));

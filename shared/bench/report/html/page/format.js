@@ -51,7 +51,8 @@ function jsonFields(text) {
   let inString = false;
   const endField = end => {
     if (end > start) {
-      fields.push(colon > start ? [text.slice(start, colon), text.slice(colon + 1, end)] : [text.slice(start, end), ""]);
+      const nameEnd = colon > start ? colon : end;
+      fields.push([text.slice(start, nameEnd), text.slice(nameEnd + 1, end)]);
     }
     start = end + 1;
   };

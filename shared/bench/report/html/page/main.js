@@ -1,14 +1,13 @@
 // Reads the run's data and sets up the page.
 
-/** A longer run opens as a whole, on a time axis, unless an explanation points at particular events. */
-const MAX_EVENTS_OPENED_IN_ORDER = 400;
+/** A longer run opens as a whole, on a time axis, unless it has culprits to open at. */
+const MAX_EVENTS_OPENED_IN_ORDER = 20000;
 
 function showReport(run) {
   const explorer = new Explorer(run);
   showSummary(explorer);
 
-  const isExplained = run.data.explanation !== null && run.culprits.length > 0;
-  const opensInOrder = isExplained || run.events.length <= MAX_EVENTS_OPENED_IN_ORDER;
+  const opensInOrder = run.culprits.length > 0 || run.events.length <= MAX_EVENTS_OPENED_IN_ORDER;
   const diagram = new Diagram(explorer, opensInOrder ? "order" : "time");
   setUpOverview(explorer, diagram);
   setUpControls(explorer, diagram);
@@ -23,8 +22,8 @@ function showReport(run) {
   showMessageCounts(explorer);
   showLogs(explorer);
 
-  if (run.culprits.length > 0) {
-    explorer.select(run.culprits[0]);
+  if (run.events.length > 0) {
+    explorer.select(run.culprits[0] ?? run.operations[0]?.invoked ?? 0);
   }
   diagram.focusOnSelection();
 }

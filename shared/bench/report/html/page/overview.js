@@ -4,7 +4,7 @@ function setUpOverview(explorer, diagram) {
   const canvas = byId("overview");
   const moveView = event => {
     const { axis } = diagram;
-    axis.centreOn(axis.min + event.offsetX / canvas.clientWidth * (axis.max - axis.min));
+    axis.centreOn(axis.min + (event.offsetX - axis.left) / axis.width * (axis.max - axis.min));
     diagram.draw();
   };
   canvas.addEventListener("pointerdown", event => {
@@ -23,7 +23,7 @@ function drawOverview(canvas, run, { axis, colours }) {
   const width = canvas.clientWidth;
   const height = canvas.clientHeight;
   const context = prepareCanvas(canvas, width, height);
-  const x = position => (position - axis.min) / (axis.max - axis.min) * width;
+  const x = position => axis.left + (position - axis.min) / (axis.max - axis.min) * axis.width;
   const band = (from, to, colour, opacity, inset) => {
     context.globalAlpha = opacity;
     context.fillStyle = colour;
@@ -38,6 +38,9 @@ function drawOverview(canvas, run, { axis, colours }) {
     band(axis.positions[culprit], axis.positions[culprit], colours.fault, 1, 8);
   }
   context.globalAlpha = 1;
+  context.font = CANVAS_FONT;
+  context.fillStyle = colours.soft;
+  context.fillText("run", 6, height / 2 + 4);
   context.strokeStyle = colours.link;
   context.strokeRect(x(axis.from) + 0.5, 0.5, Math.max(2, x(axis.to) - x(axis.from) - 1), height - 1);
 }

@@ -3,6 +3,7 @@
 /** With more than this in view, arrows would be a smear and slow to draw, so the lanes show activity instead. */
 const MAX_DRAWN_ARROWS = 1200;
 const MAX_DRAWN_EVENTS = 4000;
+const MAX_CROSSING_ARROWS = 20;
 const MAX_LABELLED_ARROWS = 80;
 const ACTIVITY_BAR_WIDTH = 3;
 const LABEL_LENGTH = 28;
@@ -37,13 +38,15 @@ class Painter {
     this.#drawCausalPast();
 
     const [first, end] = axis.ranksInView();
-    const messages = end - first <= MAX_DRAWN_EVENTS ? this.#messagesInView(end) : null;
+    const messages = end - first <= MAX_DRAWN_EVENTS ? this.#messagesInView(first, end) : null;
     this.isSummarised = messages === null || messages.length > MAX_DRAWN_ARROWS;
     if (this.isSummarised) {
       this.#drawActivity(first, end);
     } else {
       this.#drawOperations();
+      context.globalAlpha = clamp(MAX_LABELLED_ARROWS / messages.length, 0.3, 1);
       messages.forEach(message => this.#drawMessage(message, null, 1));
+      context.globalAlpha = 1;
       this.explorer.shown.slice(first, end).forEach(index => this.#drawPoint(index));
     }
     this.#drawHighlights();
@@ -88,7 +91,8 @@ class Painter {
         this.#shade(left, lane.y - lanes.laneHeight / 2, width, lanes.laneHeight, this.colours.fault, 0.18);
       }
       if (width > 40) {
-        this.#label(abbreviate(fault.description, Math.max(20, Math.floor(width / 7))), left + 4, 31, this.colours.fault);
+        const text = abbreviate(fault.description, Math.max(LABEL_LENGTH, Math.floor(width / 7)));
+        this.#label(text, left + 4, 31, this.colours.fault);
       }
     }
   }
@@ -104,20 +108,22 @@ class Painter {
     }
   }
 
-  /** Includes the messages that are in flight across the whole view. */
-  #messagesInView(endRank) {
-    const { positions, from } = this.axis;
+  /** Messages that only cross the view are included if they are few. Many would hide everything else. */
+  #messagesInView(firstRank, endRank) {
+    const { positions, from, to } = this.axis;
     const messages = [];
+    const crossing = [];
     for (let rank = 0; rank < endRank; rank++) {
       const { kind, subject } = this.run.events[this.explorer.shown[rank]];
       if (kind === "SEND") {
         const message = this.run.messages[subject];
-        if (positions[message.ends.at(-1) ?? message.sent] >= from) {
-          messages.push(message);
+        const end = positions[message.ends.at(-1) ?? message.sent];
+        if (end >= from) {
+          (rank < firstRank && end > to ? crossing : messages).push(message);
         }
       }
     }
-    return messages;
+    return crossing.length <= MAX_CROSSING_ARROWS ? [...crossing, ...messages] : messages;
   }
 
   /** Draws a histogram along each lane: events above the line, and dropped messages below it. */
@@ -132,7 +138,8 @@ class Painter {
       const { kind, endpoint } = this.run.events[index];
       if (endpoint !== NONE) {
         const counts = kind === "DROP" ? drops : events;
-        const cell = lanes.positions[endpoint] * columns + Math.floor((axis.xOf(index) - axis.left) / ACTIVITY_BAR_WIDTH);
+        const column = Math.floor((axis.xOf(index) - axis.left) / ACTIVITY_BAR_WIDTH);
+        const cell = lanes.positions[endpoint] * columns + column;
         counts[cell]++;
         most = Math.max(most, counts[cell]);
       }

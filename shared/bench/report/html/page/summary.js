@@ -51,7 +51,7 @@ function timelineRow(explorer, { time, who, what, note, event }) {
   const cells = [
     element("span", { class: "time" }, time),
     element("span", {}, who.replace(" -> ", " → ")),
-    element("span", {}, what, " ", element("span", { class: "note" }, note)),
+    element("span", { class: "what" }, what, " ", element("span", { class: "note" }, note)),
   ];
   if (event === NONE) {
     return element("li", {}, element("div", {}, cells));
@@ -60,7 +60,7 @@ function timelineRow(explorer, { time, who, what, note, event }) {
   return element("li", {}, button(cells, () => explorer.jumpTo(event), style));
 }
 
-/** Only the first anomaly is open, and not even that one if an explanation covers it. A cycle is always worth seeing. */
+/** The first anomaly starts open if it has a cycle to show, or if there is no explanation. */
 function anomalyBlock(explorer, anomaly, position) {
   const { run } = explorer;
   const witness = (operation, number) => {

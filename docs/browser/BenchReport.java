@@ -1,0 +1,164 @@
+///usr/bin/env jbang "$0" "$@" ; exit $?
+//JAVA 25+
+//DEPS com.microsoft.playwright:playwright:1.55.0
+//DEPS org.slf4j:slf4j-nop:2.0.18
+//DEPS info.picocli:picocli:4.7.7
+//RUNTIME_OPTIONS -XX:TieredStopAtLevel=1
+//SOURCES Exhibition.java
+//SOURCES Reports.java
+//MAIN browser.BenchReport
+
+package browser;
+
+import com.microsoft.playwright.Browser;
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.options.SelectOption;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.function.Consumer;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** Measures how fast the HTML report of a long run opens and responds. */
+@Command(
+        name = "bench-report",
+        description = "Measures how fast the report of a run with 100,000 messages opens and responds in Chromium.",
+        exitCodeOnInvalidInput = 64)
+public final class BenchReport implements Callable<Integer> {
+    private static final int REPETITIONS = 5;
+    private static final int OPEN_GOAL_MILLIS = 2_000;
+    private static final int RESPONSE_GOAL_MILLIS = 100;
+    private static final int TIMEOUT_MILLIS = 120_000;
+    private static final String OPEN = "Open the page";
+
+    /** Notes when the frame after loading, and the frame after each input, has been painted. */
+    private static final String STOPWATCH = """
+        const afterNextFrame = () => new Promise(resolve =>
+          requestAnimationFrame(() => setTimeout(() => resolve(performance.now()))));
+        window.durations = [];
+        addEventListener("load", () => durations.push(afterNextFrame()));
+        for (const name of ["click", "pointerup", "keydown", "input"]) {
+          addEventListener(name, event => durations.push(afterNextFrame().then(end => end - event.timeStamp)), true);
+        }
+        """;
+
+    private static final String LONGEST_DURATION = "async () => Math.max(...await Promise.all(durations.splice(0)))";
+
+    private record Action(String name, Consumer<Page> input) {}
+
+    /** Each action starts where the previous one ended. */
+    private static final List<Action> ACTIONS = List.of(
+            new Action("Select the last event", page -> page.press("#diagram", "End")),
+            new Action("Step back", page -> page.press("#diagram", "ArrowLeft")),
+            new Action("Click an event in the list", page -> page.click("#events [role=option]")),
+            new Action("Filter by node", page -> page.selectOption("#filter-node", new SelectOption().setLabel("n7"))),
+            new Action("Clear the filter", page -> page.click("#clear-filters")),
+            new Action(
+                    "Filter by type", page -> page.selectOption("#filter-type", new SelectOption().setLabel("gossip"))),
+            new Action("Filter by value too", page -> page.fill("#filter-value", "702")),
+            new Action("Show only the causal past", page -> page.click("#past-size button")),
+            new Action("Zoom in (the slowest of 12 steps)", BenchReport::zoomIn),
+            new Action("Jump to another time", page -> page.click("#overview")),
+            new Action("Show the whole run", page -> page.click("#zoom-fit")));
+
+    @Option(names = "--adoc", paramLabel = "OUT", description = "Write the results to this file as an AsciiDoc table.")
+    private Path adoc;
+
+    @Option(
+            names = {"-h", "--help"},
+            usageHelp = true,
+            description = "Show this help.")
+    private boolean help;
+
+    private final Map<String, List<Double>> millis = new LinkedHashMap<>();
+
+    public static void main(String[] arguments) {
+        System.exit(new CommandLine(new BenchReport()).execute(arguments));
+    }
+
+    @Override
+    public Integer call() throws IOException, InterruptedException {
+        try {
+            Exhibition.requireChromium();
+        } catch (Exhibition.Closed e) {
+            System.err.println(e.getMessage());
+            return e.exit();
+        }
+        Path root = Path.of(System.getProperty("bench.root", "")).toAbsolutePath();
+        Path report = Reports.make(root, "large", Reports.LARGE_RUN);
+        String figures = "";
+        try (var exhibition = Exhibition.at(report.getParent())) {
+            for (int i = 0; i < REPETITIONS; i++) {
+                figures = measure(exhibition.browser(), report);
+            }
+        }
+        String title = String.format(
+                Locale.ROOT,
+                "%s, in a page of %d MB, on %d cores",
+                figures.substring(figures.lastIndexOf('·') + 2),
+                Math.round(Files.size(report) / 1e6),
+                Runtime.getRuntime().availableProcessors());
+        System.out.println(title + "\n"
+                + rows("%-36s median %5.0f ms, max %5.0f ms, goal %4d ms%n").stripTrailing());
+        if (adoc != null) {
+            Files.writeString(adoc, """
+                // ./jbang bench-report --adoc %s
+                .%s
+                [%%autowidth,options="header"]
+                |===
+                |Action |Median (ms) |Max (ms) |Goal (ms)
+                %s|===
+                """.formatted(adoc, title, rows("|%s |%.0f |%.0f |%d\n")));
+        }
+        return 0;
+    }
+
+    /** Opens the report in a new tab with no cache, tries each action, and returns the page's line of figures. */
+    private String measure(Browser browser, Path report) {
+        try (var context = browser.newContext(new Browser.NewContextOptions().setViewportSize(1300, 900))) {
+            context.setDefaultTimeout(TIMEOUT_MILLIS);
+            context.addInitScript(STOPWATCH);
+            Page page = context.newPage();
+            page.navigate(report.toUri().toString());
+            record(OPEN, page);
+            for (Action action : ACTIONS) {
+                action.input().accept(page);
+                record(action.name(), page);
+            }
+            return page.textContent("#figures");
+        }
+    }
+
+    /** Starts from the middle of the run, where messages are densest. */
+    private static void zoomIn(Page page) {
+        page.click("#zoom-in");
+        page.click("#overview");
+        for (int step = 0; step < 11; step++) {
+            page.click("#zoom-in");
+        }
+    }
+
+    private void record(String name, Page page) {
+        double longest = ((Number) page.evaluate(LONGEST_DURATION)).doubleValue();
+        millis.computeIfAbsent(name, _ -> new ArrayList<>()).add(longest);
+    }
+
+    private String rows(String format) {
+        var rows = new StringBuilder();
+        millis.forEach((name, samples) -> {
+            List<Double> sorted = samples.stream().sorted().toList();
+            int goal = name.equals(OPEN) ? OPEN_GOAL_MILLIS : RESPONSE_GOAL_MILLIS;
+            rows.append(
+                    String.format(Locale.ROOT, format, name, sorted.get(sorted.size() / 2), sorted.getLast(), goal));
+        });
+        return rows.toString();
+    }
+}

@@ -1,0 +1,36 @@
+package browser;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Makes HTML reports by running {@code ./jbang check}. */
+final class Reports {
+    /** A run with more than 100,000 messages. */
+    static final List<String> LARGE_RUN =
+            List.of("3b", "--node-count=25", "--rate=400", "--time-limit=20", "--latency=100", "--seed=1");
+
+    private Reports() {}
+
+    /** Writes {@code build/reports/NAME.html}, and returns its path. */
+    static Path make(Path root, String name, List<String> arguments) throws IOException, InterruptedException {
+        Path page = Files.createDirectories(root.resolve("build/reports")).resolve(name + ".html");
+        Files.deleteIfExists(page);
+        boolean isWindows = System.getProperty("os.name").startsWith("Windows");
+        var command = new ArrayList<>(
+                List.of(root.resolve(isWindows ? "jbang.cmd" : "jbang").toString(), "check", "--report=" + page));
+        command.addAll(arguments);
+        Process check = new ProcessBuilder(command)
+                .directory(root.toFile())
+                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                .redirectError(ProcessBuilder.Redirect.INHERIT)
+                .start();
+        int exitCode = check.waitFor();
+        if (Files.notExists(page)) {
+            throw new IOException(String.join(" ", command) + " wrote no report, and exited with code " + exitCode);
+        }
+        return page;
+    }
+}
