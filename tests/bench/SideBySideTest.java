@@ -1,14 +1,45 @@
 package bench.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import bench.check.SideBySide;
 import bench.check.Target;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import process.ShellNode;
 
 class SideBySideTest {
+    @TempDir
+    Path folder;
+
+    /** Checks a node that fails with this error in the first two runs, and is correct afterwards. */
+    private Check failingAtFirst(int code) throws IOException {
+        Path correct = ShellNode.echo(Files.createDirectory(folder.resolve("correct")), ":");
+        String onStart = "cd '%s'; mkdir first || mkdir second || exec '%s'".formatted(folder, correct);
+        Path node = ShellNode.failing(folder, onStart, code);
+        return Check.run("check", "1", "--bin=" + node, "--jobs=2", "--time-limit=0.1", "--rate=50", "--no-story");
+    }
+
+    @Test
+    void aSeedThatTimedOutBesideOthersIsJudgedAlone() throws IOException {
+        Check check = failingAtFirst(0);
+
+        check.passes();
+        assertTrue(check.out().contains("seed 1 failed beside other seeds (unanswered: "), check::toString);
+    }
+
+    @Test
+    void anyOtherFailureGetsNoSecondChance() throws IOException {
+        failingAtFirst(11).failsWith("never ok");
+    }
+
     @ParameterizedTest
     @CsvSource({"4, 2, 4", "4, 64, 4", "3c, 2, 3", "3d, 2, 1", "3d, 8, 3", "5c, 2, 1", "5c, 8, 4"})
     void lightRunsShareACoreAndHeavyOnesDoNot(String stage, int cores, int runs) {

@@ -1,5 +1,6 @@
 package bench.workshop.judge;
 
+import bench.check.Crowding;
 import bench.check.DecisiveRun;
 import bench.check.NodeCheck;
 import bench.check.Reports;
@@ -132,6 +133,8 @@ public final class StepwiseJudge {
             for (Outcome outcome : run(plan, candidate.seeds(step, plan), afterEachRun)) {
                 mayHaveDamagedJvm |= outcome.hasNodeFailure();
                 List<Anomaly> anomalies = outcome.anomalies().stream()
+                        .filter(anomaly -> outcome.verdict() == Verdict.FAIL
+                                || !anomaly.type().equals(Crowding.BUSY_MACHINE))
                         .filter(anomaly -> step != Step.SHORT_RUN || !NEED_A_FULL_RUN.contains(anomaly.type()))
                         .toList();
                 if (!anomalies.isEmpty()) {
