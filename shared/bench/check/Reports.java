@@ -60,13 +60,20 @@ public final class Reports {
         }
         boolean isSame = isSameRun(judged.outcome(), traced);
         // Only the judged run has the anomalies that come from the source, or from comparing two runs.
-        Outcome shown = isSame ? traced.withOnly(judged.outcome().anomalies()) : traced;
+        Outcome shown =
+                isSame ? traced.withOnly(judged.outcome().anomalies()) : withFlawsOfSource(traced, judged.outcome());
         ReportedRun run =
                 ReportedRun.of(subject, replay, shown, Optional.of(trace)).withSources(sources(node.source()));
         return isSame
                 ? run
-                : run.withNote("The node behaved differently when this seed was repeated, so this page and its verdict"
-                        + " describe the repetition, not the run that was judged.");
+                : run.withNote("The node behaved differently when this seed was repeated, so this page shows the"
+                        + " repetition, not the run that was judged.");
+    }
+
+    private static Outcome withFlawsOfSource(Outcome repeated, Outcome judged) {
+        var anomalies = new ArrayList<>(repeated.anomalies());
+        judged.anomalies().stream().filter(Simulation::isOfTheSource).forEach(anomalies::add);
+        return repeated.withOnly(anomalies);
     }
 
     private static Outcome repeat(Supplier<Node> nodes, DecisiveRun run, Trace trace) {

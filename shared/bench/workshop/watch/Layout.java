@@ -139,8 +139,15 @@ final class Layout {
                 .toList();
     }
 
-    /** Leaves the last column free, because writing to the bottom right corner scrolls some terminals. */
+    /** Sets the keys closer together if that saves a row, as it does on 80 columns. */
     private List<AttributedString> keyRows() {
+        List<AttributedString> spacious = keyRows(GAP);
+        List<AttributedString> compact = keyRows(" ");
+        return compact.size() < spacious.size() ? compact : spacious;
+    }
+
+    /** Leaves the last column free, because writing to the bottom right corner scrolls some terminals. */
+    private List<AttributedString> keyRows(String gap) {
         var keyRows = new ArrayList<AttributedString>();
         var row = new AttributedStringBuilder();
         for (Action action : Action.values()) {
@@ -149,7 +156,7 @@ final class Layout {
                 keyRows.add(row.toAttributedString());
                 row = new AttributedStringBuilder();
             }
-            row.styled(KEY, action.key()).append(word).append(action == Action.QUIT ? "" : GAP);
+            row.styled(KEY, action.key()).append(word).append(action == Action.QUIT ? "" : gap);
         }
         keyRows.add(row.toAttributedString());
         return keyRows;

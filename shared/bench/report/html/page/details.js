@@ -10,7 +10,6 @@ class Details {
     this.run = explorer.run;
     this.panel = byId("details");
     this.panel.tabIndex = -1;
-    setChildren(this.panel, element("p", {}, "This run has no events."));
     explorer.on("select", () => this.#show(explorer.selected));
   }
 
@@ -111,7 +110,7 @@ class Details {
     const heading = element("h3", {}, `State of ${run.name(node)} at ${formatTime(run.time(index))}`);
     const state = nodeState(run, node, index);
     if (state === null || state.size === 0) {
-      const reason = state ? "Every field has its initial value, or is empty." : "The state was too large to record.";
+      const reason = state ? "No field has a changed value." : "The state was too large to record.";
       return [heading, element("p", { class: "help" }, reason)];
     }
     const newestFirst = [...state].sort(([, a], [, b]) => b.changed - a.changed);

@@ -6,7 +6,18 @@ const MAX_EVENTS_OPENED_IN_ORDER = 20000;
 function showReport(run) {
   const explorer = new Explorer(run);
   showSummary(explorer);
+  showCharts(run);
+  showMessageCounts(explorer);
+  showLogs(explorer);
+  if (run.events.length === 0) {
+    byId("explorer").hidden = true;
+  } else {
+    showExplorer(explorer);
+  }
+}
 
+function showExplorer(explorer) {
+  const { run } = explorer;
   const opensInOrder = run.culprits.length > 0 || run.events.length <= MAX_EVENTS_OPENED_IN_ORDER;
   const diagram = new Diagram(explorer, opensInOrder ? "order" : "time");
   setUpOverview(explorer, diagram);
@@ -18,13 +29,7 @@ function showReport(run) {
   list.show(explorer.shown);
   explorer.on("filter", () => list.show(explorer.shown));
 
-  showCharts(run);
-  showMessageCounts(explorer);
-  showLogs(explorer);
-
-  if (run.events.length > 0) {
-    explorer.select(run.culprits[0] ?? run.operations[0]?.invoked ?? 0);
-  }
+  explorer.select(run.culprits[0] ?? run.operations[0]?.invoked ?? 0);
   diagram.focusOnSelection();
 }
 

@@ -56,19 +56,25 @@ class Run {
     }
   }
 
-  /** Without an explanation, the culprits are the operations that show the first anomaly. */
+  /** If the explanation blames nothing, the culprits are its exceptions, or else the first anomaly's operations. */
   #findCulprits() {
     const named = this.data.explanation?.culprits ?? [];
-    const witnesses = this.data.anomalies[0]?.operations ?? [];
-    const events = named.length > 0 ? named : witnesses.map(operation => this.lastEventOf(operation));
-    return [...events].sort((a, b) => a - b);
+    const exceptions = this.#timelineEvents().filter(event => this.events[event].kind === "THROW");
+    const events = [named, exceptions, this.#witnessEvents()].find(candidates => candidates.length > 0) ?? [];
+    return events.toSorted((a, b) => a - b);
+  }
+
+  #timelineEvents() {
+    return (this.data.explanation?.timeline ?? []).map(moment => moment.event).filter(event => event !== NONE);
+  }
+
+  #witnessEvents() {
+    return (this.data.anomalies[0]?.operations ?? []).map(operation => this.lastEventOf(operation));
   }
 
   /** The culprits, the explanation's timeline and the first anomaly's operations, with both ends of each. */
   #findKeyEvents() {
-    const timeline = (this.data.explanation?.timeline ?? []).map(moment => moment.event);
-    const witnesses = (this.data.anomalies[0]?.operations ?? []).map(operation => this.lastEventOf(operation));
-    const events = [...this.culprits, ...timeline, ...witnesses].filter(event => event !== NONE);
+    const events = [...this.culprits, ...this.#timelineEvents(), ...this.#witnessEvents()];
     return new Set(events.flatMap(event => this.relatives(event)));
   }
 

@@ -6,10 +6,11 @@ const MAX_WITNESSES_SHOWN = 12;
 function showSummary(explorer) {
   const { run } = explorer;
   const { data } = run;
-  document.title = `${VERDICTS[data.verdict]}: ${data.subject}, seed ${data.seed}`;
+  const subject = /^\d[a-z]?$/.test(data.subject) ? `Stage ${data.subject}` : data.subject;
+  document.title = `${VERDICTS[data.verdict]}: ${subject}, seed ${data.seed}`;
   byId("verdict").textContent = VERDICTS[data.verdict];
   byId("verdict").className = data.verdict;
-  byId("subject").textContent = data.subject;
+  byId("subject").textContent = subject;
   byId("figures").textContent = figures(run).join(" · ");
   byId("replay").textContent = data.replay;
   setChildren(byId("notes"), data.notes.map(note => element("p", {}, note)));
