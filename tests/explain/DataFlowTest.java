@@ -50,6 +50,7 @@ class DataFlowTest {
         record AddOk() {}
         record ReadOk(Set<Long> value) {}
         record Copy(long element, int count) implements Notice {}
+        record Above(long cursor) implements Request<ReadOk> {}
         record Beat(int count) implements Notice {}
         Set<Long> seen = new TreeSet<>();
         """;
@@ -123,10 +124,9 @@ class DataFlowTest {
     @Tag("long")
     @Test
     void findsAValueThatWasDroppedAndNotResent() throws Exception {
-        Run run =
-                set("--node-count 2 --rate 20 --nemesis partition --nemesis-interval 0.2", GENERATED, SEND_ONCE + """
-                    on(Copy.class, (Copy m) -> { seen.add(m.element()); });
-                    """);
+        Run run = set("--node-count 2 --rate 20 --faults partition", GENERATED, SEND_ONCE + """
+            on(Copy.class, (Copy m) -> { seen.add(m.element()); });
+            """);
         assertFinding(run.finding(), Cause.NOT_RESENT, 3, "once, the partition dropped it, and no later message");
         assertWire(run, Cause.NOT_RESENT, "once, the partition dropped it, and no later message");
     }
@@ -137,9 +137,22 @@ class DataFlowTest {
         Run run = set("--node-count 2 --rate 20", GENERATED, """
             on(Add.class, m -> { seen.add(m.element()); return new AddOk(); });
             int[] beats = {0}; on(Beat.class, (Beat m) -> {});
-            every(Duration.ofMillis(900), () -> { for (int i = 0; i < 9; i++) send(peers().getFirst(), new Beat(beats[0]++)); });
+            every(Duration.ofMillis(900), () -> {
+                for (int i = 0; i < 9; i++) send(peers().getFirst(), new Beat(beats[0]++)); });
             """);
         assertWire(run, null, "the judge did not recognise it in any message");
+    }
+
+    @Tag("long")
+    @Test
+    void doesNotTakeACursorForAnUpdate() throws Exception {
+        Run run = set("--node-count 2", List.of(new SetAction.Add(0), new SetAction.Add(1)), """
+            on(Add.class, m -> { seen.add(m.element()); return new AddOk(); });
+            on(Above.class, m -> new ReadOk(new TreeSet<>(seen).tailSet(m.cursor(), false)));
+            every(Duration.ofSeconds(1), () -> seen.addAll(rpc(peers().getFirst(),
+                new Above(seen.stream().max(Long::compare).orElse(0L))).value()));
+            """);
+        assertFinding(run.finding(), null, 3, "n0 had 701 in `seen` when it got `above 702` from n1");
     }
 
     @Tag("long")

@@ -20,13 +20,14 @@ final class Computation {
         for (TracedMessage reply : replies) {
             BackwardSlice slice = new BackwardSlice(memory, reply);
             Facts own = new Facts(memory.graph()).blame(reply.sent());
-            slice.tasks().reversed().forEach(task -> own.citeEndOf(task, 4));
+
             if (observation.isEmpty()) {
                 describe(slice, own);
             }
             if (observation.isEmpty() && replies.size() == 1) {
                 describeLastWrite(memory, slice, own);
             }
+            slice.tasks().reversed().forEach(task -> own.citeEndOf(task, 4));
             citeInputs(slice, own);
             facts.and(own);
         }

@@ -178,7 +178,7 @@ final class Conflicts {
         Facts facts = new Facts(graph)
                 .because(Cause.UNCOORDINATED)
                 .say(
-                        "%s each chose %s without asking another node or a store.",
+                        "%s each chose %s locally.",
                         Words.some(Stream.of(first.author(), second.author()).sorted()), what)
                 .blame(first.end());
         List<String> states = Stream.of(first, second)

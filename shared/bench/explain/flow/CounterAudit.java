@@ -274,7 +274,7 @@ final class CounterAudit {
         return add.body().path("delta").asLong(0);
     }
 
-    /** A message that a node sends while it handles an add may belong to that add, however much it looks like a retry. */
+    /** A message that a node sends while it handles an add of the same amount is probably not a retry. */
     private boolean isForNewAdd(TracedMessage message) {
         return adds.stream()
                 .filter(add -> add.dest().equals(message.src()) && add.sent() < message.sent())

@@ -37,10 +37,11 @@ final class ExtraValue {
         return memory.writes().stream()
                 .filter(write -> write.time() < read.end() && count(write, write.after()) > 1)
                 .filter(write -> count(write, write.after()) > count(write, write.before()))
-                .filter(write -> isCopyOfReadCell(write))
+                .filter(this::isCopyOfReadCell)
                 .findFirst()
                 .flatMap(this::appliedTwice)
                 .or(this::inTwoCells)
+                .or(this::onlyInReply)
                 .map(this::citePath);
     }
 
@@ -59,7 +60,7 @@ final class ExtraValue {
             return Optional.empty();
         }
         Write first = holdings.getLast().gain();
-        Facts facts = new Facts(graph).blame(second.event()).show(first.event());
+        Facts facts = new Facts(graph).blame(second.event()).cite(first.event());
         String change = "from " + Words.content(second.before()) + " to " + Words.content(second.after());
         if (first.equals(second)) {
             facts.say(
@@ -76,7 +77,7 @@ final class ExtraValue {
         facts.because(Cause.APPLIED_TWICE)
                 .say(
                         "%s already included %s when %s changed it %s %s.",
-                        capitalise(second.cell()), value, second.node(), change, words.during(second.event()));
+                        asSubject(second.cell()), value, second.node(), change, words.during(second.event()));
         Optional<TracedMessage> firstMessage = messageBehind(first);
         Optional<TracedMessage> secondMessage = messageBehind(second);
         if (firstMessage.isPresent() && firstMessage.equals(secondMessage)) {
@@ -90,11 +91,11 @@ final class ExtraValue {
                             "The first %s had succeeded, but %s never got the reply.",
                             Words.type(firstMessage.get()), reply.dest()));
         }
-        Stream.of(firstMessage, secondMessage).flatMap(Optional::stream).forEach(message -> facts.show(message.sent()));
-        return Optional.of(facts);
+        Stream.of(secondMessage, firstMessage).flatMap(Optional::stream).forEach(message -> facts.show(message.sent()));
+        return Optional.of(facts.show(first.event()));
     }
 
-    private static String capitalise(Cell cell) {
+    private static String asSubject(Cell cell) {
         return cell.isInStore() ? "K" + cell.toString().substring(1) : cell.owner() + "'s " + cell;
     }
 
@@ -110,6 +111,21 @@ final class ExtraValue {
                 .findFirst();
     }
 
+    /** No cell had a second copy, so it arose while the node built the reply. */
+    private Optional<Facts> onlyInReply() {
+        int times = value.countIn(read.reply());
+        if (times < 2 || !(value instanceof Literal)) {
+            return Optional.empty();
+        }
+        Facts facts = new Facts(graph)
+                .say(
+                        "%s received %s from a client once, but %s's reply to %s contains it %s.",
+                        trail.origin().dest(), value, read.node(), Words.requestOf(read.reply()), Words.times(times))
+                .blame(read.end());
+        Computation.citeInputs(read, facts);
+        return Optional.of(facts);
+    }
+
     private Optional<Facts> inTwoCells() {
         List<Write> gains = sources().stream().map(Holding::gain).toList();
         if (gains.size() < 2) {
@@ -120,8 +136,8 @@ final class ExtraValue {
         Facts facts = new Facts(graph)
                 .say(
                         "%s and %s both included %s, and %s read both.",
-                        capitalise(first.cell()),
-                        second.cell().isInStore() ? second.cell() : capitalise(second.cell()),
+                        asSubject(first.cell()),
+                        second.cell().isInStore() ? second.cell() : asSubject(second.cell()),
                         value,
                         Words.requestOf(read.reply()))
                 .say("%s made the second copy %s.", second.node(), words.during(second.event()))
@@ -176,13 +192,14 @@ final class ExtraValue {
                 .filter(carrier ->
                         carrier.sent() < error.sent() && lostReply(carrier).isPresent())
                 .findFirst();
+        String reader = read.reply().dest().equals(error.dest()) ? "a later request" : Words.requestOf(read.reply());
         String reason = unconfirmed
                 .map(call -> "The reply to " + call.src() + "'s " + Words.type(call) + " was lost, and ")
                 .orElse("");
         facts.because(Cause.WRONG_OUTCOME)
                 .say(
-                        "%s%s rejected %s with %s, yet %s saw the value.",
-                        reason, error.src(), Words.requestOf(error), Words.reply(error), Words.requestOf(read.reply()));
+                        "%s%s rejected %s with %s, yet %s saw %s.",
+                        reason, error.src(), Words.requestOf(error), Words.reply(error), reader, value);
         unconfirmed.ifPresent(call -> facts.show(call.sent()));
         facts.blame(error.sent());
         new BackwardSlice(memory, error).calls().reversed().forEach(call -> facts.show(call.sent()));

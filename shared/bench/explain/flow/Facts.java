@@ -53,9 +53,13 @@ final class Facts {
         return show(event);
     }
 
-    /** Shows an event in the timeline and cites its line. */
+    /** Cites the line of an event, and shows it in the timeline unless it is only part of the nodes' start-up. */
     Facts show(int event) {
-        events.add(event);
+        if (culprits.contains(event)
+                || event >= graph.operations().getFirst().invoked()
+                || graph.placeOf(event).isEmpty()) {
+            events.add(event);
+        }
         return cite(event);
     }
 

@@ -40,7 +40,7 @@ final class ForwardSlice {
         BitSet future = memory.graph().future(origin.sent());
         this.carriers = memory.graph().messages().stream()
                 .filter(message -> message.isBetweenServers() && future.get(message.sent()))
-                .filter(message -> value.countIn(message) > 0)
+                .filter(message -> !memory.isQuery(message) && value.countIn(message) > 0)
                 .toList();
         for (Write write : memory.writes()) {
             if (future.get(write.time()) && isIn(write.cell(), write.after()) && !isIn(write.cell(), write.before())) {

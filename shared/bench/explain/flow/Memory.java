@@ -8,9 +8,11 @@ import bench.trace.Event;
 import bench.world.faults.Effect;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import node.Json;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
@@ -30,6 +32,7 @@ final class Memory {
     private final List<StoreRead> reads = new ArrayList<>();
     private final Map<String, List<Integer>> crashes = new HashMap<>();
     private final Map<String, JsonNode> parsed = new HashMap<>();
+    private final Set<String> queryTypes;
 
     Memory(EventGraph graph) {
         this.graph = graph;
@@ -48,6 +51,7 @@ final class Memory {
                 default -> {}
             }
         }
+        this.queryTypes = seesFields() ? findQueryTypes() : Set.of();
     }
 
     EventGraph graph() {
@@ -76,6 +80,28 @@ final class Memory {
         return crashes.getOrDefault(node, List.of()).stream()
                 .filter(id -> after < id && id < before)
                 .findFirst();
+    }
+
+    /**
+     * Returns whether a message only asks a peer for data: its type is answered with a collection, and never changes a
+     * field. A value in such a message is a cursor, not an update.
+     */
+    boolean isQuery(TracedMessage message) {
+        return message.isBetweenNodes() && queryTypes.contains(message.type());
+    }
+
+    private Set<String> findQueryTypes() {
+        Set<String> types = new HashSet<>();
+        for (TracedMessage message : graph.messages()) {
+            boolean isAnswer = message.isBetweenNodes()
+                    && Value.payload(message).valueStream().anyMatch(JsonNode::isContainer);
+            message.request().filter(_ -> isAnswer).ifPresent(request -> types.add(request.type()));
+        }
+        for (Write write : writes) {
+            graph.taskOf(write.event()).flatMap(TracedTask::message).ifPresent(cause -> types.remove(cause.type()));
+        }
+        graph.operations().forEach(operation -> operation.requests().forEach(request -> types.remove(request.type())));
+        return types;
     }
 
     /** Returns the key that a request to a store names. */

@@ -14,7 +14,7 @@ import tools.jackson.databind.JsonNode;
 /**
  * An integer somewhere in a JSON value.
  *
- * @param slot its path without list indexes and map keys, so that it is the same in every message of a type
+ * @param slot its path without list indexes and numeric keys, so that it is the same in every message of a type
  * @param labels the integers that it is filed under: in the names on its path, and in the fields next to it
  */
 record Occurrence(long number, Form form, String slot, Set<Long> labels) {
@@ -81,7 +81,7 @@ record Occurrence(long number, Form form, String slot, Set<Long> labels) {
             found.addAll(inText(name, wanted, Form.IN_NAME));
             for (Occurrence inner : find(field.getValue(), wanted, false)) {
                 if (name.chars().anyMatch(Character::isDigit)) {
-                    found.add(inner.under(".*", integersIn(name)));
+                    found.add(inner.under("." + name.replaceAll("[0-9]+", "#"), integersIn(name)));
                 } else {
                     var others = object.propertyStream()
                             .filter(other -> !other.getKey().equals(name));

@@ -90,8 +90,8 @@ final class Races {
     }
 
     /**
-     * Returns the last read of a key by the task that then wrote it. A process shows no tasks, so there it is the node's
-     * last read, unless the node wrote the key in between. A cas has no such basis, because the store checks it.
+     * Returns the last read of a key by the task that then wrote it. A process shows no tasks, so there it is the
+     * node's last read, unless the node wrote the key in between. A cas has no such basis: the store checks it.
      */
     private static Optional<StoreRead> basisOf(Memory memory, Write write) {
         TracedMessage request = memory.graph().messageOf(write.event()).orElseThrow();

@@ -1,6 +1,7 @@
 package bench.explain.flow;
 
 import bench.explain.finding.Cause;
+import bench.explain.flow.ForwardSlice.Holding;
 import bench.explain.graph.EventGraph;
 import bench.explain.graph.FaultPhrases;
 import bench.explain.graph.Phrases;
@@ -56,7 +57,7 @@ final class Transport {
         }
         List<TracedMessage> sent = trail.carriersTo(target);
         if (sent.isEmpty()) {
-            return neverSent();
+            return notInAnswer().orElseGet(this::neverSent);
         }
         if (sent.stream().allMatch(message -> message.drop().isPresent())) {
             return dropped(sent);
@@ -66,6 +67,43 @@ final class Transport {
                         "%s sent %s to %s, but it had not arrived when the run ended.",
                         sent.getLast().src(), value, target)
                 .blame(sent.getLast().sent());
+    }
+
+    /** The target asked a node that had the value for its data, and the answer lacked the value. */
+    private Optional<Facts> notInAnswer() {
+        for (TracedMessage query : graph.messages()) {
+            if (!query.src().equals(target)
+                    || !memory.isQuery(query)
+                    || query.replies().isEmpty()) {
+                continue;
+            }
+            TracedTask handler = query.deliveries().getFirst();
+            TracedMessage answer = query.replies().getFirst();
+            Optional<Holding> holding =
+                    trail.holdings(cell -> cell.owner().equals(query.dest()), handler.start()).stream()
+                            .filter(each -> each.includes(answer.sent()))
+                            .findFirst();
+            if (holding.isPresent() && !value.mayBeIn(answer)) {
+                Facts facts = new Facts(graph)
+                        .say(
+                                "%s had %s in %s when it got `%s` from %s, but left it out of its reply.",
+                                query.dest(),
+                                value,
+                                holding.get().cell(),
+                                Phrases.abbreviate(Phrases.message(query.body()), Words.WIDTH),
+                                target)
+                        .say("No later reply to %s contained it either.", target)
+                        .blame(answer.sent())
+                        .show(query.sent())
+                        .citeEndOf(handler, 2);
+                memory.writes().reversed().stream()
+                        .filter(write -> write.node().equals(target) && write.time() < query.sent())
+                        .limit(2)
+                        .forEach(write -> facts.show(write.event()));
+                return Optional.of(facts);
+            }
+        }
+        return Optional.empty();
     }
 
     private Facts late(TracedTask arrival) {
@@ -154,17 +192,18 @@ final class Transport {
         } else if (others.isEmpty()) {
             facts.say("%s, but after that no message from a node or a store reached %s.", received, target);
         } else {
-            facts.say(
-                    "%s, but %s, although %s got %s from servers after that.",
-                    received, absent, target, Phrases.count(others.size(), "message"));
+            facts.say("%s, but %s.", received, absent);
         }
         // A node may encode its values in a way that the judge does not recognise.
         boolean isRecognisable =
                 others.isEmpty() || !byReceiver.isEmpty() || !trail.holdings().isEmpty();
-        if (isRecognisable && !isUncertain(target, trail.origin().sent())) {
+        if (isRecognisable) {
             facts.because(Cause.NOT_SENT);
         }
         senderGaveUp(origin, facts);
+        if (isUncertain(target, trail.origin().sent())) {
+            facts.withoutCause();
+        }
         trail.carriers().stream().limit(2).forEach(carrier -> facts.show(carrier.sent()));
         trail.origin().deliveries().forEach(handler -> citeDecisions(handler, facts));
         citeBookkeeping(origin, facts);

@@ -46,7 +46,13 @@ final class TxnWitnesses {
         TracedOperation reader = evidence.getFirst();
         return switch (run.anomaly().type()) {
             case "G1a", "own-future", "future-read" -> named.flatMap(write -> leaked(write, reader)).stream();
-            case "dirty-update" -> named.flatMap(write -> leaked(write, evidence.getLast())).stream();
+            case "dirty-update" ->
+                named
+                        .flatMap(write -> graph.operations().stream()
+                                .filter(txn -> txn != write.txn() && reads(txn).anyMatch(read -> read.sees(write)))
+                                .findFirst()
+                                .flatMap(txn -> leaked(write, txn)))
+                        .stream();
             case "G1b" -> named.flatMap(write -> intermediate(write, reader)).stream();
             case "duplicate-elements" -> repeated(reader);
             case "diverged", "incompatible-order" ->
