@@ -163,7 +163,7 @@ class Painter {
     for (const operation of this.run.operations) {
       const end = operation.completed === NONE ? Infinity : positions[operation.completed];
       if (positions[operation.invoked] <= to && end >= from && this.explorer.isShown(operation.invoked)) {
-        const colour = { ok: this.colours.good, fail: this.colours.fault, info: this.colours.warning };
+        const colour = { ok: this.colours.good, fail: this.colours.soft, info: this.colours.warning };
         this.#drawOperation(operation, colour[operation.outcome], 0.55);
       }
     }
