@@ -130,10 +130,9 @@ class DependencyTest {
                 "bench.checker",
                 "bench.history",
                 "node"),
-        EXPLAIN_MUTATION("bench.explain.lines.mutation", "bench.source", "bench.trace", "node", "kv"),
         EXPLAIN_LINES(
                 "bench.explain.lines",
-                "bench.explain.lines.mutation",
+                "bench.explain.limits",
                 "bench.explain.graph",
                 "bench.run",
                 "bench.source",

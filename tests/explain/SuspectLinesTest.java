@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import bench.explain.graph.EventGraph;
 import bench.explain.graph.FailedRun;
+import bench.explain.limits.MissedLimit;
 import bench.explain.lines.SuspectLines;
 import bench.explain.lines.SuspectLines.Clues;
 import bench.run.Arguments;
@@ -63,8 +64,8 @@ class SuspectLinesTest {
             Nodes nodes = source.load();
             Failure original = new Failure(trial, run(nodes, trial, SEED, null));
             String anomaly = original.outcome().gravest().type();
-            Failure shrunk =
-                    new Shrinker((small, seed, trace) -> run(nodes, small, seed, trace), anomaly, original).shrink();
+            Shrinker shrinker = new Shrinker((small, seed, trace) -> run(nodes, small, seed, trace), anomaly, original);
+            Failure shrunk = MissedLimit.isLimit(anomaly) ? original : shrinker.shrink();
             Trace trace = new Trace();
             Outcome traced = run(source.loadProbed(), shrunk.trial(), shrunk.seed(), trace);
             FailedRun run = new FailedRun(traced.gravest(), EventGraph.of(traced.history(), trace), Optional.empty());
@@ -83,43 +84,52 @@ class SuspectLinesTest {
     private static void assertRepaired(Slip slip, String change) throws SourceProblem {
         SuspectLines suspects = slip.suspects();
         String sentence = suspects.repair().orElse("no repair");
-        assertTrue(sentence.startsWith("With " + change + " on line " + slip.place().line() + ", "), sentence);
+        assertTrue(
+                sentence.startsWith(
+                        "With " + change + " on line " + slip.place().line() + ", "),
+                sentence);
         assertEquals(slip.place(), suspects.lines().getFirst());
     }
 
     @Test
     void namesTheChangeThatRepairsASlip() throws SourceProblem {
-        Slip slip = Slip.in("2", "counter++", "counter = 1");
+        Slip slip = Slip.in("2", "counter++", "counter += 0");
         SuspectLines suspects = slip.suspects();
-        String sentence = "With += in place of = on line %d, the failing run and 4 shorter ones pass.";
+        String sentence = "With -1 in place of 0 on line %d, the failing run passes, and 4 more runs show no anomaly.";
         assertEquals(Optional.of(sentence.formatted(slip.place().line())), suspects.repair());
         assertEquals(slip.place(), suspects.lines().getFirst());
     }
 
     @Tag("long")
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock = """
-            3d | !neighbour.equals(source)       | neighbour.equals(source)         | the condition negated
-            3e | id().equals(hub())              | id() == hub()                    | equals() in place of ==
-            4  | Math::max                       | Math::min                        | ::max in place of ::min
-            4  | sum() + delta                   | sum() + 1                        | delta in place of 1
-            5a | Math.clamp(offset, 0            | Math.clamp(offset + 1, 0         | 0 in place of 1
-            5c | clock * nodes().size()          | clock * peers().size()           | nodes() in place of peers()
-            5c | List.copyOf(peer.unsentAppends) | peer.unsentAppends   | a copy of the List passed to new Sync()
-            6a | put(op.key(), op.value())       | put(op.value(), op.key())        | the arguments of put() swapped
-            """)
+    @CsvSource(delimiter = '|', textBlock = """
+        3d | !neighbour.equals(source)       | neighbour.equals(source)         | equals() negated
+        3e | id().equals(hub())              | id() == hub()                    | references compared by equals()
+        4  | Math::max                       | Math::min                        | ::max in place of ::min
+        4  | sum() + delta                   | sum() + 1                        | delta in place of 1
+        5a | Math.clamp(offset, 0            | Math.clamp(offset + 1, 0         | 0 in place of 1
+        5c | clock * nodes().size()          | clock * peers().size()           | nodes() in place of peers()
+        5c | List.copyOf(peer.unsentAppends) | peer.unsentAppends   | a copy of the List passed to Sync()
+        6a | put(op.key(), op.value())       | put(op.value(), op.key()) | the last two arguments of put() swapped
+        """)
     void repairsOrdinarySlips(String stage, String right, String wrong, String change) throws SourceProblem {
         assertRepaired(Slip.in(stage, right, wrong), change);
+    }
+
+    @Tag("long")
+    @Test
+    void changesADurationToMeetALimit() throws SourceProblem {
+        Slip slip = Slip.in("3d", "ofMillis(330)", "ofMillis(3300)");
+        Trial limited = new Trial(slip.trial().options(), new Limits(null, null, 600d));
+        assertRepaired(new Slip(slip.source(), slip.place(), limited), "330 in place of 3300");
     }
 
     /** Mutants of this loop never end, and double the list or the string in each round. */
     @Test
     void endsMutantsThatLoopOrGrow() throws SourceProblem {
         String loop = "var list = new java.util.ArrayList<>(nodes()); String text = id();"
-                + " for (int i = 0; i < 2; i++) { list.addAll(list); text = text + text; }";
-        assertRepaired(Slip.in("2", "counter++;", loop + " counter = 1;"), "+= in place of =");
+                + " for (int i = 0; i < 2; i += 1) { list.addAll(list); text = text + text; }";
+        assertRepaired(Slip.in("2", "counter++;", loop + " counter += 0;"), "-1 in place of 0");
     }
 
     @Test
@@ -139,7 +149,7 @@ class SuspectLinesTest {
 
     @Test
     void claimsNoRepairOnceStopped() throws SourceProblem {
-        Slip slip = Slip.in("2", "counter++", "counter = 1");
+        Slip slip = Slip.in("2", "counter++", "counter += 0");
         AtomicInteger checks = new AtomicInteger();
         SuspectLines suspects = SuspectLines.find(slip.source(), slip.clues(), () -> checks.incrementAndGet() > 50);
         assertEquals(Optional.empty(), suspects.repair());
@@ -148,7 +158,7 @@ class SuspectLinesTest {
 
     @Test
     void doesNotMutateANodeThatUsesFiles() throws SourceProblem {
-        Slip slip = Slip.in("2", "counter++", "counter = 1; new java.io.File(id()).getName()");
+        Slip slip = Slip.in("2", "counter++", "counter += 0; new java.io.File(id()).getName()");
         SuspectLines suspects = slip.suspects();
         assertEquals(Optional.empty(), suspects.repair());
         assertFalse(suspects.lines().isEmpty());

@@ -1,148 +1,164 @@
 package bench.explain.lines;
 
+import bench.checker.Anomaly;
+import bench.explain.limits.MissedLimit;
 import bench.explain.lines.MutantRunner.Mutant;
-import bench.explain.lines.MutantRunner.Result;
-import bench.run.Failure;
+import bench.explain.lines.Mutation.Kind;
+import bench.explain.lines.SuspectLines.Clues;
+import bench.run.Limits;
 import bench.run.Outcome;
+import bench.run.Trial;
 import bench.run.Verdict;
 import bench.trace.Place;
+import bench.workload.Options;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 /**
- * Mutation-based fault localisation: a line is suspect if a small change to it makes the failure go away. Each mutant
- * faces three tests, each dearer than the last: the shrunk run, a few short runs with other seeds, and the original run.
+ * Mutation-based fault localisation: a line is suspect if a small change to it makes the failure go away. A mutant
+ * faces three tests, each dearer than the last: the shrunk run, short runs with other seeds, and the original run.
  */
 final class RepairSearch {
-    /** The most work for one run of the unchanged node, other than the original run. */
+    static final int OTHER_SEEDS = 4;
+
+    /** In the units of {@link MutantRunner#work}. 200,000 take about a second of CPU time. */
+    private static final long BUDGET = 350_000;
+
+    private static final long BUDGET_WITH_CAUSE = 250_000;
+
+    /** A change on another line may work as well, and be the one that the author meant. */
+    private static final long BUDGET_AFTER_REPAIR = 50_000;
+
     private static final long MAX_SHORT_RUN = 60_000;
+    private static final long MAX_ORIGINAL_RUN = 450_000;
+    private static final long MIN_ALLOWANCE = 2_000;
 
-    private static final long MAX_ORIGINAL_RUN = 600_000;
+    /** A small run exceeds no limit, so a mutant passes it by lowering the cost to this share. */
+    private static final double IMPROVEMENT = 0.8;
 
-    /** No further mutant faces the original run after so much work on it. */
-    private static final long ORIGINAL_RUNS_BUDGET = 250_000;
+    /** Lines with a mutant that passes the first test. The failure depends on them. */
+    final List<Place> relevant = new ArrayList<>();
 
-    /** How far a line's best mutant got. */
-    enum Evidence {
-        /** It passes every test. */
-        REPAIRS,
-        /** It passes the shrunk run, and no other run shows the failure or a new one. */
-        HELPS,
-        /** It passes the shrunk run, so the failure depends on the line, but it fails elsewhere. */
-        DODGES
-    }
-
-    /** @param lines in the order in which they were found */
-    record Findings(Optional<Repair> repair, Map<Place, Evidence> lines) {
-        static final Findings NONE = new Findings(Optional.empty(), Map.of());
-
-        List<Place> with(Evidence evidence) {
-            return lines.keySet().stream()
-                    .filter(line -> lines.get(line) == evidence)
-                    .toList();
-        }
-    }
+    /** Lines with a mutant that also passes the other seeds. */
+    final List<Place> promising = new ArrayList<>();
 
     private final MutantRunner runner;
-    private final Failure original;
-    private final Screening screening;
-    private final BooleanSupplier isStopped;
-    private final List<Check> checks;
-    private final Map<Check, Result> unchanged = new LinkedHashMap<>();
-    private final Map<Place, Evidence> lines = new LinkedHashMap<>();
-    private Optional<Repair> repair = Optional.empty();
-    private long workOnOriginal;
+    private final Clues clues;
+    private final Options options;
+    private final String anomaly;
+    private final boolean isLimit;
 
-    RepairSearch(MutantRunner runner, Failure original, Screening screening, BooleanSupplier isStopped) {
+    RepairSearch(MutantRunner runner, Clues clues) {
         this.runner = runner;
-        this.original = original;
-        this.screening = screening;
-        this.isStopped = isStopped;
-        this.checks = Check.around(original);
+        this.clues = clues;
+        options = clues.original().trial().options();
+        anomaly = clues.original().outcome().gravest().type();
+        isLimit = MissedLimit.isLimit(anomaly);
     }
 
-    /**
-     * Tries mutants until they or the budget run out.
-     *
-     * @param suspects lines in the order in which to try their mutants
-     * @param budget in the units of {@link MutantRunner#work}, apart from the work on the original run
-     */
-    Findings search(List<Place> suspects, long budget) {
-        Result baseline = runner.runUnchanged(screening.trial(), screening.seed(), MAX_SHORT_RUN);
-        if (!screening.reproduces(baseline.outcome())) {
-            return Findings.NONE;
+    /** Returns the first mutation that passes all tests. Mutants of one kind run in the order of {@code suspects}. */
+    Optional<Mutation> search(List<Site> sites, List<Place> suspects, BooleanSupplier isStopped) {
+        Trial trial = isLimit ? shortRun(3, 600, true) : clues.shrunk().trial();
+        long seed = clues.shrunk().seed();
+        long start = runner.work();
+        Outcome baseline = runner.run(MutantRunner.UNCHANGED, trial, seed, MAX_SHORT_RUN);
+        if (!isLimit && !baseline.failsFor(anomaly)) {
+            return Optional.empty();
         }
-        List<Mutant> mutants = new ArrayList<>(runner.reachedBy(baseline));
-        mutants.sort(Comparator.comparing((Mutant mutant) -> mutant.mutation().likelihood())
-                .thenComparing(mutant -> rank(mutant.mutation().place(), suspects)));
-        for (Mutant mutant : mutants) {
-            // After a repair, the search only looks briefly for other lines that explain the failure as well.
-            long limit = repair.isPresent() ? budget / 3 : budget;
-            if (runner.work() - workOnOriginal > limit || isStopped.getAsBoolean()) {
+        // A repaired node may do more than one that fails early, but one that does far more is in a loop or floods.
+        long allowance = MIN_ALLOWANCE + (baseline.hasNodeFailure() ? 0 : 3 * (runner.work() - start));
+        long budget = clues.hasCause() ? BUDGET_WITH_CAUSE : BUDGET;
+        Optional<Mutation> repair = Optional.empty();
+        for (Mutant mutant : reachedMutants(sites, suspects)) {
+            if (runner.work() > budget || isStopped.getAsBoolean()) {
                 break;
             }
-            Place line = mutant.mutation().place();
-            if (lines.getOrDefault(line, Evidence.DODGES) == Evidence.DODGES || canConfirm()) {
-                Result result = runner.run(mutant, screening.trial(), screening.seed(), allowance(baseline));
-                if (screening.isFixed(baseline.outcome(), result.outcome())) {
-                    lines.merge(line, test(mutant), (one, other) -> one.compareTo(other) < 0 ? one : other);
+            if (isBetter(baseline, runner.run(mutant, trial, seed, allowance))) {
+                relevant.add(mutant.mutation().place());
+                if (passesOtherSeeds(mutant)) {
+                    promising.add(mutant.mutation().place());
+                    if (repair.isEmpty() && isWorthStating(mutant) && passesOriginal(mutant)) {
+                        repair = Optional.of(mutant.mutation());
+                        budget = runner.work() + BUDGET_AFTER_REPAIR;
+                    }
                 }
             }
         }
-        return isStopped.getAsBoolean() ? Findings.NONE : new Findings(repair, lines);
+        return repair;
     }
 
-    private static int rank(Place line, List<Place> suspects) {
-        return suspects.contains(line) ? suspects.indexOf(line) : suspects.size();
-    }
-
-    /** A repaired node may do more than one that fails early, but one that does far more is in a loop or floods. */
-    private static long allowance(Result baseline) {
-        return Math.min(MAX_SHORT_RUN, 3 * baseline.work() + 1_000);
-    }
-
-    private boolean canConfirm() {
-        return repair.isEmpty() && workOnOriginal < ORIGINAL_RUNS_BUDGET;
-    }
-
-    /** Tests a mutant that has passed the screening. */
-    private Evidence test(Mutant mutant) {
-        int passed = 0;
-        for (Check check : checks) {
-            Result before = unchanged.computeIfAbsent(
-                    check, _ -> runner.runUnchanged(check.trial(), check.seed(), MAX_SHORT_RUN));
-            Outcome after = runner.run(mutant, check.trial(), check.seed(), 5 * allowance(before))
-                    .outcome();
-            if (!screening.isNoWorse(before.outcome(), after)) {
-                return Evidence.DODGES;
-            }
-            if (isClean(after)) {
-                passed++;
-            } else if (!after.anomalies().isEmpty()) {
-                passed = Integer.MIN_VALUE;
+    private List<Mutant> reachedMutants(List<Site> sites, List<Place> suspects) {
+        List<Mutant> mutants = new ArrayList<>();
+        for (int site : runner.reached.stream().toArray()) {
+            List<Mutation> mutations = sites.get(site).mutations;
+            for (int i = 0; i < mutations.size(); i++) {
+                mutants.add(new Mutant(site, i, mutations.get(i)));
             }
         }
-        if (!canConfirm() || passed < 2) {
-            return Evidence.HELPS;
-        }
-        long workBefore = runner.work();
-        Outcome after = runner.run(mutant, original.trial(), original.seed(), MAX_ORIGINAL_RUN)
-                .outcome();
-        workOnOriginal += runner.work() - workBefore;
-        if (!isClean(after)) {
-            return screening.isNoWorse(original.outcome(), after) ? Evidence.HELPS : Evidence.DODGES;
-        }
-        repair = Optional.of(
-                new Repair(mutant.mutation().place(), mutant.mutation().change(), passed));
-        return Evidence.REPAIRS;
+        mutants.sort(Comparator.comparing(this::kind)
+                .thenComparing(mutant -> suspects.indexOf(mutant.mutation().place()), Integer::compareUnsigned));
+        return mutants;
     }
 
-    private static boolean isClean(Outcome outcome) {
+    private Kind kind(Mutant mutant) {
+        Kind kind = mutant.mutation().kind();
+        return kind == Kind.TIMING && isLimit ? Kind.LIKELY : kind;
+    }
+
+    /** An unlikely change tends to switch the faulty feature off. That distracts, above all from a known cause. */
+    private boolean isWorthStating(Mutant mutant) {
+        return kind(mutant).compareTo(clues.hasCause() ? Kind.LIKELY : Kind.UNLIKELY) <= 0;
+    }
+
+    /** Whether the failure is gone and nothing new is wrong. A shrunk run can be too small to pass outright. */
+    private boolean isBetter(Outcome before, Outcome after) {
+        List<String> known = before.anomalies().stream().map(Anomaly::type).toList();
+        boolean isNoWorse = after.anomalies().stream()
+                .allMatch(found -> known.contains(found.type()) && !found.type().equals(anomaly));
+        return isNoWorse && (isLimit ? cost(after) < IMPROVEMENT * cost(before) : refused(after) <= refused(before));
+    }
+
+    private static long refused(Outcome outcome) {
+        return outcome.stats().invocations() - outcome.stats().oks();
+    }
+
+    private double cost(Outcome outcome) {
+        var latency = outcome.opinion().findings().stableLatencyMillis();
+        boolean isLatency = anomaly.equals(Limits.TOO_SLOW) && latency != null;
+        return isLatency ? latency.max() : outcome.stats().serverMessages();
+    }
+
+    /** Half of the runs are dense, for races, and half are as long as the original, for its faults. */
+    private boolean passesOtherSeeds(Mutant mutant) {
+        for (int i = 1; i <= OTHER_SEEDS; i++) {
+            Trial trial = shortRun(5, 200, i % 2 == 1);
+            Outcome outcome = runner.run(mutant, trial, clues.original().seed() + i, MAX_SHORT_RUN);
+            if (!outcome.anomalies().isEmpty()) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private boolean passesOriginal(Mutant mutant) {
+        Outcome outcome =
+                runner.run(mutant, clues.original().trial(), clues.original().seed(), MAX_ORIGINAL_RUN);
         return outcome.verdict() == Verdict.PASS && outcome.anomalies().isEmpty();
+    }
+
+    /** The cheapest way to meet a limit is to give up retrying, so after a missed limit a long run has partitions. */
+    private Trial shortRun(int maxNodes, int operations, boolean isDense) {
+        int nodes = Math.min(maxNodes, options.nodeCount());
+        int clients = Math.max(1, options.concurrency() * nodes / options.nodeCount());
+        double limit = options.timeLimit().toNanos() / 1e9;
+        double seconds = isDense ? Math.min(limit, Math.max(0.5, operations / options.rate())) : limit;
+        Options scaled = options.scaledTo(
+                        nodes, clients, operations / seconds, Duration.ofNanos((long) (seconds * 1e9)))
+                .struckBy(!isDense && (isLimit || options.partition()), options.faults());
+        return new Trial(scaled, Limits.NONE);
     }
 }

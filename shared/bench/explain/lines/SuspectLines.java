@@ -1,80 +1,80 @@
 package bench.explain.lines;
 
 import bench.explain.graph.FailedRun;
-import bench.explain.lines.RepairSearch.Evidence;
-import bench.explain.lines.RepairSearch.Findings;
-import bench.explain.lines.mutation.Program;
 import bench.run.Failure;
 import bench.run.Judge;
 import bench.source.NodeSource;
 import bench.source.SourceProblem;
 import bench.trace.Place;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 /**
- * The source lines to look at after a simulated run has failed. They come from three sources: mutants that make the
- * failure go away, the analysis of the event graph, and a slice of the lines that ran.
+ * The source lines to look at after a simulated run has failed. They come from mutants that make the failure go away,
+ * from the analysis of the event graph, and from a slice of the lines that ran.
  *
  * @param lines most suspect first
- * @param repair a sentence about a small change with which the run passes, if one was confirmed
+ * @param repair a sentence about a small change with which the run passes. It need not be the right fix.
  */
 public record SuspectLines(List<Place> lines, Optional<String> repair) {
-    /** In tasks of the event loop; about a second of CPU time. */
-    private static final long BUDGET = 200_000;
-
-    private static final long BUDGET_WITH_CAUSE = BUDGET / 3;
+    private static final double PROMISING_WEIGHT = 1;
+    private static final double ANALYSIS_WEIGHT = 1;
+    private static final double RELEVANT_WEIGHT = 0.5;
+    private static final double SLICE_WEIGHT = 0.3;
+    private static final int RANK_DAMPING = 5;
 
     /**
-     * What is known about a failure.
-     *
      * @param shrunk the small form of {@code original}, or {@code original} itself if it only exceeded a limit
-     * @param run the trace of {@code shrunk}
-     * @param lines the lines that the analysis of that trace names
-     * @param hasCause whether that analysis has a confirmed cause, which leaves less to gain from mutation
+     * @param lines the lines that the analysis of {@code run} names
+     * @param hasCause whether that analysis has a confirmed cause, which leaves less to gain from further lines
      */
     public record Clues(Failure original, Failure shrunk, FailedRun run, List<Place> lines, boolean hasCause) {}
 
     /** @param isStopped ends the search for a repair when it turns true, which any thread may cause */
     public static SuspectLines find(NodeSource source, Clues clues, BooleanSupplier isStopped) throws SourceProblem {
         Program program = new Program(source);
-        List<Place> slice = LineSlice.of(clues.run(), program);
-        Findings mutants = mutate(program, clues, join(List.of(clues.lines(), slice)), isStopped);
-        List<Place> lines = join(List.of(
-                mutants.with(Evidence.REPAIRS),
-                first(2, clues.lines()),
-                first(2, mutants.with(Evidence.HELPS)),
-                clues.lines(),
-                mutants.with(Evidence.HELPS),
-                mutants.with(Evidence.DODGES),
-                slice));
-        String mainFile = source.file().getFileName().toString();
-        return new SuspectLines(lines, mutants.repair().map(repair -> repair.sentence(mainFile)));
-    }
-
-    private static Findings mutate(Program program, Clues clues, List<Place> suspects, BooleanSupplier isStopped)
-            throws SourceProblem {
-        if (!program.isSafeToMutate() || Judge.wasOverfull(clues.shrunk().outcome()) || isStopped.getAsBoolean()) {
-            return Findings.NONE;
+        Map<Place, Double> scores = new LinkedHashMap<>();
+        vote(scores, clues.lines(), ANALYSIS_WEIGHT);
+        vote(scores, LineSlice.of(clues.run(), program, clues.hasCause()), SLICE_WEIGHT);
+        if (!program.isSafeToMutate() || Judge.wasOverfull(clues.shrunk().outcome())) {
+            return new SuspectLines(ranked(scores), Optional.empty());
         }
-        MutantRunner runner;
+        RepairSearch search;
         try {
-            runner = new MutantRunner(program, isStopped);
+            search = new RepairSearch(new MutantRunner(source, program, isStopped), clues);
         } catch (IllegalArgumentException | VerifyError e) {
-            // With all its mutants, a method can exceed the JVM's limit of 64 KB. The other sources of lines remain.
-            return Findings.NONE;
+            // With all its mutants, a method can exceed the JVM's limit of 64 KB.
+            return new SuspectLines(ranked(scores), Optional.empty());
         }
-        Screening screening = Screening.of(clues.original(), clues.shrunk());
-        return new RepairSearch(runner, clues.original(), screening, isStopped)
-                .search(suspects, clues.hasCause() ? BUDGET_WITH_CAUSE : BUDGET);
+        Optional<Mutation> repair = search.search(program.sites, ranked(scores), isStopped);
+        vote(scores, search.relevant, RELEVANT_WEIGHT);
+        vote(scores, search.promising, PROMISING_WEIGHT);
+        repair.ifPresent(mutation -> scores.put(mutation.place(), Double.POSITIVE_INFINITY));
+        return new SuspectLines(ranked(scores), repair.map(mutation -> sentence(mutation, source)));
     }
 
-    private static List<Place> first(int count, List<Place> lines) {
-        return lines.stream().limit(count).toList();
+    /** Reciprocal rank fusion: a line that several lists name rises. */
+    private static void vote(Map<Place, Double> scores, List<Place> lines, double weight) {
+        List<Place> distinct = lines.stream().distinct().toList();
+        for (int rank = 0; rank < distinct.size(); rank++) {
+            scores.merge(distinct.get(rank), weight / (RANK_DAMPING + rank), Double::sum);
+        }
     }
 
-    private static List<Place> join(List<List<Place>> lists) {
-        return lists.stream().flatMap(List::stream).distinct().toList();
+    private static List<Place> ranked(Map<Place, Double> scores) {
+        return scores.keySet().stream()
+                .sorted(Comparator.comparingDouble(line -> -scores.get(line)))
+                .toList();
+    }
+
+    private static String sentence(Mutation repair, NodeSource source) {
+        String file = repair.place().file();
+        String line = repair.place().line() + (source.file().endsWith(file) ? "" : " of " + file);
+        return "With %s on line %s, the failing run passes, and %d more runs show no anomaly."
+                .formatted(repair.change(), line, RepairSearch.OTHER_SEEDS);
     }
 }
