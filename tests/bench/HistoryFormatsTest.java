@@ -22,7 +22,6 @@ import java.util.List;
 import node.Json;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -178,14 +177,18 @@ final class HistoryFormatsTest {
     }
 
     @Test
-    @ResourceLock("java.lang.System.in")
-    void aDashIsStandardInput() {
-        var original = System.in;
-        System.setIn(new ByteArrayInputStream(STALE_READ_AS_JSON_LINES.getBytes(UTF_8)));
-        try {
-            Check.run("judge", "cas-register", "-").failsWith(STALE_READ);
-        } finally {
-            System.setIn(original);
-        }
+    void aDashIsStandardInput() throws IOException, InterruptedException {
+        Path history = Files.writeString(folder.resolve("piped.jsonl"), STALE_READ_AS_JSON_LINES);
+        String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+        String classPath = System.getProperty("java.class.path");
+        Process judge = new ProcessBuilder(java, "-cp", classPath, Bench.class.getName(), "judge", "cas-register", "-")
+                .redirectInput(history.toFile())
+                .redirectErrorStream(true)
+                .start();
+
+        String output = new String(judge.getInputStream().readAllBytes(), UTF_8);
+
+        assertEquals(Bench.FAIL, judge.waitFor(), output);
+        assertTrue(output.contains(STALE_READ), output);
     }
 }

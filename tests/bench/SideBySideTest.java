@@ -1,7 +1,6 @@
 package bench.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import bench.check.SideBySide;
 import bench.check.Target;
@@ -27,22 +26,15 @@ class SideBySideTest {
         return Check.run("check", "1", "--bin=" + node, "--jobs=2", "--time-limit=0.1", "--rate=50", "--no-story");
     }
 
+    /** A rare deadlock does not repeat, so a second run would hide it. */
     @Test
-    void aSeedThatTimedOutBesideOthersIsJudgedAlone() throws IOException {
-        Check check = failingAtFirst(0);
-
-        check.passes();
-        assertTrue(check.out().contains("seed 1 failed beside other seeds (unanswered: "), check::toString);
-    }
-
-    @Test
-    void anyOtherFailureGetsNoSecondChance() throws IOException {
-        failingAtFirst(11).failsWith("never ok");
+    void aSeedThatTimedOutGetsNoSecondChance() throws IOException {
+        failingAtFirst(0).failsWith("never ok");
     }
 
     @ParameterizedTest
-    @CsvSource({"4, 2, 4", "4, 64, 4", "3c, 2, 3", "3d, 2, 1", "3d, 8, 3", "5c, 2, 1", "5c, 8, 4"})
-    void lightRunsShareACoreAndHeavyOnesDoNot(String stage, int cores, int runs) {
+    @CsvSource({"4, 2, 4", "4, 64, 4", "3c, 2, 3", "3d, 2, 1", "3d, 8, 1", "5c, 2, 1", "5c, 8, 4"})
+    void lightRunsShareACoreButTimedOnesRunAlone(String stage, int cores, int runs) {
         assertEquals(runs, SideBySide.runs(Target.named(stage).trials(List.of()), cores));
     }
 }

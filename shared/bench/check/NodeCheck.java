@@ -18,8 +18,7 @@ import bench.workload.Workloads;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * A target that is ready to be judged. This is the entry point for running a node over several seeds and explaining a
@@ -204,27 +203,23 @@ public final class NodeCheck {
 
     private List<Outcome> run(Trial trial, SeedPlan plan, Runnable afterEachRun) {
         var workload = Workloads.named(trial.options().workload());
-        var failingSeeds = new ConcurrentSkipListSet<>(Set.of(Long.MAX_VALUE));
-        var crowding = new Crowding();
+        var lowestFailingSeed = new AtomicLong(Long.MAX_VALUE);
         var outcomes = Seeds.eachWithRoom(
                 plan.seeds(),
                 seedsAtOnce,
                 seed -> {
-                    failingSeeds.remove(seed); // A seed may run again.
                     var outcome = runner.run(
                             workload, trial, seed, seed == plan.seeds().getFirst());
                     if (outcome.isEmpty()) {
                         stop();
                     }
                     if (outcome.isPresent() && outcome.get().verdict() == Verdict.FAIL) {
-                        failingSeeds.add(seed);
+                        lowestFailingSeed.accumulateAndGet(seed, Math::min);
                     }
-                    return outcome.map(judged -> simulated.isPresent() ? judged : crowding.review(judged))
-                            .map(judged -> plan.trimmed(judged, failingSeeds.first()));
+                    return outcome.map(judged -> plan.trimmed(judged, lowestFailingSeed.get()));
                 },
                 outcome -> stopped || isLastNeeded(trial, plan, outcome.orElseThrow()),
-                outcome -> !stopped
-                        && (Judge.wasOverfull(outcome.orElseThrow()) || crowding.isSuspect(outcome.orElseThrow())),
+                outcome -> !stopped && Judge.wasOverfull(outcome.orElseThrow()),
                 afterEachRun);
         return outcomes.stream().flatMap(Optional::stream).toList();
     }

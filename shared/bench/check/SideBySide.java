@@ -19,12 +19,19 @@ public final class SideBySide {
 
     /** Returns a number from 1 to {@value #MAX_RUNS} that suits the heaviest of the trials. */
     public static int runs(List<Trial> trials, int cores) {
+        if (trials.stream().anyMatch(SideBySide::hasLatencyLimit)) {
+            return 1;
+        }
         double coresPerRun = trials.stream()
                 .map(Trial::options)
                 .mapToDouble(SideBySide::coresNeeded)
                 .max()
                 .orElseThrow();
         return Math.clamp((long) (cores / coresPerRun), 1, MAX_RUNS);
+    }
+
+    private static boolean hasLatencyLimit(Trial trial) {
+        return trial.limits().medianMillis() != null || trial.limits().maxMillis() != null;
     }
 
     private static double coresNeeded(Options options) {

@@ -4,6 +4,8 @@ import bench.edn.HistoryReader;
 import bench.edn.HistoryReader.Recording;
 import bench.edn.Notation;
 import bench.support.UserError;
+import java.io.FileDescriptor;
+import java.io.FileInputStream;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
@@ -43,7 +45,8 @@ record HistorySource(Path file) {
 
     /** @throws bench.history.BadHistory if the content is not a history in this notation */
     <A> Recording<A> read(Notation<A> notation) {
-        try (var bytes = isStandardInput() ? System.in : Files.newInputStream(file)) {
+        // System.in is empty, because Bench keeps it from simulated nodes.
+        try (var bytes = isStandardInput() ? new FileInputStream(FileDescriptor.in) : Files.newInputStream(file)) {
             return HistoryReader.read(bytes, notation);
         } catch (NoSuchFileException e) {
             throw UserError.ofInput("there is no file " + file);

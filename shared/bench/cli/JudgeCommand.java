@@ -79,7 +79,7 @@ final class JudgeCommand implements Callable<Integer> {
     public Integer call() {
         var model = JepsenModel.find(workload);
         var trial = trial(model);
-        var source = HistorySource.find(file, workload);
+        var source = HistorySource.find(file, trial.options().workload());
         var results = new Output("--json", json, List.of(source.file()));
         JudgedHistory result;
         try {

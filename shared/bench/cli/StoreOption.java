@@ -89,7 +89,7 @@ final class StoreOption {
         folder.add("result.json", Output.json(summary)::writeTo);
         decisive.map(run -> Reports.ofRecorded(result.stage(), run.outcome(), result.story(), replay + seed))
                 .ifPresent(run -> folder.add("report.html", out -> HtmlReport.write(run, out)));
-        Path latest = folder.markAsLatest();
+        Path latest = decisive.isPresent() ? folder.markAsLatest() : folder.path();
         PrintWriter out = spec.commandLine().getOut();
         String alias = latest.equals(folder.path()) ? "" : " (" + latest + ")";
         out.println(Excerpt.escaped("    results: " + folder.path() + alias));

@@ -141,7 +141,8 @@ public final class ProcessRun<A> {
     /** Two mistakes look alike from outside, and are so common that they are named. */
     private static Outcome explainSilence(Outcome outcome) {
         var ops = outcome.history().ops();
-        boolean isSilent = outcome.stats().invocations() > 0
+        boolean isSilent = !outcome.hasNodeFailure()
+                && outcome.stats().invocations() > 0
                 && outcome.stats().oks() == 0
                 && ops.stream().noneMatch(Op::isRefused);
         return isSilent

@@ -31,8 +31,8 @@ final class Sharing {
     String whyVacuous(Transactions txns) {
         for (int step = 0; step < txns.stepCount(); step++) {
             int version = txns.version(step);
-            if (isOutwardRead(txns, step) && version >= 0 && txns.writer(version) != txns.transaction(step))
-                return null;
+            int reader = txns.transaction(step);
+            if (txns.isRead(step) && txns.isOk(reader) && version >= 0 && txns.writer(version) != reader) return null;
         }
         return "no transaction read a value that another transaction wrote";
     }

@@ -1,6 +1,5 @@
 package bench.workshop.judge;
 
-import bench.check.Crowding;
 import bench.check.DecisiveRun;
 import bench.check.NodeCheck;
 import bench.check.Reports;
@@ -133,8 +132,6 @@ public final class StepwiseJudge {
             for (Outcome outcome : run(plan, candidate.seeds(step, plan), afterEachRun)) {
                 mayHaveDamagedJvm |= outcome.hasNodeFailure();
                 List<Anomaly> anomalies = outcome.anomalies().stream()
-                        .filter(anomaly -> outcome.verdict() == Verdict.FAIL
-                                || !anomaly.type().equals(Crowding.BUSY_MACHINE))
                         .filter(anomaly -> step != Step.SHORT_RUN || !NEED_A_FULL_RUN.contains(anomaly.type()))
                         .toList();
                 if (!anomalies.isEmpty()) {
