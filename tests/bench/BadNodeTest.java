@@ -222,7 +222,7 @@ final class BadNodeTest {
     @Test
     void isToldWhatItWasAboutWhenItEnded() throws IOException {
         check("System.exit(3); return null;")
-                .failsWith("  Why: While handling c1's `echo` at line " + Check.HANDLER_LINE
+                .failsWith("  Why: In n0's handler for c1's `echo` at line " + Check.HANDLER_LINE
                         + ", n0 exited the process with code 3.");
         check("record Hello() implements node.Notice {} send(\"n7\", new Hello()); return new EchoOk(m.echo());")
                 .failsWith("  Why: n0 sent a message to n7, which does not exist: `hello` at line " + Check.HANDLER_LINE

@@ -92,7 +92,7 @@ class FailedRequestsTest {
     void findsAHandlerThatReturnsNoReply() throws Exception {
         Run run = run("unanswered", "on(Echo.class, m -> null);");
         assertFinding(run.finding(), null, 13, "its handler ended without a reply");
-        assertSays(run.fromWire(), "did not reply, or send anything else");
+        assertSays(run.fromWire(), "n0 did not reply to c2's `echo`.");
     }
 
     @Tag("long")
@@ -112,7 +112,7 @@ class FailedRequestsTest {
             });
             """);
         assertFinding(run.finding(), Cause.ENDLESS_WAIT, 21, "deadlock");
-        assertSays(run.fromWire(), "n0 received n1's `ask` and did not reply");
+        assertSays(run.fromWire(), "n0 did not reply to n1's `ask`");
     }
 
     @Tag("long")
@@ -137,8 +137,8 @@ class FailedRequestsTest {
                 return new EchoOk(m.echo());
             });
             """);
-        assertFinding(run.finding(), Cause.ENDLESS_WAIT, 14, "sent `cas` to lin-kv 5 times", "error 20");
-        assertSays(run.fromWire(), "lin-kv rejected n0's `cas missing: 0 → 1` with `error 20");
+        assertFinding(run.finding(), Cause.ENDLESS_WAIT, 14, "made 5 requests that failed", "error 20");
+        assertSays(run.fromWire(), "lin-kv replied to n0's `cas` with `error 20");
     }
 
     @Tag("long")
@@ -165,6 +165,16 @@ class FailedRequestsTest {
             });
             """);
         assertFinding(run.finding(), Cause.ENDLESS_WAIT, 14, "nothing ended that wait");
+    }
+
+    @Tag("long")
+    @Test
+    void findsAMessageThatNoClientExpects() throws Exception {
+        Run run = run("stray message", """
+            record Hello() implements Notice {}
+            on(Echo.class, (Echo m, String client) -> { send(client, new Hello()); return new EchoOk(m.echo()); });
+            """);
+        assertFinding(run.finding(), null, 14, "which did not expect it: `hello` at line 14");
     }
 
     private static void assertFinding(Finding finding, Cause cause, int line, String... facts) {

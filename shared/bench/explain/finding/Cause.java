@@ -64,15 +64,10 @@ public enum Cause {
             Premise.NONE,
             "Check that the wait or the retry can ever succeed: a retry needs fresh inputs, and every path, also one"
                     + " that throws, must wake the tasks that wait for it."),
-    REDUNDANT_MESSAGES(
+    EXCESS_MESSAGES(
             Premise.NONE,
-            "Send each value to each node once. Track what a peer has acknowledged, resend only the rest, and wait"
-                    + " longer than a round trip before you do."),
-    NOT_BATCHED(Premise.NONE, "Collect values for a short interval, and send them to each peer in one message."),
-    SLOW_PATH(
-            Premise.NONE,
-            "Every hop costs one network latency, and every timer or await on the path adds to that. Use fewer hops"
-                    + " and shorter intervals, and send to peers in parallel.");
+            "Send each value to each node once, and several values per message. Resend only what a peer has not"
+                    + " acknowledged, and wait longer than a round trip before you do.");
 
     private final Premise premise;
     private final String advice;

@@ -8,7 +8,6 @@ import bench.explain.experiment.Replays;
 import bench.explain.finding.Finding;
 import bench.explain.finding.Overrun;
 import bench.explain.graph.EventGraph;
-import bench.explain.graph.Phrases;
 import bench.history.History;
 import bench.run.Failure;
 import bench.run.Limits;
@@ -32,43 +31,24 @@ public record MissedLimit(Overrun overrun, Finding finding) {
      * table of costs is about the whole run in either case.
      */
     public static Trial trialToTrace(Failure failure, Replays replays) {
-        Trial whole = failure.trial();
+        Trial trial = failure.trial();
         long messages = failure.outcome().stats().serverMessages();
-        if (!isAboutMessages(failure) || messages <= MAX_TRACED_MESSAGES) {
-            return whole;
-        }
-        long seconds = Math.max(1, whole.options().timeLimit().toSeconds() * MAX_TRACED_MESSAGES / messages);
-        // Traffic can grow faster than time. Then the estimate is too short to show what dominates the whole run.
-        while (2 * seconds < whole.options().timeLimit().toSeconds()) {
-            Outcome sample = replays.run(shortened(whole, seconds), failure.seed(), null);
-            if (sample.stats().serverMessages() > MAX_TRACED_MESSAGES / 4) {
-                break;
-            }
-            seconds *= 2;
-        }
-        return seconds < whole.options().timeLimit().toSeconds() ? shortened(whole, seconds) : whole;
-    }
-
-    private static Trial shortened(Trial trial, long seconds) {
         Options options = trial.options();
-        Duration timeLimit = Duration.ofSeconds(seconds);
-        return trial.with(options.scaledTo(options.nodeCount(), options.concurrency(), options.rate(), timeLimit));
+        long seconds = options.timeLimit().toSeconds();
+        while (isAboutMessages(failure) && messages > MAX_TRACED_MESSAGES && seconds > 1) {
+            seconds /= 2;
+            Duration time = Duration.ofSeconds(seconds);
+            trial = trial.with(options.scaledTo(options.nodeCount(), options.concurrency(), options.rate(), time));
+            messages = replays.run(trial, failure.seed(), null).stats().serverMessages();
+        }
+        return trial;
     }
 
-    /**
-     * Explains the limit that {@code failure} missed.
-     *
-     * @param traced the trial that {@code graph} shows: the one that failed, or the one from {@link #trialToTrace}
-     */
+    /** @param traced the trial that {@code graph} shows: the one that failed, or the one from {@link #trialToTrace} */
     public static MissedLimit of(Failure failure, Trial traced, EventGraph graph) {
-        return isAboutMessages(failure) ? ofMessages(failure, traced, graph) : ofLatency(failure, graph);
-    }
-
-    private static boolean isAboutMessages(Failure failure) {
-        return failure.outcome().gravest().type().equals(Limits.TOO_MANY_MESSAGES);
-    }
-
-    private static MissedLimit ofMessages(Failure failure, Trial traced, EventGraph graph) {
+        if (!isAboutMessages(failure)) {
+            return ofLatency(failure, graph);
+        }
         Outcome.Stats stats = failure.outcome().stats();
         long operations = Math.max(1, stats.invocations());
         var costs = new MessageCosts(graph);
@@ -77,13 +57,12 @@ public record MissedLimit(Overrun overrun, Finding finding) {
                 failure.trial().limits().serverMessagesPerOp(),
                 "per operation",
                 costs.byType(stats.serverMessagesByType(), operations));
-        String opening = "Of the";
-        if (!traced.equals(failure.trial())) {
-            opening = "In a shorter run of " + traced.options().timeLimit().toSeconds() + " s with";
-        } else if (!graph.trace().isComplete()) {
-            opening = "In the first " + Phrases.time(graph.nanos(graph.size() - 1)) + ", with";
-        }
-        return new MissedLimit(overrun, costs.finding(opening));
+        boolean isWhole = traced.equals(failure.trial()) && graph.trace().isComplete();
+        return new MissedLimit(overrun, costs.finding(isWhole ? "Of the" : "In a shorter sample with"));
+    }
+
+    private static boolean isAboutMessages(Failure failure) {
+        return failure.outcome().gravest().type().equals(Limits.TOO_MANY_MESSAGES);
     }
 
     private static MissedLimit ofLatency(Failure failure, EventGraph graph) {

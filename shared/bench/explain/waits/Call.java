@@ -15,12 +15,9 @@ record Call(TracedMessage request, int deadline) {
         return request.deliveries().stream().filter(this::startedInTime).findFirst();
     }
 
-    /** Returns the reply that was sent in time. Of several, one that also arrived in time counts. */
+    /** Returns the first reply, if it was sent in time. */
     Optional<TracedMessage> reply() {
-        return arrivedReply()
-                .or(() -> request.replies().stream()
-                        .filter(reply -> reply.sent() < deadline)
-                        .findFirst());
+        return request.replies().stream().findFirst().filter(reply -> reply.sent() < deadline);
     }
 
     Optional<TracedMessage> arrivedReply() {

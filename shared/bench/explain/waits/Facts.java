@@ -8,7 +8,6 @@ import bench.explain.graph.TracedMessage;
 import bench.explain.graph.TracedTask;
 import bench.trace.Place;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -16,12 +15,11 @@ import java.util.stream.Stream;
 /** Collects the links of a chain, from the symptom to the origin. The origin ranks first in the finding. */
 final class Facts {
     private static final int MAX_SENTENCES = 3;
-    private static final int MAX_EVENTS = 8;
     private static final int MAX_QUOTE = 120;
 
     private final EventGraph graph;
     private final List<String> sentences = new ArrayList<>();
-    private final List<Integer> events = new ArrayList<>();
+    private final List<Integer> links = new ArrayList<>();
     private final List<Integer> context = new ArrayList<>();
     private final List<Place> otherLines = new ArrayList<>();
     private Optional<Cause> cause = Optional.empty();
@@ -30,10 +28,15 @@ final class Facts {
         this.graph = graph;
     }
 
-    /** Adds a link. Its sentence must make sense alone, because a long chain loses its middle. */
-    void add(int event, String sentence) {
-        events.add(event);
-        sentences.add(sentence.endsWith(".") ? sentence : sentence + ".");
+    /** Adds a link, with its line and then {@code rest}. It must make sense alone: a long chain loses its middle. */
+    void add(int event, String fact, String rest) {
+        String at =
+                graph.placeOf(event).map(line -> " at " + graph.phrase(line)).orElse("");
+        links.add(event);
+        sentences.add(fact + at + rest + (rest.endsWith(".") ? "" : "."));
+        if (sentences.size() > MAX_SENTENCES) {
+            sentences.remove(1);
+        }
     }
 
     /** Adds an event that needs no sentence. Its line ranks after those of the links. */
@@ -42,57 +45,34 @@ final class Facts {
         graph.placeOf(event).ifPresent(otherLines::add);
     }
 
-    void suspect(Collection<Place> lines) {
+    void suspect(List<Place> lines) {
         otherLines.addAll(lines);
     }
 
-    void conclude(Optional<Cause> pattern) {
-        cause = pattern;
+    void conclude(Cause pattern) {
+        cause = Optional.of(pattern);
     }
 
     /** Returns nothing if the chain has no link. */
     Optional<Finding> finding() {
-        if (events.isEmpty()) {
+        if (links.isEmpty()) {
             return Optional.empty();
         }
-        List<String> kept = new ArrayList<>(sentences);
-        while (kept.size() > MAX_SENTENCES) {
-            kept.remove(1);
-        }
-        List<Integer> shown = Stream.concat(events.reversed().stream(), context.stream())
-                .distinct()
-                .limit(MAX_EVENTS)
-                .toList();
-        Stream<Place> linkLines = events.reversed().stream().flatMap(event -> graph.placeOf(event).stream());
-        List<Place> lines =
-                Stream.concat(linkLines, otherLines.stream()).distinct().toList();
-        return Optional.of(new Finding(cause, String.join(" ", kept), shown, List.of(events.getLast()), lines));
-    }
-
-    /** Returns {@code " at line 12"}, or nothing if the event has no source line. */
-    String at(int event) {
-        return graph.placeOf(event).map(place -> " at " + graph.phrase(place)).orElse("");
-    }
-
-    /** Returns the time between two events. The second may be the end of the graph. */
-    String time(int from, int to) {
-        return Phrases.time(graph.nanos(Math.min(to, graph.size() - 1)) - graph.nanos(from));
+        var events = Stream.concat(links.reversed().stream(), context.stream()).toList();
+        var linkLines = links.reversed().stream().flatMap(event -> graph.placeOf(event).stream());
+        var lines = Stream.concat(linkLines, otherLines.stream()).distinct().toList();
+        return Optional.of(new Finding(cause, String.join(" ", sentences), events, List.of(links.getLast()), lines));
     }
 
     /** Returns {@code c3's `add`}. */
     static String name(TracedMessage message) {
-        return message.src() + "'s " + type(message);
-    }
-
-    static String type(TracedMessage message) {
-        return "`" + quote(message.type()) + "`";
+        return message.src() + "'s `" + quote(message.type()) + "`";
     }
 
     /** Returns {@code n0's handler for c3's `add`}. */
     static String name(TracedTask task) {
-        return task.message()
-                .map(message -> task.node() + "'s handler for " + name(message))
-                .orElse(task.node() + "'s background task");
+        var handler = task.message().map(message -> "handler for " + name(message));
+        return task.node() + "'s " + handler.orElse("background task");
     }
 
     /** Returns a message's type and payload. */

@@ -1,26 +1,21 @@
 package bench.explain.waits;
 
-import static bench.explain.waits.Facts.name;
-
 import bench.explain.finding.Finding;
 import bench.explain.graph.Endpoints;
 import bench.explain.graph.EventGraph;
 import bench.explain.graph.FailedRun;
 import bench.explain.graph.TracedMessage;
 import bench.explain.graph.TracedOperation;
-import bench.explain.graph.TracedTask;
 import bench.run.Liveness;
 import bench.run.Outcome;
 import bench.run.Symptom;
-import bench.trace.Event;
 import bench.trace.Undisturbed;
 import java.util.Comparator;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Explains failures in which a request got no reply, an error, or a reply that breaks the protocol, or in which a node
@@ -30,137 +25,96 @@ public final class FailedRequests {
     private final FailedRun run;
     private final EventGraph graph;
     private final Facts facts;
+    private final Tasks tasks;
     private final RequestChain chain;
 
     private FailedRequests(FailedRun run) {
         this.run = run;
         this.graph = run.graph();
         this.facts = new Facts(graph);
+        this.tasks = new Tasks(graph);
         this.chain = new RequestChain(graph, facts);
     }
 
     /** Returns nothing if the anomaly is of another kind, or if the run does not show what it is about. */
     public static Optional<Finding> analyse(FailedRun run) {
-        return new FailedRequests(run).analyse();
+        var analysis = new FailedRequests(run);
+        analysis.followAnomaly();
+        return analysis.facts.finding();
     }
 
-    private Optional<Finding> analyse() {
-        return switch (run.anomaly().type()) {
-            case "unavailable" -> failedOperation(operation -> true);
+    private void followAnomaly() {
+        switch (run.anomaly().type()) {
+            case "unavailable", "late answer", "unknown request" -> failedOperation(_ -> true);
             case "never ok" -> failedOperation(this::isOfTheKindThatNeverSucceeds);
             case "never-read" -> failedOperation(this::isReadAfterTheEvidence);
             case "unanswered", "mostly unanswered", Liveness.UNRESPONSIVE, "false error" ->
                 failedOperation(run.evidence()::contains);
-            case "malformed answer" -> run.evidence().stream().findFirst().flatMap(this::follow);
-            case "exception" -> exception(threw -> threw.errorCode().isEmpty(), List::getFirst);
+            case "malformed answer" -> run.evidence().stream().findFirst().ifPresent(this::follow);
+            case "exception" -> tasks.unintendedExceptions().findFirst().ifPresent(chain::threw);
+            case "second answer", "stray answer", "stray message" ->
+                misdirected(FailedRequests::isUnexpected, "did not expect it");
             case Outcome.NODE_FAILURE -> nodeFailure();
-            case "second answer" ->
-                offending(
-                        reply -> isToClient(reply) && isSecondReply(reply),
-                        reply -> " replied to " + name(reply.request().orElseThrow()) + " a second time, with ");
-            case "stray answer" ->
-                offending(
-                        reply -> isToClient(reply) && reply.isReply() && isNeverAsked(reply),
-                        reply -> " replied to request " + reply.body().get("in_reply_to") + ", which " + reply.dest()
-                                + " never sent, with ");
-            case "stray message" ->
-                offending(
-                        message -> isToClient(message) && !message.isReply(),
-                        message -> " sent " + message.dest() + " a message without \"in_reply_to\": ");
-            case "unknown request" ->
-                offending(
-                        request -> Endpoints.isService(request.dest()) && isIgnored(request),
-                        request -> " sent " + request.dest() + " a request that it does not support: ");
-            case "late answer" -> failedOperation(this::hasLateReply);
-            default -> Optional.empty();
-        };
+            default -> {}
+        }
     }
 
     /** Prefers an operation that no fault touched, because an operation that a fault hits may be right to fail. */
-    private Optional<Finding> failedOperation(Predicate<TracedOperation> isRelevant) {
+    private void failedOperation(Predicate<TracedOperation> isRelevant) {
         Set<Integer> undisturbed = Undisturbed.in(graph.trace().events());
-        return graph.operations().stream()
-                .filter(operation ->
-                        !operation.operation().isOk() && !operation.requests().isEmpty())
-                .filter(operation ->
-                        operation.completed().isPresent() || graph.trace().isComplete())
+        graph.operations().stream()
+                .filter(each -> !each.operation().isOk() && !each.requests().isEmpty())
+                .filter(each -> each.completed().isPresent() || graph.trace().isComplete())
                 .filter(isRelevant)
-                .min(Comparator.comparing(operation ->
-                        !undisturbed.contains(operation.operation().invocation().index())))
-                .flatMap(this::follow);
+                .min(Comparator.comparing(each ->
+                        !undisturbed.contains(each.operation().invocation().index())))
+                .ifPresent(this::follow);
     }
 
-    private Optional<Finding> follow(TracedOperation operation) {
+    private void follow(TracedOperation operation) {
         int deadline = operation.completed().orElse(graph.size());
-        return operation.requests().reversed().stream().findFirst().flatMap(last -> follow(new Call(last, deadline)));
+        operation.requests().reversed().stream().findFirst().ifPresent(last -> chain.follow(new Call(last, deadline)));
     }
 
-    private Optional<Finding> follow(Call call) {
-        chain.follow(call);
-        return facts.finding();
-    }
-
-    private Optional<Finding> nodeFailure() {
-        if (Symptom.of(run.anomaly()).orElse(null) instanceof Symptom.ProcessEnded(String node)) {
-            if (graph.trace().isComplete()) {
-                new ProcessView(graph, facts).lastMessage(node);
-            }
-            return facts.finding();
+    /** Looks for what ended the run: a wrong address, an exception at its last instant, or a client's request. */
+    private void nodeFailure() {
+        Set<String> endpoints = graph.messages().stream()
+                .filter(message -> Endpoints.isClient(message.src()))
+                .flatMap(message -> Stream.of(message.src(), message.dest()))
+                .collect(Collectors.toSet());
+        misdirected(each -> !endpoints.contains(each.dest()) && !Endpoints.isService(each.dest()), "does not exist");
+        if (facts.finding().isEmpty()) {
+            tasks.unintendedExceptions()
+                    .filter(id -> graph.nanos(id) == graph.nanos(graph.size() - 1))
+                    .max(Comparator.naturalOrder())
+                    .ifPresentOrElse(chain::threw, this::failedRequest);
         }
-        Set<String> endpoints = graph.tasks().stream().map(TracedTask::node).collect(Collectors.toSet());
-        Optional<Finding> misaddressed = offending(
-                message -> !Endpoints.isClient(message.src()) && isToNobody(message, endpoints),
-                message -> " sent a message to " + Facts.quote(message.dest()) + ", which does not exist: ");
-        return misaddressed
-                .or(() -> exception(this::endedTheRun, List::getLast))
-                .or(this::failedSetup);
     }
 
-    private boolean isToNobody(TracedMessage message, Set<String> endpoints) {
-        String dest = message.dest();
-        return !endpoints.contains(dest)
-                && !Endpoints.isService(dest)
-                && graph.messages().stream()
-                        .noneMatch(other -> other.src().equals(dest)
-                                || other.dest().equals(dest) && Endpoints.isClient(other.src()));
-    }
-
-    /** An error that the kernel does not handle ends the run at once. */
-    private boolean endedTheRun(Event.Threw threw) {
-        return threw.errorCode().isEmpty()
-                && threw.timeNanos() == graph.event(graph.size() - 1).timeNanos();
-    }
-
-    /** Follows an {@code init} or {@code topology} request that failed. */
-    private Optional<Finding> failedSetup() {
-        return graph.messages().stream()
-                .filter(request ->
-                        Endpoints.isClient(request.src()) && request.operation().isEmpty())
+    /** Follows a failed {@code init} or {@code topology} request, or one that a process left open when it ended. */
+    private void failedRequest() {
+        String ended = Symptom.of(run.anomaly()).orElse(null) instanceof Symptom.ProcessEnded(String node) ? node : "";
+        graph.messages().stream()
+                .filter(each -> Endpoints.isClient(each.src()))
+                .filter(each -> each.operation().isEmpty()
+                        || each.dest().equals(ended) && each.replies().isEmpty())
                 .map(request -> new Call(request, graph.size()))
                 .filter(call -> call.handler().isPresent() && call.failed())
                 .findFirst()
-                .flatMap(this::follow);
+                .ifPresent(chain::follow);
     }
 
-    private Optional<Finding> exception(Predicate<Event.Threw> isRelevant, Function<List<Integer>, Integer> choice) {
-        List<Integer> events = graph.idsOf(Event.Threw.class)
-                .filter(id -> isRelevant.test((Event.Threw) graph.event(id)))
-                .boxed()
-                .toList();
-        if (events.isEmpty()) {
-            return Optional.empty();
-        }
-        chain.threw(choice.apply(events));
-        return facts.finding();
-    }
-
-    /** Explains the first message that breaks a rule of the protocol. {@code verb} says what its sender did. */
-    private Optional<Finding> offending(Predicate<TracedMessage> breaksRule, Function<TracedMessage, String> verb) {
-        return graph.messages().stream().filter(breaksRule).findFirst().flatMap(message -> {
-            chain.replied(message, message.src() + verb.apply(message));
-            message.request().ifPresent(request -> facts.show(request.sent()));
-            return facts.finding();
+    private void misdirected(Predicate<TracedMessage> isMisdirected, String reason) {
+        graph.messages().stream().filter(isMisdirected).findFirst().ifPresent(message -> {
+            String sent = message.src() + " sent a message to " + Facts.quote(message.dest());
+            facts.add(message.sent(), sent + ", which " + reason + ": " + Facts.content(message), "");
+            message.sender().ifPresent(task -> chain.suspectInputs(task, message.sent()));
         });
+    }
+
+    private static boolean isUnexpected(TracedMessage message) {
+        var firstReply = message.request().map(request -> request.replies().getFirst());
+        return Endpoints.isClient(message.dest()) && !firstReply.equals(Optional.of(message));
     }
 
     private boolean isOfTheKindThatNeverSucceeds(TracedOperation operation) {
@@ -171,34 +125,5 @@ public final class FailedRequests {
     private boolean isReadAfterTheEvidence(TracedOperation operation) {
         return operation.operation().invocation().f().equals("read")
                 && run.evidence().stream().allMatch(earlier -> earlier.invoked() < operation.invoked());
-    }
-
-    private boolean hasLateReply(TracedOperation operation) {
-        int deadline = operation.completed().orElse(graph.size());
-        return operation.reply().filter(reply -> reply.sent() > deadline).isPresent();
-    }
-
-    private boolean isNeverAsked(TracedMessage reply) {
-        return reply.request().isEmpty()
-                && graph.messages().stream()
-                        .filter(request -> request.src().equals(reply.dest()))
-                        .noneMatch(request -> request.body()
-                                .path("msg_id")
-                                .equals(reply.body().get("in_reply_to")));
-    }
-
-    private static boolean isToClient(TracedMessage message) {
-        return Endpoints.isClient(message.dest());
-    }
-
-    private static boolean isSecondReply(TracedMessage reply) {
-        return reply.request()
-                .filter(request -> request.replies().getFirst() != reply)
-                .isPresent();
-    }
-
-    private static boolean isIgnored(TracedMessage request) {
-        return !request.deliveries().isEmpty()
-                && request.deliveries().getFirst().sent().isEmpty();
     }
 }

@@ -3,100 +3,69 @@ package bench.explain.waits;
 import bench.explain.graph.EventGraph;
 import bench.explain.graph.TracedTask;
 import bench.trace.Event;
-import bench.trace.Place;
 import bench.world.faults.Effect;
-import java.util.ArrayList;
-import java.util.HashSet;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
-/** Questions about what a task did and what it depended on. */
+/** Questions about what a task did before an event, and what it depended on. */
 record Tasks(EventGraph graph) {
-    /** Returns the event in which a task ended with an exception. */
-    Optional<Integer> exception(TracedTask task) {
+    Optional<Integer> exception(TracedTask task, int before) {
         return task.events().stream()
-                .filter(id -> graph.event(id) instanceof Event.Threw)
+                .filter(id -> id < before && graph.event(id) instanceof Event.Threw)
                 .findFirst();
     }
 
-    /** Returns the lines that a task ran, the last one first. */
-    List<Place> linesBackwards(TracedTask task) {
-        return graph.trace().linesRun(task.number()).reversed();
+    /** Returns the run's exceptions, without any {@code RpcError}, with which a handler rejects a request. */
+    Stream<Integer> unintendedExceptions() {
+        return graph.idsOf(Event.Threw.class)
+                .filter(id -> ((Event.Threw) graph.event(id)).errorCode().isEmpty())
+                .boxed();
     }
 
-    /** Returns the last request that a task awaited before {@code deadline}, itself or through a task it started. */
-    Optional<Call> lastCall(TracedTask task, int deadline) {
-        List<Wait> waits = Wait.of(graph, task, deadline);
-        if (waits.isEmpty()) {
-            return Optional.empty();
-        }
-        Wait last = waits.getLast();
-        return last.call()
-                .or(() -> last.wokenBy()
-                        .filter(waker -> waker.setBy().equals(Optional.of(task)))
-                        .flatMap(child -> lastCall(child, deadline)));
-    }
-
-    /** Returns the last change by another task to each field that a task read before an event, the latest first. */
-    List<Integer> inputs(TracedTask task, int before) {
-        Set<String> unresolved = new HashSet<>(graph.trace().fieldsSeen().getOrDefault(task.number(), Set.of()));
-        List<Integer> changes = new ArrayList<>();
-        for (int id = before - 1; id >= 0 && !unresolved.isEmpty() && !isCrash(id, task.node()); id--) {
-            if (graph.event(id) instanceof Event.Changed change
-                    && change.node().equals(task.node())
-                    && change.task() != task.number()
-                    && unresolved.contains(fieldName(change))) {
-                unresolved.remove(fieldName(change));
-                changes.add(id);
-            }
-        }
-        return changes;
-    }
-
-    /** Returns {@code b} for the path {@code a[key].b[other]}. */
-    private static String fieldName(Event.Changed change) {
-        String path = change.field().replaceAll("\\[.*?]+(?=\\.|\\[|$)", "");
-        return path.substring(path.lastIndexOf('.') + 1);
-    }
-
-    /** Returns the crash that ended a task before {@code deadline}. */
-    Optional<Integer> crash(TracedTask task, int deadline) {
-        int last = task.hasEnded() ? Math.min(deadline, task.events().getLast()) : deadline;
-        return IntStream.range(task.start(), last)
-                .filter(id -> isCrash(id, task.node()))
+    Optional<Integer> crash(TracedTask task, int before) {
+        return IntStream.range(task.start(), before)
+                .filter(id -> graph.event(id) instanceof Event.Began began
+                        && began.act().effect().equals(new Effect.Crash(task.node())))
                 .boxed()
                 .findFirst();
     }
 
-    private boolean isCrash(int id, String node) {
-        return graph.event(id) instanceof Event.Began began
-                && began.act().effect().equals(new Effect.Crash(node));
-    }
-
-    /** Returns a task that {@code parent} started and that is still waiting at {@code deadline}. */
-    Optional<TracedTask> waitingChild(TracedTask parent, int deadline) {
-        return graph.tasks().stream()
-                .filter(task -> task.setBy().equals(Optional.of(parent)))
-                .filter(task -> Wait.of(graph, task, deadline).stream().anyMatch(wait -> wait.end() == deadline))
-                .findFirst();
-    }
-
-    /** Returns the last task that got past the line of a wait before, and then threw or is waiting somewhere else. */
-    Optional<TracedTask> predecessor(TracedTask waiter, Wait wait) {
-        Optional<Place> place = graph.placeOf(wait.start());
-        return graph.tasks().reversed().stream()
-                .filter(task -> task.node().equals(waiter.node()) && task != waiter && task.start() < wait.start())
-                .filter(task -> place.filter(linesBackwards(task)::contains).isPresent())
-                .filter(task -> exception(task).isPresent() || waitsElsewhere(task, wait))
+    /** Returns the last request of a task or of its children, if it failed. For a process, any request counts. */
+    Optional<Call> failedCall(TracedTask task, int before) {
+        return graph.messages().reversed().stream()
+                .filter(message -> message.src().equals(task.node()) && message.expectsReply())
+                .filter(message -> message.sent() > task.start() && message.sent() < before)
+                .filter(message -> message.sender()
+                        .map(sender -> sender == task || sender.setBy().equals(Optional.of(task)))
+                        .orElseGet(() -> new Call(message, graph.size()).failed()))
                 .findFirst()
-                .filter(task -> IntStream.range(task.start(), wait.start()).noneMatch(id -> isCrash(id, task.node())));
+                .map(request -> new Call(request, before))
+                .filter(Call::failed);
     }
 
-    private boolean waitsElsewhere(TracedTask task, Wait wait) {
-        return Wait.of(graph, task, wait.end()).stream()
-                .filter(other -> other.end() == wait.end())
-                .anyMatch(other -> !graph.placeOf(other.start()).equals(graph.placeOf(wait.start())));
+    /** Returns the changes that other tasks made to the fields that a task read, the latest first. */
+    IntStream inputs(TracedTask task, int before) {
+        Set<String> fields = graph.trace().fieldsSeen().getOrDefault(task.number(), Set.of());
+        return IntStream.iterate(before - 1, id -> id >= 0, id -> id - 1)
+                .filter(id -> graph.event(id) instanceof Event.Changed change
+                        && change.node().equals(task.node())
+                        && change.task() != task.number()
+                        && Stream.of(change.field().split("\\W+")).anyMatch(fields::contains));
+    }
+
+    /** Returns a failed or stuck task that may hold up a wait: a child, or one that ran the same line earlier. */
+    Optional<TracedTask> blocker(TracedTask waiter, Wait wait) {
+        var line = graph.placeOf(wait.start()).orElse(null);
+        return graph.tasks().reversed().stream()
+                .filter(task -> task.node().equals(waiter.node()))
+                .filter(task -> task.start() < waiter.start()
+                        ? graph.trace().linesRun(task.number()).stream().anyMatch(place -> place.equals(line))
+                        : task.setBy().equals(Optional.of(waiter)))
+                .filter(task -> exception(task, wait.end()).isPresent()
+                        || Wait.of(graph, task, wait.end()).stream().anyMatch(other -> other.end() == wait.end()))
+                .findFirst()
+                .filter(task -> crash(task, wait.end()).isEmpty());
     }
 }

@@ -45,8 +45,4 @@ record Wait(int start, int end, Optional<Call> call, Optional<TracedTask> wokenB
         }
         return Optional.empty();
     }
-
-    long nanos(EventGraph graph) {
-        return graph.nanos(Math.min(end, graph.size() - 1)) - graph.nanos(start);
-    }
 }
