@@ -74,7 +74,7 @@ class MissedLimitTest {
         tests/story/nodes/broadcast-peer-by-peer | It waited longest at    | rpc(
         tests/story/nodes/broadcast-shows-later  | and then                | inbox.add(
         tests/gallery/nodes/3d-long-batches      | after a timer fired     | new Gossip(
-        challenges/variants/3d-line              | 0 ms waiting to be sent | rpc(
+        challenges/variants/3d-grid              | 0 ms waiting to be sent | rpc(
         """)
     void accountsForTheLatency(String node, String fact, String line) throws SourceProblem {
         Run run = run(node + ".java", RUN, new Limits(null, 100.0, null));

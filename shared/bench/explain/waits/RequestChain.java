@@ -139,13 +139,15 @@ final class RequestChain {
             return;
         }
         facts.add(wait.start(), waited, wait.wokenBy().isEmpty() ? ", and nothing ended that wait in this run" : "");
-        if (wait.wokenBy().isEmpty()) {
+        Optional<TracedTask> other = wait.wokenBy().or(() -> tasks.blocker(task, wait));
+        Optional<Integer> exception = other.flatMap(blocker -> tasks.exception(blocker, wait.end()));
+        if (other.isEmpty()) {
             facts.conclude(Cause.ENDLESS_WAIT);
+        } else if (exception.isPresent()) {
+            threw(exception.get());
+        } else {
+            waited(other.get(), wait.end(), "Meanwhile, " + name(other.get()));
         }
-        wait.wokenBy().or(() -> tasks.blocker(task, wait)).ifPresent(other -> {
-            var exception = tasks.exception(other, wait.end());
-            exception.ifPresentOrElse(this::threw, () -> waited(other, wait.end(), "Meanwhile, " + name(other)));
-        });
     }
 
     /** Ends the chain at an exception. */
