@@ -108,11 +108,10 @@ public final class Judge {
 
         var anomalies = new ArrayList<Anomaly>();
         for (var failure : world.failures()) {
-            Optional<Symptom> symptom = world.isRunaway(failure)
-                    ? Optional.of(new Symptom.Runaway())
-                    : world.endedProcess(failure).map(Symptom.ProcessEnded::new);
-            anomalies.add(symptom.map(known -> known.fails(Outcome.NODE_FAILURE, failure))
-                    .orElseGet(() -> Anomaly.fails(Outcome.NODE_FAILURE, 1, failure)));
+            anomalies.add(
+                    world.isRunaway(failure)
+                            ? new Symptom.Runaway().fails(Outcome.NODE_FAILURE, failure)
+                            : Anomaly.fails(Outcome.NODE_FAILURE, 1, failure));
         }
         play.malformed().ifPresent(anomalies::add);
         boolean isSound = anomalies.isEmpty(); // else more follows from what is wrong already

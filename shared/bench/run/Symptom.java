@@ -9,9 +9,6 @@ public sealed interface Symptom {
     /** A node looped, blocked, flooded the network or filled the memory, so every re-run takes seconds. */
     record Runaway() implements Symptom {}
 
-    /** A node's process exited or hung, which ended the run. */
-    record ProcessEnded(String node) implements Symptom {}
-
     /**
      * No operation of one kind succeeded.
      *

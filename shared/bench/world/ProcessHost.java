@@ -328,7 +328,7 @@ final class ProcessHost implements Inhabitant {
         if (isKilled) {
             return;
         }
-        world.failProcess(id, why);
+        world.fail(id + " " + why);
         world.loop().close();
     }
 }

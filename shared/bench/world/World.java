@@ -19,7 +19,6 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.random.RandomGenerator;
 import node.Loop;
@@ -53,7 +52,6 @@ public final class World {
     private final Outages slownesses = new Outages(); // a request may have waited before the node could read it
     private final Set<String> failures = Collections.synchronizedSet(new LinkedHashSet<>()); // nodes may have threads
     private final Set<String> runaways = Collections.synchronizedSet(new HashSet<>());
-    private final Map<String, String> endedProcesses = Collections.synchronizedMap(new HashMap<>());
     private final long beganNanos;
     private final long mostAtOnce;
     private final Map<Warning, Long> warnings = new LinkedHashMap<>();
@@ -342,17 +340,6 @@ public final class World {
         if (cause instanceof OutOfMemoryError || cause instanceof NodeEnded ended && ended.isRunaway()) {
             runaways.add(what);
         }
-    }
-
-    /** Notes that a node's process exited or hung. {@code how} continues a sentence that starts with the node. */
-    void failProcess(String node, String how) {
-        fail(node + " " + how);
-        endedProcesses.put(node + " " + how, node);
-    }
-
-    /** Returns the node whose process ended, if this one of the {@link #failures} is about that. */
-    public Optional<String> endedProcess(String failure) {
-        return Optional.ofNullable(endedProcesses.get(failure));
     }
 
     /** Whether this one of the {@link #failures} is a node that exhausted time, messages or memory. */

@@ -76,7 +76,7 @@ public final class FailedRequests {
         operation.requests().reversed().stream().findFirst().ifPresent(last -> chain.follow(new Call(last, deadline)));
     }
 
-    /** Looks for what ended the run: a wrong address, an exception at its last instant, or a client's request. */
+    /** Looks for what ended the run: a wrong address, an exception at its last instant, or a setup request. */
     private void nodeFailure() {
         Set<String> endpoints = graph.messages().stream()
                 .filter(message -> Endpoints.isClient(message.src()))
@@ -87,17 +87,15 @@ public final class FailedRequests {
             tasks.unintendedExceptions()
                     .filter(id -> graph.nanos(id) == graph.nanos(graph.size() - 1))
                     .max(Comparator.naturalOrder())
-                    .ifPresentOrElse(chain::threw, this::failedRequest);
+                    .ifPresentOrElse(chain::threw, this::failedSetup);
         }
     }
 
-    /** Follows a failed {@code init} or {@code topology} request, or one that a process left open when it ended. */
-    private void failedRequest() {
-        String ended = Symptom.of(run.anomaly()).orElse(null) instanceof Symptom.ProcessEnded(String node) ? node : "";
+    /** Follows an {@code init} or {@code topology} request that failed. */
+    private void failedSetup() {
         graph.messages().stream()
-                .filter(each -> Endpoints.isClient(each.src()))
-                .filter(each -> each.operation().isEmpty()
-                        || each.dest().equals(ended) && each.replies().isEmpty())
+                .filter(each ->
+                        Endpoints.isClient(each.src()) && each.operation().isEmpty())
                 .map(request -> new Call(request, graph.size()))
                 .filter(call -> call.handler().isPresent() && call.failed())
                 .findFirst()
