@@ -98,8 +98,8 @@ class DataFlowTest {
         Run run = set("--node-count 2", ONE_ELEMENT, SEND_ONCE + """
             on(Copy.class, (Copy m) -> { if (m.count() > 1) seen.add(m.element()); });
             """);
-        assertFinding(run.finding(), Cause.NOT_STORED, 4, "n1 received 701 in `copy` from n0", "never stored it");
-        assertWire(run, null, "n1 received 701 in `copy` from n0", "later replied `[]`");
+        assertFinding(run.finding(), null, 4, "n1 received 701 in `copy` from n0", "never stored it");
+        assertWire(run, null, "n1 received 701 in `copy` from n0", "later n1 replied `[]`");
     }
 
     @Test
@@ -108,8 +108,8 @@ class DataFlowTest {
             on(Add.class, m -> { long old = lin.read("sum").orElse(0L); sleep(Duration.ofMillis(50));
                 lin.write("sum", old + m.delta()); return new AddOk(); });
             """ + READ_KEY);
-        assertFinding(run.finding(), Cause.INTERLEAVED, 3, "stored the add of 10", "replaced 10 with 100");
-        assertWire(run, Cause.INTERLEAVED, "n1 had last read the key before the first write");
+        assertFinding(run.finding(), Cause.INTERLEAVED, 3, "stored the add of 10", "from 10 to 100");
+        assertWire(run, Cause.OVERWRITTEN, "n1 changed key `sum` of lin-kv from 10 to 100");
     }
 
     @Tag("long")
@@ -117,7 +117,7 @@ class DataFlowTest {
     void findsAValueThatWasNeverSent() throws Exception {
         Run run = set(
                 "--node-count 2", ONE_ELEMENT, "on(Add.class, m -> { seen.add(m.element()); return new AddOk(); });\n");
-        assertFinding(run.finding(), Cause.NOT_SENT, 2, "no message from a node or a store reached n1");
+        assertFinding(run.finding(), Cause.NOT_SENT, 2, "no message to n1 contained it");
         assertWire(run, Cause.NOT_SENT, "n0 received 701");
     }
 
@@ -152,7 +152,7 @@ class DataFlowTest {
             every(Duration.ofSeconds(1), () -> seen.addAll(rpc(peers().getFirst(),
                 new Above(seen.stream().max(Long::compare).orElse(0L))).value()));
             """);
-        assertFinding(run.finding(), null, 3, "n0 had 701 in `seen` when it got `above 702` from n1");
+        assertFinding(run.finding(), null, 3, "n0 had 701, but left it out of its reply to n1's `above 702`");
     }
 
     @Tag("long")
@@ -162,7 +162,7 @@ class DataFlowTest {
             on(Add.class, m -> { seen.add(m.element()); return new AddOk(); });
             every(Duration.ofSeconds(3), () -> seen = new TreeSet<>());
             """);
-        assertFinding(run.finding(), Cause.OVERWRITTEN, 3, "stored 701 in `seen`, but later removed it");
+        assertFinding(run.finding(), Cause.OVERWRITTEN, 3, "changed `seen` from [701] to [] in a background task");
     }
 
     @Tag("long")
@@ -182,7 +182,7 @@ class DataFlowTest {
         Run run = counter("--node-count 1", TWO_ADDS.subList(0, 1), """
             on(Add.class, m -> { lin.write("total", m.delta()); return new AddOk(); });
             """ + READ_KEY);
-        assertFinding(run.finding(), null, 3, "in key `total` of lin-kv", "read `sum`, but not that key");
+        assertFinding(run.finding(), null, 3, "in key `total` of lin-kv", "It read `sum`");
     }
 
     @Tag("long")
@@ -203,7 +203,7 @@ class DataFlowTest {
             on(Add.class, m -> retry(() -> { while (true) { long old = lin.read("sum").orElse(0L);
                 if (lin.casOrCreate("sum", old, old + m.delta())) return new AddOk(); } }));
             """ + READ_KEY);
-        assertWire(run, Cause.APPLIED_TWICE, "but the reply was lost", "more than its clients asked for");
+        assertWire(run, Cause.APPLIED_TWICE, "more to the store than its clients asked for");
     }
 
     private static void assertFinding(Finding finding, Cause cause, int line, String... facts) {

@@ -103,8 +103,9 @@ class PythonNodesTest {
         Matcher facts = explain(
                 run,
                 Cause.APPLIED_TWICE,
-                "(n.)'s total of (\\d+) is exactly its own clients' adds plus every `increment` that it received\\."
-                        + " (n.) sent `increment \\d+` at .*, the reply was lost, and \\3 sent the same again\\.");
+                "(n.)'s total of (\\d+) is exactly the sum of its own clients' adds and of every `increment` that it"
+                        + " received\\. (n.) sent `increment \\d+` at .*, the reply was lost, and \\3 sent the same"
+                        + " again\\.");
         assertEquals(total(run), Long.parseLong(facts.group(2)));
         assertTrue(total(run) > added(run, _ -> true));
         List<TracedMessage> lostReplies =
@@ -120,8 +121,8 @@ class PythonNodesTest {
         Matcher facts = explain(
                 run,
                 Cause.NOT_SENT,
-                "(n.)'s total of (\\d+) is exactly the sum of the adds that its own clients sent\\. No node or store"
-                        + " sent \\1 any message, .*");
+                "(n.)'s total of (\\d+) is exactly the sum of its own clients' adds\\. No node or store sent \\1 any"
+                        + " message\\.");
         assertEquals(added(run, add -> add.server().equals(facts.group(1))), Long.parseLong(facts.group(2)));
         assertEquals(List.of(), messages(run, TracedMessage::isBetweenServers));
     }

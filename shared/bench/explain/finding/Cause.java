@@ -8,18 +8,10 @@ public enum Cause {
             Premise.NONE,
             "Nodes share no memory. Every update must reach every node that serves reads, in a message or through a"
                     + " store. Check who is meant to send this one, and to whom."),
-    NOT_STORED(
-            Premise.NONE,
-            "The value arrived, so the mistake is in the code that handles it. Check the condition that decides whether"
-                    + " an update is new."),
     OVERWRITTEN(
             Premise.NONE,
             "That change assumes that the old content is no longer needed. Merge with what is there, remove only what"
                     + " is known to be done, or make the write conditional."),
-    LEFT_OUT(
-            Premise.NONE,
-            "The value was stored, so the mistake is between the state and the reply. Check which field, key and range"
-                    + " the reply is built from."),
     LOST_IN_RESTART(
             Premise.FAULT,
             "A node's fields do not survive a crash. Save what must last in a store or on a peer before replying, and"
@@ -32,10 +24,6 @@ public enum Cause {
             Premise.STALE_STORE,
             "seq-kv and lww-kv may return an old value. With seq-kv, write a new value first, which brings this node's"
                     + " view up to date. Otherwise use lin-kv."),
-    STALE_COPY(
-            Premise.NONE,
-            "A replica lags behind the node that accepted a write. If a read must see that write, replicate it before"
-                    + " replying, or send both through one node or store."),
     INTERLEAVED(
             Premise.RACE,
             "Other requests run while a handler waits, so what it read earlier may be out of date. Read and write"

@@ -1,9 +1,10 @@
 package bench.explain.flow;
 
-import bench.explain.graph.EventGraph;
+import bench.explain.flow.Memory.Cell;
+import bench.explain.flow.Memory.StoreRead;
+import bench.explain.flow.Memory.Write;
 import bench.explain.graph.TracedMessage;
 import bench.explain.graph.TracedTask;
-import bench.trace.Event;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -11,9 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
-import tools.jackson.databind.JsonNode;
 
 /**
  * What a reply to a client was made from: the tasks that worked on it, their requests to peers and stores, and the
@@ -27,17 +25,17 @@ final class BackwardSlice {
     private final TracedMessage reply;
     private final List<TracedTask> tasks = new ArrayList<>();
     private final List<TracedMessage> calls = new ArrayList<>();
-    private final List<StoreRead> storeReads;
+    private final Map<Cell, StoreRead> storeReads = new LinkedHashMap<>();
+    private String author;
 
     BackwardSlice(Memory memory, TracedMessage reply) {
         this.memory = memory;
         this.reply = reply;
+        this.author = reply.src();
         follow(reply);
-        Set<TracedMessage> sent = Set.copyOf(calls);
-        this.storeReads = memory.reads().stream()
-                .filter(read ->
-                        sent.contains(read.request()) && answer(read.request()).isPresent())
-                .toList();
+        memory.reads().stream()
+                .filter(read -> read.time() < end() && calls.contains(read.request()))
+                .forEach(read -> storeReads.put(read.cell(), read));
     }
 
     private void follow(TracedMessage answer) {
@@ -48,69 +46,51 @@ final class BackwardSlice {
         }
         TracedTask handler = answer.sender().filter(deliveries::contains).orElse(deliveries.getFirst());
         tasks.add(handler);
-        answer.sender().filter(sender -> !tasks.contains(sender)).ifPresent(tasks::add);
-        for (TracedMessage call : sentBetween(handler, answer)) {
-            if (call.expectsReply() && !calls.contains(call)) {
+        if (answer.type().equals(reply.type()) && Value.payload(answer).equals(Value.payload(reply))) {
+            author = answer.src();
+        }
+        for (int id = handler.start(); id < answer.sent(); id++) {
+            TracedMessage call = memory.graph().messageOf(id).orElse(answer);
+            if (call.sent() == id && call.expectsReply() && isSentFor(handler, call) && !calls.contains(call)) {
                 calls.add(call);
-                answer(call).filter(TracedMessage::isBetweenNodes).ifPresent(this::follow);
+                call.replies().stream()
+                        .filter(each -> each.isBetweenNodes() && arrivesBefore(each, answer.sent()))
+                        .findFirst()
+                        .ifPresent(this::follow);
             }
         }
     }
 
-    private List<TracedMessage> sentBetween(TracedTask handler, TracedMessage answer) {
-        EventGraph graph = memory.graph();
-        return IntStream.range(handler.start(), answer.sent())
-                .filter(id -> graph.event(id) instanceof Event.Sent)
-                .mapToObj(id -> graph.messageOf(id).orElseThrow())
-                .filter(message -> message.src().equals(handler.node()))
-                .filter(message -> message.sender()
-                        .map(sender -> worksFor(sender, handler))
-                        .orElse(true))
-                .toList();
+    private static boolean arrivesBefore(TracedMessage message, int time) {
+        return message.deliveries().stream().anyMatch(delivery -> delivery.start() < time);
     }
 
-    /** Returns whether a task is the handler itself, or was started by it. */
-    private static boolean worksFor(TracedTask task, TracedTask handler) {
-        Optional<TracedTask> ancestor = Optional.of(task);
+    /** Returns whether the handler or a task that it started sent a message. For a process, any message may be one. */
+    private static boolean isSentFor(TracedTask handler, TracedMessage message) {
+        Optional<TracedTask> ancestor = message.sender();
         while (ancestor.isPresent() && ancestor.get() != handler) {
             ancestor = ancestor.get().setBy();
         }
-        return ancestor.isPresent();
+        return ancestor.isPresent()
+                || message.sender().isEmpty() && message.src().equals(handler.node());
     }
 
     TracedMessage reply() {
         return reply;
     }
 
-    /** Returns the node that replied. */
-    String node() {
-        return reply.src();
-    }
-
     /** Returns the node that composed the reply. If the request was forwarded, that is not the one that replied. */
     String author() {
-        JsonNode payload = Value.payload(reply);
-        return calls.reversed().stream()
-                .flatMap(call -> answer(call).stream())
-                .filter(answer -> answer.isBetweenNodes()
-                        && !payload.isEmpty()
-                        && Value.payload(answer).equals(payload))
-                .map(TracedMessage::src)
-                .findFirst()
-                .orElse(node());
+        return author;
     }
 
-    /** Returns the nodes whose state can be in the reply, the author first. A node that only forwards is not one. */
-    List<String> sources() {
-        String author = author();
-        return Stream.concat(Stream.of(author), nodes().stream().skip(1))
-                .distinct()
-                .toList();
-    }
-
-    /** Returns the event at which the client's request arrived. */
-    int start() {
-        return tasks.isEmpty() ? end() : tasks.getFirst().start();
+    /** Returns the event at which a node began to work on the request. */
+    int startAt(String node) {
+        return tasks.stream()
+                .filter(task -> task.node().equals(node))
+                .mapToInt(TracedTask::start)
+                .min()
+                .orElse(end());
     }
 
     int end() {
@@ -121,54 +101,23 @@ final class BackwardSlice {
         return tasks;
     }
 
-    /** Returns the node that replied, and then the peers whose replies it used. */
-    List<String> nodes() {
-        return Stream.concat(Stream.of(node()), tasks.stream().map(TracedTask::node))
-                .distinct()
-                .toList();
-    }
-
-    /** Returns the event at which a node of the slice began to work on the request. */
-    int startAt(String node) {
-        return tasks.stream()
-                .filter(task -> task.node().equals(node))
-                .mapToInt(TracedTask::start)
-                .min()
-                .orElse(start());
-    }
-
     List<TracedMessage> calls() {
         return calls;
     }
 
-    /** Returns the reply to a call, if it arrived before the node replied to the client. */
-    Optional<TracedMessage> answer(TracedMessage call) {
-        return call.replies().stream()
-                .filter(answer -> answer.deliveries().stream().anyMatch(delivery -> delivery.start() < end()))
-                .findFirst();
+    /** Returns the last read of each key. A node may read again because it noticed that a read was stale. */
+    Collection<StoreRead> storeReads() {
+        return storeReads.values();
     }
 
-    List<StoreRead> storeReads() {
-        return storeReads;
-    }
-
-    /** Returns the last read of each key. */
-    Collection<StoreRead> lastStoreReads() {
-        Map<Cell, StoreRead> last = new LinkedHashMap<>();
-        storeReads.forEach(read -> last.put(read.cell(), read));
-        return last.values();
-    }
-
-    /** Returns whether the slice read a cell. For a map, that means some entry of the map. */
+    /** Returns whether the slice read a cell. For a map in a field, that means some entry of the map. */
     boolean reads(Cell cell) {
-        if (cell.isInStore()) {
-            return storeReads.stream().anyMatch(read -> read.cell().equals(cell));
-        }
         Map<Integer, Set<String>> fieldsRead = memory.graph().trace().fieldsSeen();
-        return tasks.stream()
-                .filter(task -> task.node().equals(cell.owner()))
-                .anyMatch(
-                        task -> fieldsRead.getOrDefault(task.number(), Set.of()).containsAll(cell.fields()));
+        return storeReads.containsKey(cell)
+                || tasks.stream()
+                        .filter(task -> task.node().equals(cell.owner()))
+                        .anyMatch(task ->
+                                fieldsRead.getOrDefault(task.number(), Set.of()).containsAll(cell.fields()));
     }
 
     /** Returns whether a task of the slice caused a write. */
@@ -181,5 +130,14 @@ final class BackwardSlice {
         return memory.writes().reversed().stream()
                 .filter(write -> write.time() < end() && reads(write.cell()))
                 .toList();
+    }
+
+    /** Cites the lines that made the reply, and those that wrote its inputs. */
+    void cite(Facts facts) {
+        facts.cite(end());
+        calls.reversed().stream().limit(2).forEach(call -> facts.show(call.sent()));
+        inputs().stream().limit(2).forEach(write -> facts.cite(write.event()));
+        tasks.reversed().forEach(facts::citeEndOf);
+        inputs().forEach(write -> facts.cite(write.event()));
     }
 }

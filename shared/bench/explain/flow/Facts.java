@@ -8,104 +8,63 @@ import bench.trace.Place;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
-import java.util.SequencedSet;
+import java.util.Set;
 
 /** Builds a {@link Finding}. Events and lines rank in the order in which they are added. */
 final class Facts {
     private static final int MAX_EVENTS = 8;
-    private static final int MAX_LINES = 10;
+    private static final int MAX_LINES = 12;
+    private static final int LAST_LINES_OF_TASK = 4;
 
     private final EventGraph graph;
     private final List<String> sentences = new ArrayList<>();
-    private final SequencedSet<Integer> events = new LinkedHashSet<>();
-    private final SequencedSet<Integer> culprits = new LinkedHashSet<>();
-    private final SequencedSet<Place> lines = new LinkedHashSet<>();
-    private Optional<Cause> cause = Optional.empty();
+    private final Set<Integer> events = new LinkedHashSet<>();
+    private final Set<Place> lines = new LinkedHashSet<>();
+    private Cause cause;
 
     Facts(EventGraph graph) {
         this.graph = graph;
     }
 
-    Facts say(String format, Object... arguments) {
-        sentences.add(String.format(Locale.ROOT, format, arguments));
+    /** Adds a sentence, given without its full stop. */
+    Facts say(String sentence) {
+        sentences.add(sentence + ".");
         return this;
     }
 
     Facts because(Cause pattern) {
-        cause = Optional.of(pattern);
+        cause = pattern;
         return this;
     }
 
-    Facts withoutCause() {
-        cause = Optional.empty();
-        return this;
-    }
-
-    Optional<Cause> cause() {
-        return cause;
-    }
-
-    /** Highlights an event, shows it in the timeline and cites its line. */
-    Facts blame(int event) {
-        culprits.add(event);
-        return show(event);
-    }
-
-    /** Cites the line of an event, and shows it in the timeline unless it is only part of the nodes' start-up. */
+    /** Cites an event's line, and shows the event unless it is part of the start-up. The first one is the culprit. */
     Facts show(int event) {
-        if (culprits.contains(event)
-                || event >= graph.operations().getFirst().invoked()
-                || graph.placeOf(event).isEmpty()) {
+        if (event >= graph.operations().getFirst().invoked()) {
             events.add(event);
         }
         return cite(event);
     }
 
-    /** Cites the line of an event. */
     Facts cite(int event) {
         graph.placeOf(event).ifPresent(lines::add);
         return this;
     }
 
-    /** Cites the last {@code count} lines that a task ran, the last one first. */
-    Facts citeEndOf(TracedTask task, int count) {
-        graph.trace().linesRun(task.number()).reversed().stream().limit(count).forEach(lines::add);
-        return this;
-    }
-
-    /** Adds other facts. Their lines alternate with these, and their cause counts only if these have none. */
-    Facts and(Facts other) {
-        sentences.addAll(other.sentences);
-        events.addAll(other.events);
-        culprits.addAll(other.culprits);
-        cause = cause.or(() -> other.cause);
-        List<Place> own = List.copyOf(lines);
-        List<Place> theirs = List.copyOf(other.lines);
-        lines.clear();
-        for (int i = 0; i < Math.max(own.size(), theirs.size()); i++) {
-            own.stream().skip(i).limit(1).forEach(lines::add);
-            theirs.stream().skip(i).limit(1).forEach(lines::add);
-        }
-        return this;
-    }
-
-    /** Adds the reason behind these facts, if there is one. Its cause replaces theirs. */
-    Facts refinedBy(Optional<Facts> reason) {
-        reason.ifPresent(other -> {
-            and(other);
-            cause = other.cause;
-        });
+    /** Cites the last lines that a task ran, the last one first. */
+    Facts citeEndOf(TracedTask task) {
+        graph.trace().linesRun(task.number()).reversed().stream()
+                .limit(LAST_LINES_OF_TASK)
+                .forEach(lines::add);
         return this;
     }
 
     Finding toFinding() {
         return new Finding(
-                cause,
+                Optional.ofNullable(cause),
                 String.join(" ", sentences),
                 events.stream().limit(MAX_EVENTS).toList(),
-                culprits.isEmpty() ? events.stream().limit(1).toList() : List.copyOf(culprits),
+                events.stream().limit(1).toList(),
                 lines.stream().limit(MAX_LINES).toList());
     }
 }

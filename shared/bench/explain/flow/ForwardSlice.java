@@ -1,12 +1,16 @@
 package bench.explain.flow;
 
+import bench.explain.flow.Memory.Cell;
+import bench.explain.flow.Memory.Write;
 import bench.explain.graph.TracedMessage;
 import bench.explain.graph.TracedTask;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
@@ -22,44 +26,56 @@ final class ForwardSlice {
         int end() {
             return crash.or(() -> removal.map(Write::time)).orElse(Integer.MAX_VALUE);
         }
-
-        boolean includes(int time) {
-            return gain.time() < time && time < end();
-        }
     }
 
     private final Value value;
-    private final TracedMessage origin;
+    private final Set<String> queryTypes;
     private final List<TracedMessage> carriers;
     private final List<Holding> holdings = new ArrayList<>();
 
-    /** Follows {@code value} from the client's request {@code origin}. */
-    ForwardSlice(Memory memory, Value value, TracedMessage origin) {
+    ForwardSlice(Memory memory, Value value) {
         this.value = value;
-        this.origin = origin;
-        BitSet future = memory.graph().future(origin.sent());
+        this.queryTypes = memory.graph().trace().looksIntoNodes() ? queryTypes(memory) : Set.of();
+        BitSet future = memory.graph().future(value.request().sent());
         this.carriers = memory.graph().messages().stream()
                 .filter(message -> message.isBetweenServers() && future.get(message.sent()))
-                .filter(message -> !memory.isQuery(message) && value.countIn(message) > 0)
+                .filter(message -> value.countIn(message) > 0 && (!isQuery(message) || hasCollection(message)))
                 .toList();
         for (Write write : memory.writes()) {
-            if (future.get(write.time()) && isIn(write.cell(), write.after()) && !isIn(write.cell(), write.before())) {
-                Optional<Write> removal = memory.writesTo(write.cell()).stream()
-                        .filter(later -> later.time() > write.time() && !isIn(later.cell(), later.after()))
+            Cell cell = write.cell();
+            if (future.get(write.time()) && isIn(cell, write.after()) && !isIn(cell, write.before())) {
+                Optional<Write> removal = memory.writesTo(cell).stream()
+                        .filter(later -> later.time() > write.time() && !isIn(cell, later.after()))
                         .findFirst();
                 int end = removal.map(Write::time).orElse(Integer.MAX_VALUE);
-                Optional<Integer> crash = memory.crash(write.cell().owner(), write.time(), end);
+                Optional<Integer> crash = memory.crash(cell.owner(), write.time(), end);
                 holdings.add(new Holding(write, crash.isPresent() ? Optional.empty() : removal, crash));
             }
         }
     }
 
-    Value value() {
-        return value;
+    /** Returns the types of requests that are answered with a collection and never change a field. */
+    private static Set<String> queryTypes(Memory memory) {
+        Set<String> types = new HashSet<>();
+        for (TracedMessage message : memory.graph().messages()) {
+            if (message.isBetweenNodes() && hasCollection(message)) {
+                message.request().ifPresent(request -> types.add(request.type()));
+            }
+        }
+        for (Write write : memory.writes()) {
+            Optional<TracedMessage> cause = memory.graph().taskOf(write.event()).flatMap(TracedTask::message);
+            cause.ifPresent(message -> types.remove(message.type()));
+        }
+        return types;
     }
 
-    TracedMessage origin() {
-        return origin;
+    private static boolean hasCollection(TracedMessage message) {
+        return Value.payload(message).valueStream().anyMatch(JsonNode::isContainer);
+    }
+
+    /** Returns whether a message asks a peer for data. A single value in such a message is a cursor, not an update. */
+    boolean isQuery(TracedMessage message) {
+        return message.isBetweenNodes() && queryTypes.contains(message.type());
     }
 
     boolean isIn(Cell cell, JsonNode content) {
@@ -71,30 +87,26 @@ final class ForwardSlice {
         return carriers;
     }
 
-    List<TracedMessage> carriersTo(String endpoint) {
-        return carriers.stream()
-                .filter(message -> message.dest().equals(endpoint))
-                .toList();
-    }
-
-    /** Returns the arrivals of the value at an endpoint, from the client or from a server, in order. */
-    List<TracedTask> arrivalsAt(String endpoint) {
-        return Stream.concat(Stream.of(origin), carriers.stream())
-                .filter(message -> message.dest().equals(endpoint))
+    /** Returns the arrivals of the value at a node, from the client or from a server, in order. */
+    List<TracedTask> arrivalsAt(String node) {
+        return Stream.concat(Stream.of(value.request()), carriers.stream())
+                .filter(message -> message.dest().equals(node))
                 .flatMap(message -> message.deliveries().stream())
                 .sorted(Comparator.comparing(TracedTask::start))
                 .toList();
     }
 
-    /** Returns the holdings in the order in which they began. */
-    List<Holding> holdings() {
-        return holdings;
-    }
-
-    /** Returns the holdings in the cells that {@code filter} accepts and that began before {@code time}. */
+    /** Returns the holdings that began before {@code time} in the cells that {@code filter} accepts, in order. */
     List<Holding> holdings(Predicate<Cell> filter, int time) {
         return holdings.stream()
                 .filter(holding -> filter.test(holding.cell()) && holding.gain().time() < time)
                 .toList();
+    }
+
+    /** Cites the lines that stored and sent the value. */
+    void cite(Facts facts) {
+        holdings.forEach(holding -> facts.cite(holding.gain().event()));
+        carriers.forEach(carrier -> facts.cite(carrier.sent()));
+        value.request().deliveries().forEach(handler -> facts.citeEndOf(handler));
     }
 }

@@ -1,13 +1,14 @@
 package bench.explain.flow;
 
+import bench.explain.flow.Memory.Cell;
 import bench.explain.graph.Endpoints;
 import bench.explain.graph.EventGraph;
 import bench.explain.graph.TracedMessage;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -24,28 +25,26 @@ final class Literal implements Value {
     /** Sequence numbers and clocks give themselves away in a node's first messages. */
     private static final int SAMPLED_MESSAGES = 2_000;
 
-    private static final String STORE = "store";
-
-    private final String name;
+    private final TracedMessage request;
     private final long number;
     private final Set<Long> key;
     private final boolean isDistinctive;
     private final Set<String> bookkeepingSlots = new HashSet<>();
 
-    /**
-     * Creates the value that a client sent in {@code request}.
-     *
-     * @param key null if the workload has no keys
-     * @param noun what sentences call it where the bare number would be unclear
-     */
-    Literal(EventGraph graph, TracedMessage request, Object key, long number, String noun) {
+    /** Creates the value that a client sent in {@code request}. {@code key} is null if the workload has no keys. */
+    Literal(EventGraph graph, TracedMessage request, Object key, long number) {
+        this.request = request;
         this.number = number;
-        this.key = key == null ? Set.of() : Occurrence.integersIn(key.toString());
         this.isDistinctive = number > MAX_COUNT && graph.operations().size() < MAX_COUNT;
-        this.name = number > MAX_COUNT ? Long.toString(number) : noun + " " + number;
+        this.key = key == null || isDistinctive ? Set.of() : Occurrence.integersIn(key.toString());
         if (!isDistinctive) {
-            findBookkeepingSlots(graph, mayBeZero(graph, request));
+            findBookkeepingSlots(graph);
         }
+    }
+
+    @Override
+    public TracedMessage request() {
+        return request;
     }
 
     @Override
@@ -56,7 +55,7 @@ final class Literal implements Value {
     @Override
     public int countIn(Cell cell, JsonNode content) {
         boolean mayBeACounter = !isDistinctive && key.isEmpty() && !content.isContainer();
-        return mayBeACounter ? 0 : count(cell.isInStore() ? STORE : "", Value.labelled(cell, content));
+        return mayBeACounter ? 0 : count(cell.owner(), Value.labelled(cell, content));
     }
 
     @Override
@@ -67,53 +66,43 @@ final class Literal implements Value {
 
     private int count(String kind, JsonNode json) {
         return (int) Occurrence.find(json, other -> other == number).stream()
-                .filter(occurrence -> isDistinctive || key.isEmpty() || isUnderKey(occurrence))
-                .filter(occurrence -> !bookkeepingSlots.contains(kind + occurrence.slot()))
+                .filter(found ->
+                        key.isEmpty() || !found.isInName() && found.labels().containsAll(key))
+                .filter(found -> !bookkeepingSlots.contains(kind + found.slot()))
                 .count();
     }
 
-    private boolean isUnderKey(Occurrence occurrence) {
-        return occurrence.form() != Occurrence.Form.IN_NAME
-                && occurrence.labels().containsAll(key);
-    }
-
+    /** Messages of one kind have the same slots. All requests to a store, and its replies, are of one kind. */
     private static String kind(TracedMessage message) {
-        return Endpoints.isService(message.src()) || Endpoints.isService(message.dest()) ? STORE : message.type();
+        return Stream.of(message.src(), message.dest())
+                .filter(Endpoints::isService)
+                .findFirst()
+                .orElse(message.type());
     }
 
-    /** Returns whether some client wrote a 0. If none did, a slot with a 0 in it has offsets or versions. */
-    private boolean mayBeZero(EventGraph graph, TracedMessage request) {
-        List<String> slots = Occurrence.find(Value.payload(request), other -> other == number).stream()
-                .map(Occurrence::slot)
-                .toList();
-        return graph.operations().stream()
-                .flatMap(operation -> operation.requests().stream())
-                .filter(other -> other.type().equals(request.type()))
-                .flatMap(other -> Occurrence.find(Value.payload(other), any -> any == 0).stream())
-                .anyMatch(zero -> zero.form() == Occurrence.Form.NUMBER && slots.contains(zero.slot()));
-    }
-
-    /** Finds the slots in which a node sent a number that it cannot have got from a client's write. */
-    private void findBookkeepingSlots(EventGraph graph, boolean mayBeZero) {
+    /** Finds the slots in which a node sent a number that it had never received, or one that it counts up. */
+    private void findBookkeepingSlots(EventGraph graph) {
+        boolean valuesStartAtOne =
+                request.type().equals("send") || request.type().equals("txn");
         Map<String, Set<Long>> received = new HashMap<>();
-        List<TracedMessage> sample = graph.messages().stream()
-                .filter(message -> !Endpoints.isClient(message.dest()))
-                .limit(SAMPLED_MESSAGES)
-                .toList();
-        for (TracedMessage message : sample) {
+        for (TracedMessage message :
+                graph.messages().stream().limit(SAMPLED_MESSAGES).toList()) {
             Set<Long> known = received.getOrDefault(message.src(), Set.of());
-            for (Occurrence occurrence : Occurrence.find(Value.payload(message), _ -> true)) {
-                boolean isInvented = !known.contains(occurrence.number()) || occurrence.number() == 0 && !mayBeZero;
+            long next = message.body().path("from").asLong(-1) + 1;
+            for (Occurrence found : Occurrence.find(Value.payload(message), _ -> true)) {
+                boolean isCount = found.number() == 0 || message.type().equals("cas") && found.number() == next;
+                boolean isInvented = !known.contains(found.number()) || isCount && valuesStartAtOne;
                 if (isInvented && Endpoints.isNode(message.src())) {
-                    bookkeepingSlots.add(kind(message) + occurrence.slot());
+                    bookkeepingSlots.add(kind(message) + found.slot());
                 }
-                received.computeIfAbsent(message.dest(), _ -> new HashSet<>()).add(occurrence.number());
+                received.computeIfAbsent(message.dest(), _ -> new HashSet<>()).add(found.number());
             }
         }
     }
 
     @Override
     public String toString() {
-        return name;
+        String noun = request.type().equals("commit_offsets") ? "committed offset " : "value ";
+        return (isDistinctive ? "" : noun) + number;
     }
 }

@@ -3,16 +3,14 @@ package bench.explain.flow;
 import bench.explain.graph.Endpoints;
 import bench.explain.graph.EventGraph;
 import bench.explain.graph.TracedMessage;
-import bench.explain.graph.TracedTask;
 import bench.trace.Event;
 import bench.world.faults.Effect;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
+import java.util.stream.IntStream;
 import node.Json;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
@@ -24,43 +22,60 @@ import tools.jackson.databind.node.StringNode;
  * replaying the requests that the store accepted, so they are known for processes too.
  */
 final class Memory {
+    /** A place that holds data: a node's field, such as {@code logs[9].entries}, or a key of a key-value service. */
+    record Cell(String owner, String name) {
+        boolean isInStore() {
+            return Endpoints.isService(owner);
+        }
+
+        /** Returns the Java fields on the way to this cell: {@code logs} and {@code entries}. */
+        List<String> fields() {
+            return List.of(name.replaceAll("\\[.*?](?=\\.|\\[|$)", "").split("\\."));
+        }
+
+        @Override
+        public String toString() {
+            return isInStore() ? "key " + Words.quote(name) + " of " + owner : Words.quote(name);
+        }
+    }
+
+    /**
+     * A change of a cell. A cell that does not exist has a missing node as its content.
+     *
+     * @param time the event at which the change took effect
+     * @param event the event in which {@code node} caused it: the change of a field, or the request to the store
+     */
+    record Write(int time, int event, String node, Cell cell, JsonNode before, JsonNode after) {}
+
+    /** A read that a store served at the event {@code time}, and the last write to the key before that. */
+    record StoreRead(int time, TracedMessage request, Cell cell, JsonNode returned, Optional<Write> latest) {
+        boolean isStale() {
+            return latest.isPresent() && !latest.get().after().equals(returned);
+        }
+    }
+
     private static final JsonNode ABSENT = MissingNode.getInstance();
 
     private final EventGraph graph;
     private final List<Write> writes = new ArrayList<>();
     private final Map<Cell, List<Write>> writesByCell = new HashMap<>();
     private final List<StoreRead> reads = new ArrayList<>();
-    private final Map<String, List<Integer>> crashes = new HashMap<>();
     private final Map<String, JsonNode> parsed = new HashMap<>();
-    private final Set<String> queryTypes;
 
     Memory(EventGraph graph) {
         this.graph = graph;
         for (int id = 0; id < graph.size(); id++) {
-            switch (graph.event(id)) {
-                case Event.Changed changed -> {
-                    var cell = new Cell(changed.node(), changed.field());
-                    add(new Write(id, id, changed.node(), cell, json(changed.before()), json(changed.after())));
-                }
-                case Event.Received received
-                when Endpoints.isService(received.node()) ->
-                    replay(graph.taskOf(id).orElseThrow());
-                case Event.Began began
-                when began.act().effect() instanceof Effect.Crash(String node) ->
-                    crashes.computeIfAbsent(node, _ -> new ArrayList<>()).add(id);
-                default -> {}
+            if (graph.event(id) instanceof Event.Changed changed) {
+                var cell = new Cell(changed.node(), changed.field());
+                add(new Write(id, id, changed.node(), cell, json(changed.before()), json(changed.after())));
+            } else if (graph.event(id) instanceof Event.Received received && Endpoints.isService(received.node())) {
+                replay(id, graph.message(received.message()));
             }
         }
-        this.queryTypes = seesFields() ? findQueryTypes() : Set.of();
     }
 
     EventGraph graph() {
         return graph;
-    }
-
-    /** Returns whether the trace has every change of the nodes' fields. If not, no change proves nothing. */
-    boolean seesFields() {
-        return graph.trace().looksIntoNodes() && !graph.trace().isFromWire();
     }
 
     List<Write> writes() {
@@ -77,31 +92,11 @@ final class Memory {
 
     /** Returns the first crash of a node between two events. */
     Optional<Integer> crash(String node, int after, int before) {
-        return crashes.getOrDefault(node, List.of()).stream()
-                .filter(id -> after < id && id < before)
+        return IntStream.range(after, Math.min(before, graph.size()))
+                .filter(id -> graph.event(id) instanceof Event.Began began
+                        && began.act().effect().equals(new Effect.Crash(node)))
+                .boxed()
                 .findFirst();
-    }
-
-    /**
-     * Returns whether a message only asks a peer for data: its type is answered with a collection, and never changes a
-     * field. A value in such a message is a cursor, not an update.
-     */
-    boolean isQuery(TracedMessage message) {
-        return message.isBetweenNodes() && queryTypes.contains(message.type());
-    }
-
-    private Set<String> findQueryTypes() {
-        Set<String> types = new HashSet<>();
-        for (TracedMessage message : graph.messages()) {
-            boolean isAnswer = message.isBetweenNodes()
-                    && Value.payload(message).valueStream().anyMatch(JsonNode::isContainer);
-            message.request().filter(_ -> isAnswer).ifPresent(request -> types.add(request.type()));
-        }
-        for (Write write : writes) {
-            graph.taskOf(write.event()).flatMap(TracedTask::message).ifPresent(cause -> types.remove(cause.type()));
-        }
-        graph.operations().forEach(operation -> operation.requests().forEach(request -> types.remove(request.type())));
-        return types;
     }
 
     /** Returns the key that a request to a store names. */
@@ -112,36 +107,28 @@ final class Memory {
 
     /** Returns the value that a request asks a store to write, or a missing node if it is a read. */
     static JsonNode valueOf(TracedMessage request) {
-        return switch (request.type()) {
-            case "write" -> request.body().path("value");
-            case "cas" -> request.body().path("to");
-            default -> ABSENT;
-        };
+        return request.body().path(request.type().equals("cas") ? "to" : "value");
     }
 
-    private void replay(TracedTask delivery) {
-        TracedMessage request = delivery.message().orElseThrow();
+    private void replay(int time, TracedMessage request) {
         Cell cell = keyOf(request);
-        Optional<Write> latest = writesTo(cell).reversed().stream().findFirst();
-        Optional<TracedMessage> reply = request.replies().stream()
-                .filter(answer -> answer.sent() > delivery.start())
-                .findFirst();
         JsonNode value = valueOf(request);
-        if (reply.isEmpty()) {
-            return;
-        }
-        if (request.type().equals("read")) {
-            reads.add(new StoreRead(
-                    delivery.start(), request, cell, reply.get().body().path("value"), latest));
-        } else if (!value.isMissingNode() && !reply.get().isError()) {
-            // seq-kv may accept a cas that changes nothing on an old state of the key.
-            boolean changesNothing =
-                    latest.isPresent() && value.equals(request.body().path("from"));
-            if (!changesNothing) {
-                JsonNode before = latest.map(Write::after).orElse(ABSENT);
-                add(new Write(delivery.start(), request.sent(), request.src(), cell, before, value));
-            }
-        }
+        Optional<Write> latest = writesTo(cell).reversed().stream().findFirst();
+        // seq-kv may accept a cas that changes nothing on an old state of the key.
+        boolean changesNothing =
+                latest.isPresent() && value.equals(request.body().path("from"));
+        request.replies().stream()
+                .filter(reply -> reply.sent() > time)
+                .findFirst()
+                .ifPresent(reply -> {
+                    if (request.type().equals("read")) {
+                        reads.add(
+                                new StoreRead(time, request, cell, reply.body().path("value"), latest));
+                    } else if (!value.isMissingNode() && !reply.isError() && !changesNothing) {
+                        JsonNode before = latest.map(Write::after).orElse(ABSENT);
+                        add(new Write(time, request.sent(), request.src(), cell, before, value));
+                    }
+                });
     }
 
     private void add(Write write) {
@@ -151,19 +138,16 @@ final class Memory {
 
     /** A trace records a field as text, or as a list of texts. Records and numbers in it are JSON. */
     private JsonNode json(Object state) {
-        return switch (state) {
-            case null -> ABSENT;
-            case List<?> list ->
-                Json.MAPPER
-                        .createArrayNode()
-                        .addAll(list.stream().map(this::json).toList());
-            default -> parsed.computeIfAbsent(state.toString(), Memory::parse);
-        };
+        if (state instanceof List<?> list) {
+            List<JsonNode> elements = list.stream().map(this::json).toList();
+            return Json.MAPPER.createArrayNode().addAll(elements);
+        }
+        return state == null ? ABSENT : parsed.computeIfAbsent(state.toString(), Memory::parse);
     }
 
     private static JsonNode parse(String text) {
         try {
-            return text.isBlank() ? StringNode.valueOf(text) : Json.MAPPER.readTree(text);
+            return Json.MAPPER.readTree(text);
         } catch (JacksonException notJson) {
             return StringNode.valueOf(text);
         }

@@ -3,7 +3,6 @@ package bench.explain.flow;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.function.LongPredicate;
 import java.util.regex.Pattern;
@@ -12,18 +11,12 @@ import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /**
- * An integer somewhere in a JSON value.
+ * An integer in a JSON value: a number, or digits in a string or in the name of a field.
  *
  * @param slot its path without list indexes and numeric keys, so that it is the same in every message of a type
  * @param labels the integers that it is filed under: in the names on its path, and in the fields next to it
  */
-record Occurrence(long number, Form form, String slot, Set<Long> labels) {
-    enum Form {
-        NUMBER,
-        IN_TEXT,
-        IN_NAME
-    }
-
+record Occurrence(long number, boolean isInName, String slot, Set<Long> labels) {
     private static final Pattern INTEGER = Pattern.compile("(?<![A-Za-z0-9])-?[0-9]{1,18}(?![A-Za-z0-9])");
 
     /** An array of at most this size inside another array is taken for a tuple, such as {@code ["w", 9, 2]}. */
@@ -42,54 +35,40 @@ record Occurrence(long number, Form form, String slot, Set<Long> labels) {
     }
 
     private static List<Occurrence> find(JsonNode json, LongPredicate wanted, boolean inArray) {
-        if (json.isArray()) {
-            return inArray(json, wanted, inArray && json.size() <= MAX_TUPLE_SIZE);
-        }
-        if (json.isObject()) {
-            return inObject(json, wanted);
+        if (json.isNumber()) {
+            boolean matches = json.canConvertToLong() && wanted.test(json.longValue());
+            return matches ? List.of(new Occurrence(json.longValue(), false, "", Set.of())) : List.of();
         }
         if (json.isString()) {
-            return inText(json.stringValue(), wanted, Form.IN_TEXT);
+            return inText(json.stringValue(), wanted, false);
         }
-        boolean matches = json.isNumber() && json.canConvertToLong() && wanted.test(json.longValue());
-        return matches ? List.of(new Occurrence(json.longValue(), Form.NUMBER, "", Set.of())) : List.of();
+        List<Occurrence> found = new ArrayList<>();
+        boolean isTuple = inArray && json.size() <= MAX_TUPLE_SIZE;
+        for (int i = 0; json.isArray() && i < json.size(); i++) {
+            for (Occurrence inner : find(json.get(i), wanted, true)) {
+                Set<Long> before = scalars(json.valueStream().limit(isTuple ? i : 0));
+                found.add(inner.under(isTuple ? "[" + i + "]" : "[]", before));
+            }
+        }
+        for (String name : json.propertyNames()) {
+            found.addAll(inText(name, wanted, true));
+            for (Occurrence inner : find(json.get(name), wanted, false)) {
+                String step = name.replaceAll("[0-9]+", "#");
+                Stream<JsonNode> others = json.propertyNames().stream()
+                        .filter(other -> !other.equals(name))
+                        .map(json::get);
+                found.add(inner.under("." + step, step.equals(name) ? scalars(others) : integersIn(name)));
+            }
+        }
+        return found;
     }
 
-    private static List<Occurrence> inText(String text, LongPredicate wanted, Form form) {
+    private static List<Occurrence> inText(String text, LongPredicate wanted, boolean isName) {
         Set<Long> all = integersIn(text);
         return all.stream()
                 .filter(wanted::test)
-                .map(number -> new Occurrence(number, form, form.name(), all))
+                .map(number -> new Occurrence(number, isName, isName ? "@" : "\"", all))
                 .toList();
-    }
-
-    private static List<Occurrence> inArray(JsonNode array, LongPredicate wanted, boolean isTuple) {
-        List<Occurrence> found = new ArrayList<>();
-        for (int i = 0; i < array.size(); i++) {
-            for (Occurrence inner : find(array.get(i), wanted, true)) {
-                Stream<JsonNode> before = array.valueStream().limit(isTuple ? i : 0);
-                found.add(inner.under(isTuple ? "[" + i + "]" : "[]", scalars(before)));
-            }
-        }
-        return found;
-    }
-
-    private static List<Occurrence> inObject(JsonNode object, LongPredicate wanted) {
-        List<Occurrence> found = new ArrayList<>();
-        for (var field : object.properties()) {
-            String name = field.getKey();
-            found.addAll(inText(name, wanted, Form.IN_NAME));
-            for (Occurrence inner : find(field.getValue(), wanted, false)) {
-                if (name.chars().anyMatch(Character::isDigit)) {
-                    found.add(inner.under("." + name.replaceAll("[0-9]+", "#"), integersIn(name)));
-                } else {
-                    var others = object.propertyStream()
-                            .filter(other -> !other.getKey().equals(name));
-                    found.add(inner.under("." + name, scalars(others.map(Map.Entry::getValue))));
-                }
-            }
-        }
-        return found;
     }
 
     private static Set<Long> scalars(Stream<JsonNode> values) {
@@ -101,6 +80,6 @@ record Occurrence(long number, Form form, String slot, Set<Long> labels) {
     private Occurrence under(String step, Set<Long> moreLabels) {
         Set<Long> all = new HashSet<>(labels);
         all.addAll(moreLabels);
-        return new Occurrence(number, form, step + slot, all);
+        return new Occurrence(number, isInName, step + slot, all);
     }
 }

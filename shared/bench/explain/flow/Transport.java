@@ -2,6 +2,7 @@ package bench.explain.flow;
 
 import bench.explain.finding.Cause;
 import bench.explain.flow.ForwardSlice.Holding;
+import bench.explain.flow.Memory.Write;
 import bench.explain.graph.EventGraph;
 import bench.explain.graph.FaultPhrases;
 import bench.explain.graph.Phrases;
@@ -9,291 +10,143 @@ import bench.explain.graph.TracedMessage;
 import bench.explain.graph.TracedTask;
 import bench.trace.Event;
 import java.util.Comparator;
-import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** Explains why a value had not reached any node that a read asked: it came late, was dropped, or was never sent. */
-final class Transport {
-    private static final Pattern NODE_ID = Pattern.compile("\\[n[0-9]+]");
-
-    /** A shorter delay would be printed as 0.0 ms. */
-    private static final long MIN_DELAY_NANOS = 50_000;
-
-    private final Memory memory;
-    private final EventGraph graph;
-    private final Words words;
-    private final ForwardSlice trail;
-    private final BackwardSlice read;
-    private final Value value;
-    private final String origin;
-    private final String target;
-
-    Transport(Memory memory, ForwardSlice trail, BackwardSlice read) {
-        this.memory = memory;
-        this.graph = memory.graph();
-        this.words = new Words(graph);
-        this.trail = trail;
-        this.read = read;
-        this.value = trail.value();
-        this.origin = trail.origin().dest();
-        this.target = read.sources().stream()
-                .filter(node -> !trail.carriersTo(node).isEmpty())
-                .findFirst()
-                .orElse(read.author());
-    }
-
-    Facts explain() {
-        List<TracedTask> arrivals = trail.arrivalsAt(target);
-        if (!arrivals.isEmpty()) {
-            return late(arrivals.getFirst());
-        }
-        List<TracedMessage> sent = trail.carriersTo(target);
+/** Explains why a value never reached the node {@code target}: every copy was dropped, or none was sent. */
+record Transport(Memory memory, Value value, ForwardSlice trail, String target, Facts facts) {
+    void explain() {
+        List<TracedMessage> sent = trail.carriers().stream()
+                .filter(copy -> copy.dest().equals(target))
+                .toList();
+        String sender = sent.isEmpty() ? value.request().dest() : sent.getLast().src();
         if (sent.isEmpty()) {
-            return notInAnswer().orElseGet(this::neverSent);
+            unansweredQuery().ifPresentOrElse(this::leftOut, this::neverSent);
+        } else {
+            dropped(sent);
         }
-        if (sent.stream().allMatch(message -> message.drop().isPresent())) {
-            return dropped(sent);
-        }
-        return new Facts(graph)
-                .say(
-                        "%s sent %s to %s, but it had not arrived when the run ended.",
-                        sent.getLast().src(), value, target)
-                .blame(sent.getLast().sent());
+        reportEnd(sender);
+        showDecisions(
+                sender,
+                sent.isEmpty()
+                        ? value.request().deliveries()
+                        : sent.getLast().sender().stream().toList());
+        messagesToTarget(value.request().sent()).forEach(other -> facts.cite(other.sent()));
     }
 
-    /** The target asked a node that had the value for its data, and the answer lacked the value. */
-    private Optional<Facts> notInAnswer() {
-        for (TracedMessage query : graph.messages()) {
-            if (!query.src().equals(target)
-                    || !memory.isQuery(query)
-                    || query.replies().isEmpty()) {
-                continue;
-            }
-            TracedTask handler = query.deliveries().getFirst();
-            TracedMessage answer = query.replies().getFirst();
-            Optional<Holding> holding =
-                    trail.holdings(cell -> cell.owner().equals(query.dest()), handler.start()).stream()
-                            .filter(each -> each.includes(answer.sent()))
-                            .findFirst();
-            if (holding.isPresent() && !value.mayBeIn(answer)) {
-                Facts facts = new Facts(graph)
-                        .say(
-                                "%s had %s in %s when it got `%s` from %s, but left it out of its reply.",
-                                query.dest(),
-                                value,
-                                holding.get().cell(),
-                                Phrases.abbreviate(Phrases.message(query.body()), Words.WIDTH),
-                                target)
-                        .say("No later reply to %s contained it either.", target)
-                        .blame(answer.sent())
-                        .show(query.sent())
-                        .citeEndOf(handler, 2);
-                memory.writes().reversed().stream()
-                        .filter(write -> write.node().equals(target) && write.time() < query.sent())
-                        .limit(2)
-                        .forEach(write -> facts.show(write.event()));
-                return Optional.of(facts);
-            }
-        }
-        return Optional.empty();
-    }
-
-    private Facts late(TracedTask arrival) {
-        TracedMessage message = arrival.message().orElseThrow();
-        long nanos = graph.nanos(arrival.start()) - graph.nanos(read.startAt(target));
-        String delay = nanos < MIN_DELAY_NANOS ? "a moment" : Phrases.time(nanos);
-        Facts facts = new Facts(graph)
-                .say("%s did not have %s yet when it began to handle %s.", target, value, Words.requestOf(read.reply()))
-                .say("It arrived %s later, in %s.", delay, Words.request(message))
-                .blame(read.end());
-        read.calls().forEach(call -> facts.show(call.sent()));
-        return message == trail.origin()
-                ? facts
-                : facts.because(Cause.STALE_COPY).show(message.sent());
-    }
-
-    private Facts dropped(List<TracedMessage> sent) {
+    private void dropped(List<TracedMessage> sent) {
         TracedMessage last = sent.getLast();
-        Facts facts = new Facts(graph)
-                .because(Cause.NOT_RESENT)
-                .say(
-                        "%s sent %s to %s %s, %s, and %s.",
-                        Words.some(sent.stream().map(TracedMessage::src)),
-                        value,
-                        last.dest(),
-                        Words.times(sent.size()),
-                        drops(sent),
-                        notContained("later message", last.dest(), last.sent()))
-                .blame(last.sent())
-                .show(sent.getFirst().sent());
-        senderGaveUp(last.src(), facts);
-        last.sender().ifPresent(task -> citeDecisions(task, facts));
-        citeBookkeeping(last.src(), facts);
-        citeTraffic(last.sent(), facts);
-        return facts;
+        Stream<String> fates = sent.stream()
+                .map(copy -> copy.drop()
+                        .map(drop -> FaultPhrases.dropClause(drop.fault()))
+                        .orElse("it never arrived"));
+        String senders = Words.some(sent.stream().map(TracedMessage::src));
+        facts.say(senders + " sent " + value + " to " + target + " " + Words.times(sent.size()) + ", "
+                + Words.some(fates) + (sent.size() > 1 ? " each time" : "") + ", and "
+                + notContained("later message", last.sent()));
+        facts.because(Cause.NOT_RESENT).show(last.sent()).show(sent.getFirst().sent());
+    }
+
+    /** Returns a query of the target that a node answered without the value, although it had the value. */
+    private Optional<TracedMessage> unansweredQuery() {
+        return memory.graph().messages().stream()
+                .filter(query -> query.src().equals(target)
+                        && trail.isQuery(query)
+                        && !query.replies().isEmpty())
+                .filter(query -> trail.holdings(cell -> cell.owner().equals(query.dest()), query.sent()).stream()
+                        .anyMatch(holding ->
+                                holding.end() > query.replies().getFirst().sent()))
+                .filter(query -> !value.mayBeIn(query.replies().getFirst()))
+                .findFirst();
+    }
+
+    private void leftOut(TracedMessage query) {
+        String request = target + "'s " + Words.quote(Phrases.message(query.body()));
+        facts.say(query.dest() + " had " + value + ", but left it out of its reply to " + request
+                + " and of all later replies");
+        facts.show(query.replies().getFirst().sent()).show(query.sent());
+        memory.writes().stream()
+                .filter(write -> write.node().equals(target))
+                .forEach(write -> facts.cite(write.event()));
+    }
+
+    private void neverSent() {
+        TracedMessage request = value.request();
+        String receivers = Words.some(trail.carriers().stream().map(TracedMessage::dest));
+        facts.say(request.dest() + " received " + value + " from " + request.src()
+                + (receivers.isEmpty() ? "" : ". It was sent on to " + receivers) + ", but "
+                + notContained("message", request.sent()));
+        // A node may encode its values in a way that the judge does not recognise.
+        boolean isRecognisable = !receivers.isEmpty()
+                || !trail.holdings(_ -> true, Integer.MAX_VALUE).isEmpty();
+        boolean isSilent = messagesToTarget(request.sent()).findAny().isEmpty();
+        boolean noneDropped =
+                trail.carriers().stream().allMatch(copy -> copy.drop().isEmpty());
+        if (noneDropped && (isSilent || isRecognisable && !isUncertain(request.sent()))) {
+            facts.because(Cause.NOT_SENT);
+        }
+        Stream.concat(trail.carriers().stream(), messagesToTarget(request.sent()))
+                .limit(2)
+                .forEach(shown -> facts.show(shown.sent()));
     }
 
     /** Says that no message had the value, but more cautiously if one had a number that may be the value. */
-    private String notContained(String noun, String node, int after) {
-        return isUncertain(node, after)
-                ? "the judge did not recognise it in any " + noun + " to " + node
-                : "no " + noun + " to " + node + " contained it";
+    private String notContained(String noun, int after) {
+        String messages = noun + " to " + target;
+        return isUncertain(after)
+                ? "the judge did not recognise it in any " + messages
+                : "no " + messages + " contained it";
     }
 
-    private boolean isUncertain(String node, int after) {
+    private boolean isUncertain(int after) {
         Set<String> understood =
                 trail.carriers().stream().map(TracedMessage::type).collect(Collectors.toSet());
-        return graph.messages().stream()
-                .filter(message -> message.isBetweenServers() && message.dest().equals(node) && message.sent() > after)
-                .anyMatch(message -> !understood.contains(message.type()) && value.mayBeIn(message));
+        return messagesToTarget(after).anyMatch(other -> !understood.contains(other.type()) && value.mayBeIn(other));
     }
 
-    private static String drops(List<TracedMessage> sent) {
-        List<String> clauses = sent.stream()
-                .map(message ->
-                        FaultPhrases.dropClause(message.drop().orElseThrow().fault()))
-                .distinct()
-                .toList();
-        if (clauses.size() > 1) {
-            return "every copy was lost";
-        }
-        return clauses.getFirst() + (sent.size() > 1 ? " each time" : "");
-    }
-
-    private Facts neverSent() {
-        String absent = notContained("message", target, trail.origin().sent());
-        Map<String, List<TracedMessage>> byReceiver = trail.carriers().stream()
-                .filter(TracedMessage::isBetweenNodes)
-                .collect(Collectors.groupingBy(TracedMessage::dest, TreeMap::new, Collectors.toList()));
-        for (var sent : byReceiver.entrySet()) {
-            boolean allDropped =
-                    sent.getValue().stream().allMatch(message -> message.drop().isPresent());
-            if (allDropped && trail.arrivalsAt(sent.getKey()).isEmpty()) {
-                // That node may have been the way to the target, or the loss may have nothing to do with it.
-                return dropped(sent.getValue()).withoutCause().say("Also, %s.", absent);
-            }
-        }
-        List<TracedMessage> others = messagesToTarget(trail.origin().sent());
-        Facts facts = new Facts(graph);
-        String received =
-                origin + " received " + value + " from " + trail.origin().src();
-        if (!byReceiver.isEmpty()) {
-            String receivers = Words.some(
-                    byReceiver.keySet().stream().map(node -> node.equals(origin) ? origin + " itself" : node));
-            facts.say("%s. It was sent on to %s, but %s.", received, receivers, absent);
-        } else if (others.isEmpty()) {
-            facts.say("%s, but after that no message from a node or a store reached %s.", received, target);
-        } else {
-            facts.say("%s, but %s.", received, absent);
-        }
-        // A node may encode its values in a way that the judge does not recognise.
-        boolean isRecognisable =
-                others.isEmpty() || !byReceiver.isEmpty() || !trail.holdings().isEmpty();
-        if (isRecognisable) {
-            facts.because(Cause.NOT_SENT);
-        }
-        senderGaveUp(origin, facts);
-        if (isUncertain(target, trail.origin().sent())) {
-            facts.withoutCause();
-        }
-        trail.carriers().stream().limit(2).forEach(carrier -> facts.show(carrier.sent()));
-        trail.origin().deliveries().forEach(handler -> citeDecisions(handler, facts));
-        citeBookkeeping(origin, facts);
-        citeTraffic(trail.origin().sent(), facts);
-        return facts;
-    }
-
-    private List<TracedMessage> messagesToTarget(int after) {
-        return graph.messages().stream()
-                .filter(message -> message.isBetweenServers() && message.dest().equals(target))
+    private Stream<TracedMessage> messagesToTarget(int after) {
+        return memory.graph().messages().stream()
                 .filter(message ->
-                        message.sent() > after && !message.deliveries().isEmpty())
-                .toList();
+                        message.isBetweenServers() && message.dest().equals(target) && message.sent() > after);
     }
 
-    /** Adds the messages that reached the target without the value, and could have brought it. */
-    private void citeTraffic(int after, Facts facts) {
-        List<TracedMessage> others = messagesToTarget(after);
-        others.stream().limit(1).forEach(other -> facts.show(other.sent()));
-        others.forEach(other -> facts.cite(other.sent()));
-        others.stream()
-                .limit(1)
-                .forEach(other -> facts.citeEndOf(other.deliveries().getFirst(), 1));
+    /** Reports that the sender lost the value in a crash, or took it out of a field such as an outbox. */
+    private void reportEnd(String sender) {
+        Words words = new Words(memory.graph());
+        List<Holding> holdings = trail.holdings(cell -> cell.owner().equals(sender), Integer.MAX_VALUE);
+        holdings.stream()
+                .filter(holding -> holdings.stream()
+                        .noneMatch(other -> other.cell().equals(holding.cell()) && other.end() > holding.end()))
+                .filter(holding -> holding.end() < Integer.MAX_VALUE)
+                .max(Comparator.comparing((Holding holding) -> mentionsTarget(holding.gain()))
+                        .thenComparing(Holding::end))
+                .ifPresent(holding -> {
+                    if (holding.crash().isPresent()) {
+                        facts.say(sender + " crashed " + words.at(holding.end()))
+                                .because(Cause.LOST_IN_RESTART);
+                    } else {
+                        facts.say(sender + " removed it from " + holding.cell() + " " + words.during(holding.end()));
+                    }
+                    facts.show(holding.end());
+                });
     }
 
-    /** Reports what kept a node that had the value from sending it later, if the graph shows that. */
-    private void senderGaveUp(String sender, Facts facts) {
-        int since = trail.arrivalsAt(sender).stream()
-                .mapToInt(TracedTask::start)
-                .max()
-                .orElse(read.end());
-        Optional<Integer> crash = memory.crash(sender, since, read.end());
-        if (crash.isPresent()) {
-            facts.because(Cause.LOST_IN_RESTART)
-                    .say("%s crashed %s.", sender, words.at(crash.get()))
-                    .show(crash.get());
-            return;
-        }
-        trail.holdings(cell -> cell.owner().equals(sender), read.end()).stream()
-                .filter(holding -> trail.holdings(holding.cell()::equals, Integer.MAX_VALUE)
-                                .getLast()
-                        == holding)
-                .flatMap(holding -> holding.removal().stream())
-                .filter(removal -> mentionsTarget(removal)
-                        || !NODE_ID.matcher(removal.cell().name()).find())
-                .max(Comparator.comparing(this::mentionsTarget).thenComparing(Write::time))
-                .ifPresentOrElse(
-                        removal -> facts.say(
-                                        "%s removed it from %s %s.",
-                                        sender, removal.cell(), words.during(removal.event()))
-                                .blame(removal.event()),
-                        () -> reportException(sender, since, facts));
-    }
-
-    /** An exception is worth a sentence only in a task that had the value. Any other one merely gets its line cited. */
-    private void reportException(String sender, int since, Facts facts) {
-        Set<TracedTask> involved = new HashSet<>(trail.arrivalsAt(sender));
-        trail.carriers().forEach(carrier -> carrier.sender().ifPresent(involved::add));
-        List<Integer> exceptions = graph.idsOf(Event.Threw.class)
-                .filter(id ->
-                        since < id && id < read.end() && graph.endpointOf(id).equals(Optional.of(sender)))
-                .boxed()
-                .toList();
-        exceptions.stream()
-                .filter(id -> involved.contains(graph.taskOf(id).orElseThrow()))
-                .findFirst()
-                .ifPresent(id -> facts.say("On %s, a task that had the value %s.", sender, words.threw(id))
-                        .show(id));
-        exceptions.stream().limit(1).forEach(facts::show);
-    }
-
-    /** Adds how a task that had the value ended, and what else it changed. */
-    private void citeDecisions(TracedTask task, Facts facts) {
-        for (int event : task.events().reversed()) {
-            if (graph.event(event) instanceof Event.Threw || graph.event(event) instanceof Event.Changed) {
-                facts.show(event);
-            }
-        }
-    }
-
-    /** Adds the sender's last notes about the target, such as a cursor or a list of suspected peers. */
-    private void citeBookkeeping(String sender, Facts facts) {
-        memory.writes().reversed().stream()
-                .filter(write -> write.node().equals(sender) && write.time() < read.end() && mentionsTarget(write))
-                .map(Write::event)
-                .collect(Collectors.toMap(graph::placeOf, event -> event, (latest, _) -> latest, LinkedHashMap::new))
-                .values()
-                .stream()
-                .limit(2)
+    /** Shows what the tasks that had the value changed or threw, and the sender's last notes about the target. */
+    private void showDecisions(String sender, List<TracedTask> tasks) {
+        EventGraph graph = memory.graph();
+        tasks.stream()
+                .flatMap(task -> task.events().reversed().stream())
+                .filter(id -> graph.event(id) instanceof Event.Threw || graph.event(id) instanceof Event.Changed)
                 .forEach(facts::show);
+        graph.idsOf(Event.Threw.class).limit(1).forEach(facts::cite);
+        memory.writes().reversed().stream()
+                .filter(write -> write.node().equals(sender) && mentionsTarget(write))
+                .forEach(write -> facts.cite(write.event()));
     }
 
     private boolean mentionsTarget(Write write) {

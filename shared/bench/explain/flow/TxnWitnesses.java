@@ -2,197 +2,103 @@ package bench.explain.flow;
 
 import bench.checker.txn.MicroOp;
 import bench.checker.txn.Txn;
-import bench.explain.flow.Witness.Written;
-import bench.explain.graph.EventGraph;
 import bench.explain.graph.FailedRun;
+import bench.explain.graph.TracedMessage;
 import bench.explain.graph.TracedOperation;
-import java.util.Collections;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
+import java.util.function.BiFunction;
+import java.util.function.Predicate;
 
 /** Derives witnesses from the anomalies of transactions, on registers and on lists. */
 final class TxnWitnesses {
     /** One read, write or append of a transaction. */
-    private record Step(TracedOperation txn, int index, MicroOp op) {
+    private record Step(TracedOperation txn, MicroOp op) {
+        boolean hasKeyOf(Step other) {
+            return op.key().equals(other.op.key());
+        }
+
         boolean sees(Step write) {
-            return op.key().equals(write.op.key())
+            return hasKeyOf(write)
                     && (write.op.value().equals(op.value()) || op.elements().contains(write.op.value()));
         }
     }
 
     private final FailedRun run;
-    private final EventGraph graph;
-    private final List<TracedOperation> evidence;
-    private final Object key;
-    private final List<Step> writes;
+    private final List<Step> writes = new ArrayList<>();
+    private final List<Step> reads = new ArrayList<>();
 
+    /** Collects all writes, and the reads of the evidence. If the anomaly has a key, other keys are left out. */
     TxnWitnesses(FailedRun run) {
         this.run = run;
-        this.graph = run.graph();
-        this.evidence = run.evidence();
-        this.key = run.anomaly().evidence().key();
-        this.writes =
-                graph.operations().stream().flatMap(txn -> steps(txn, false)).toList();
+        Object key = run.anomaly().evidence().key();
+        List<TracedOperation> evidence = run.evidence();
+        for (TracedOperation txn : run.graph().operations()) {
+            for (MicroOp op : ((Txn) txn.operation().action()).txn()) {
+                boolean isRelevant = key == null || key.equals(op.key());
+                if (isRelevant && !op.isRead()) {
+                    writes.add(new Step(txn, op));
+                } else if (isRelevant && txn.operation().isOk() && evidence.contains(txn)) {
+                    reads.add(new Step(txn, op));
+                }
+            }
+        }
     }
 
-    Stream<? extends Witness> find() {
+    Optional<Witness> find() {
+        Object value = run.anomaly().evidence().value();
         Optional<Step> named = writes.stream()
-                .filter(write -> write.op().key().equals(key)
-                        && write.op().value().equals(run.anomaly().evidence().value()))
+                .filter(write -> write.op().value().equals(value))
                 .findFirst();
-        TracedOperation reader = evidence.getFirst();
+        TracedOperation first = run.evidence().getFirst();
         return switch (run.anomaly().type()) {
-            case "G1a", "own-future", "future-read" -> named.flatMap(write -> leaked(write, reader)).stream();
+            case "G1a", "duplicate-elements" -> named.flatMap(write -> witness(write, first, Witness.Extra::new));
             case "dirty-update" ->
-                named
-                        .flatMap(write -> graph.operations().stream()
-                                .filter(txn -> txn != write.txn() && reads(txn).anyMatch(read -> read.sees(write)))
-                                .findFirst()
-                                .flatMap(txn -> leaked(write, txn)))
-                        .stream();
-            case "G1b" -> named.flatMap(write -> intermediate(write, reader)).stream();
-            case "duplicate-elements" -> repeated(reader);
+                named.flatMap(write -> witness(write, run.evidence().getLast(), Witness.Extra::new));
+            case "G1b" -> named.flatMap(write -> witness(lastWrite(write), first, Witness.Missing::new));
             case "diverged", "incompatible-order" ->
-                Stream.of(diverged(), reordered(), missedWrites()).flatMap(each -> each);
-            default -> Stream.concat(missedWrites(), unordered());
+                missed(write -> reads.stream().anyMatch(read -> read.sees(write)));
+            default -> missed(write -> run.evidence().contains(write.txn()));
         };
     }
 
-    private static Stream<Step> steps(TracedOperation txn, boolean reads) {
-        if (!(txn.operation().action() instanceof Txn(List<MicroOp> ops))
-                || reads && !txn.operation().isOk()) {
-            return Stream.empty();
-        }
-        return IntStream.range(0, ops.size())
-                .mapToObj(index -> new Step(txn, index, ops.get(index)))
-                .filter(step -> step.op().isRead() == reads);
-    }
-
-    /** Returns a transaction's reads of the anomaly's key, or all of its reads if the anomaly has no key. */
-    private Stream<Step> reads(TracedOperation txn) {
-        return steps(txn, true)
-                .filter(read -> key == null || key.equals(read.op().key()));
-    }
-
-    private Optional<Written> written(Step write) {
-        return Witnesses.written(
-                graph, write.txn(), write.op().key(), write.op().value());
-    }
-
-    private Optional<Witness.Leaked> leaked(Step write, TracedOperation reader) {
-        return Witnesses.between(written(write), reader, Witness.Leaked::new);
-    }
-
-    private Optional<Witness.Missing> missing(Step write, TracedOperation reader) {
-        return Witnesses.between(written(write), reader, Witness.Missing::new);
-    }
-
-    private Optional<Witness.Intermediate> intermediate(Step seen, TracedOperation reader) {
-        return missing(lastWrite(seen), reader)
-                .flatMap(last -> written(seen).map(value -> new Witness.Intermediate(value, last)));
+    private Optional<Witness> witness(
+            Step write, TracedOperation reader, BiFunction<Value, TracedMessage, Witness> kind) {
+        return Witnesses.of(
+                run.graph(), write.txn(), write.op().key(), write.op().value(), reader, kind);
     }
 
     /** Returns the last write of the same transaction to the same key. */
-    private static Step lastWrite(Step write) {
-        return steps(write.txn(), false)
-                .filter(other -> other.op().key().equals(write.op().key()))
-                .toList()
-                .getLast();
-    }
-
-    private Stream<Witness.Repeated> repeated(TracedOperation reader) {
-        return reads(reader)
-                .flatMap(read -> writes.stream()
-                        .filter(write -> read.sees(write)
-                                && Collections.frequency(
-                                                read.op().elements(), write.op().value())
-                                        > 1))
-                .flatMap(write -> Witnesses.between(written(write), reader, Witness.Repeated::new).stream());
-    }
-
-    /** Returns a write that {@code one} saw and {@code other} did not. */
-    private Optional<Witness.Missing> seenOnlyBy(TracedOperation one, TracedOperation other) {
-        return writes.stream()
-                .filter(write -> reads(one).anyMatch(read -> read.sees(write)))
-                .filter(write -> reads(other).noneMatch(read -> read.sees(write)))
+    private Step lastWrite(Step write) {
+        return writes.reversed().stream()
+                .filter(other -> other.txn() == write.txn() && other.hasKeyOf(write))
                 .findFirst()
-                .flatMap(write -> missing(write, other));
+                .orElse(write);
     }
 
-    private Stream<Witness> diverged() {
-        Optional<Witness.Missing> first = seenOnlyBy(evidence.getFirst(), evidence.getLast());
-        Optional<Witness.Missing> second = seenOnlyBy(evidence.getLast(), evidence.getFirst());
-        if (first.isPresent() && second.isPresent()) {
-            return Stream.of(new Witness.Diverged(first.get(), second.get()));
-        }
-        return Stream.concat(first.stream(), second.stream()).map(Witness.class::cast);
-    }
-
-    /** Two reads of a list have the same elements, but differ at some index. */
-    private Stream<Witness> reordered() {
-        List<?> one = reads(evidence.getFirst())
-                .map(read -> read.op().elements())
-                .findFirst()
-                .orElse(List.of());
-        List<?> other = reads(evidence.getLast())
-                .map(read -> read.op().elements())
-                .findFirst()
-                .orElse(List.of());
-        return IntStream.range(0, Math.min(one.size(), other.size()))
-                .filter(i -> !one.get(i).equals(other.get(i)))
-                .limit(1)
-                .mapToObj(i -> new Witness.Unordered(appends(one.get(i)), appends(other.get(i))));
-    }
-
-    private List<Written> appends(Object element) {
-        return writes.stream()
-                .filter(write ->
-                        write.op().key().equals(key) && write.op().value().equals(element))
-                .flatMap(write -> written(write).stream())
-                .toList();
-    }
-
-    /**
-     * Returns the anti-dependencies among the evidence: reads that missed a write. A write that was over before the
-     * read began comes first, because the reader had the least excuse to miss it.
-     */
-    private Stream<Witness.Missing> missedWrites() {
+    /** Finds a read that missed one of the given writes, preferably a write that was over before the read began. */
+    private Optional<Witness> missed(Predicate<Step> candidates) {
         record Miss(Step read, Step write) {}
-        return evidence.stream()
-                .flatMap(this::reads)
-                .flatMap(read -> writes.stream()
-                        .filter(write -> evidence.contains(write.txn()) && misses(read, write))
-                        .map(write -> new Miss(read, write)))
-                .sorted(Comparator.comparing((Miss miss) -> !Witnesses.precedes(
-                                miss.write().txn(), miss.read().txn()))
-                        .thenComparing(miss -> miss.write().txn().invoked()))
-                .flatMap(miss -> missing(miss.write(), miss.read().txn()).stream());
+        return writes.stream()
+                .filter(candidates)
+                .flatMap(write ->
+                        reads.stream().filter(read -> misses(read, write)).map(read -> new Miss(read, write)))
+                .max(Comparator.comparing(miss ->
+                        Witnesses.precedes(miss.write().txn(), miss.read().txn())))
+                .flatMap(miss -> witness(miss.write(), miss.read().txn(), Witness.Missing::new));
     }
 
     private boolean misses(Step read, Step write) {
-        if (!read.op().key().equals(write.op().key()) || read.sees(write) || read.txn() == write.txn()) {
+        if (!read.hasKeyOf(write) || read.sees(write) || read.txn() == write.txn()) {
             return false;
         }
-        if (write.op().kind() == MicroOp.Kind.APPEND) {
-            return true;
-        }
         // A register shows one value, so the write was missed only if it is not older than that value.
-        return lastWrite(write).equals(write)
-                && writes.stream()
+        boolean isSuperseded = !lastWrite(write).equals(write)
+                || writes.stream()
                         .filter(read::sees)
-                        .noneMatch(seen -> seen.txn() == read.txn() || Witnesses.precedes(write.txn(), seen.txn()));
-    }
-
-    private Stream<Witness.Unordered> unordered() {
-        List<List<Written>> values = evidence.stream()
-                .limit(2)
-                .map(txn -> steps(txn, false)
-                        .flatMap(write -> written(write).stream())
-                        .toList())
-                .toList();
-        return values.size() < 2 ? Stream.empty() : Stream.of(new Witness.Unordered(values.get(0), values.get(1)));
+                        .anyMatch(seen -> seen.txn() == read.txn() || Witnesses.precedes(write.txn(), seen.txn()));
+        return write.op().kind() == MicroOp.Kind.APPEND || !isSuperseded;
     }
 }

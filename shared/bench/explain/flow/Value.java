@@ -1,5 +1,6 @@
 package bench.explain.flow;
 
+import bench.explain.flow.Memory.Cell;
 import bench.explain.graph.Endpoints;
 import bench.explain.graph.Phrases;
 import bench.explain.graph.TracedMessage;
@@ -9,13 +10,16 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** What a client wrote, and how to recognise it in messages and cells. {@code toString} names it in a sentence. */
 interface Value {
+    /** Returns the request in which the client wrote it. */
+    TracedMessage request();
+
     /** Returns how many times a message contains the value. */
     int countIn(TracedMessage message);
 
     /** Returns how many times a cell with this content contains the value. */
     int countIn(Cell cell, JsonNode content);
 
-    /** Returns whether a message has something that looks like the value, even if it was not counted as the value. */
+    /** Returns whether a message has something that looks like the value, even if it does not count as the value. */
     default boolean mayBeIn(TracedMessage message) {
         return countIn(message) > 0;
     }

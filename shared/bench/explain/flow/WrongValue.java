@@ -1,0 +1,165 @@
+package bench.explain.flow;
+
+import bench.explain.finding.Cause;
+import bench.explain.flow.ForwardSlice.Holding;
+import bench.explain.flow.Memory.StoreRead;
+import bench.explain.flow.Memory.Write;
+import bench.explain.graph.EventGraph;
+import bench.explain.graph.TracedMessage;
+import bench.explain.graph.TracedTask;
+import bench.trace.Event;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import node.RpcError;
+
+/** Explains a reply that contains something wrong, by working backwards from it. */
+final class WrongValue {
+    private final Memory memory;
+    private final EventGraph graph;
+    private final Words words;
+    private final BackwardSlice read;
+    private final Facts facts;
+
+    WrongValue(Memory memory, BackwardSlice read, Facts facts) {
+        this.memory = memory;
+        this.graph = memory.graph();
+        this.words = new Words(graph);
+        this.read = read;
+        this.facts = facts;
+    }
+
+    /** Finds the write that made a second copy of a value, or else the one that stored a value that was rejected. */
+    void explainExtra(Value value) {
+        ForwardSlice trail = new ForwardSlice(memory, value);
+        List<Holding> sources = trail.holdings(read::reads, read.end()).stream()
+                .filter(holding -> holding.end() > read.startAt(read.author()))
+                .toList();
+        Optional<Write> repeat = read.inputs().reversed().stream()
+                .filter(write -> value.countIn(write.cell(), write.before()) == 1
+                        && value.countIn(write.cell(), write.after()) > 1)
+                .findFirst();
+        Optional<TracedMessage> refusal = value.request().replies().stream()
+                .filter(reply -> reply.isError()
+                        && RpcError.isDefinite(reply.body().path("code").asInt(0)))
+                .findFirst();
+        if (refusal.isPresent()) {
+            facts.say(Words.reply(refusal.get()) + ", but " + value + " took effect")
+                    .because(Cause.WRONG_OUTCOME);
+            sources.forEach(holding -> facts.show(holding.gain().event()));
+            facts.show(refusal.get().sent());
+            new BackwardSlice(memory, refusal.get()).cite(facts);
+        } else if (repeat.isPresent()) {
+            facts.say(words.write(repeat.get()) + ", although it already included " + value);
+            facts.because(Cause.APPLIED_TWICE).show(repeat.get().event());
+            showRetry(trail, repeat.get());
+        } else if (sources.stream().map(Holding::cell).distinct().count() > 1) {
+            facts.say(Words.reply(read.reply()) + " after reading "
+                    + Words.some(sources.stream().map(Holding::cell)) + ", each of which included " + value);
+            sources.reversed().forEach(holding -> facts.show(holding.gain().event()));
+        } else {
+            explainComputation(Words.reply(read.reply()));
+        }
+        trail.cite(facts);
+    }
+
+    /** Shows the messages behind a write, and says so if the reply to an earlier copy was lost. */
+    private void showRetry(ForwardSlice trail, Write repeat) {
+        graph.taskOf(repeat.time()).flatMap(TracedTask::message).ifPresent(second -> {
+            facts.show(second.sent());
+            trail.carriers().stream()
+                    .filter(first ->
+                            first.sent() < second.sent() && first.dest().equals(second.dest()))
+                    .filter(WrongValue::hasLostReply)
+                    .findFirst()
+                    .ifPresent(first -> facts.say("An earlier " + Words.quote(first.type()) + " had succeeded, but "
+                                    + first.src() + " never got the reply")
+                            .show(first.sent()));
+        });
+    }
+
+    static boolean hasLostReply(TracedMessage request) {
+        return request.replies().stream()
+                .anyMatch(reply -> !reply.isError() && reply.drop().isPresent());
+    }
+
+    /** Compares this reply with an earlier one that gave out the same id or offset. */
+    void explainCollision(String what, BackwardSlice earlier) {
+        String node = read.author();
+        boolean isSameNode = node.equals(earlier.author());
+        Optional<Integer> crash = memory.crash(node, earlier.end(), read.startAt(node));
+        boolean areLocal = Stream.of(read, earlier)
+                .allMatch(slice ->
+                        slice.calls().stream().noneMatch(call -> call.src().equals(slice.author())));
+        if (isSameNode && crash.isPresent() && read.storeReads().stream().noneMatch(StoreRead::isStale)) {
+            facts.say(node + " gave out " + what + ", crashed " + words.at(crash.get())
+                    + ", and gave it out again after the restart");
+            facts.because(Cause.LOST_IN_RESTART).show(read.end()).show(crash.get());
+        } else if (!isSameNode && areLocal) {
+            facts.say(Words.some(Stream.of(node, earlier.author()).sorted()) + " each chose " + what + " locally");
+            facts.because(Cause.UNCOORDINATED).show(read.end());
+        } else if (!reportRace(read) && !reportRace(earlier)) {
+            explainComputation(Words.reply(earlier.reply()) + ", and " + Words.reply(read.reply()));
+        }
+        earlier.cite(facts);
+    }
+
+    /** Reports a race if there was one, and otherwise the observation and the last change of the reply's inputs. */
+    void explainComputation(String observation) {
+        facts.say(observation);
+        if (!reportRace(read)) {
+            facts.show(read.end());
+            read.inputs().stream()
+                    .findFirst()
+                    .ifPresent(write ->
+                            facts.say("Before that, " + words.write(write)).show(write.event()));
+        }
+    }
+
+    /** Reports an input that was out of date: a stale read, or a cell that changed during an await. */
+    boolean reportRace(BackwardSlice slice) {
+        Optional<StoreRead> stale =
+                slice.storeReads().stream().filter(StoreRead::isStale).findFirst();
+        if (stale.isPresent()) {
+            reportStale(stale.get(), words, facts);
+            return true;
+        }
+        for (Write write : slice.inputs()) {
+            // A read of a store includes every write before it.
+            boolean wasSeen = slice.storeReads().stream()
+                    .anyMatch(each -> each.cell().equals(write.cell()) && each.time() > write.time());
+            for (TracedTask task : slice.tasks()) {
+                Optional<Integer> await = awaitAround(graph, task, write.time());
+                boolean isShared = write.cell().isInStore() || write.node().equals(task.node());
+                if (await.isPresent() && isShared && !wasSeen && !slice.made(write)) {
+                    String place = graph.placeOf(await.get())
+                            .map(line -> " at " + graph.phrase(line))
+                            .orElse("");
+                    facts.say(task.node() + "'s handler for "
+                            + Words.request(task.message().orElseThrow()) + " waited" + place + ". Meanwhile "
+                            + words.write(write));
+                    facts.because(Cause.INTERLEAVED).show(write.event()).show(await.get());
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
+
+    static void reportStale(StoreRead stale, Words words, Facts facts) {
+        Write latest = stale.latest().orElseThrow();
+        facts.say(stale.request().src() + "'s read of " + stale.cell().owner() + " returned "
+                + Words.content(stale.returned())
+                + " when key " + Words.quote(stale.cell().name()) + " held " + Words.content(latest.after())
+                + ", which " + latest.node() + " had written " + words.at(latest.time()));
+        facts.because(Cause.STALE_READ).show(stale.request().sent()).show(latest.event());
+    }
+
+    /** Returns the await in which a task was suspended at the given event. */
+    static Optional<Integer> awaitAround(EventGraph graph, TracedTask task, int time) {
+        return task.events().reversed().stream()
+                .filter(event -> event <= time && time < task.events().getLast())
+                .findFirst()
+                .filter(event -> graph.event(event) instanceof Event.Awaits);
+    }
+}
