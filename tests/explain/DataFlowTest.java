@@ -203,7 +203,18 @@ class DataFlowTest {
             on(Add.class, m -> retry(() -> { while (true) { long old = lin.read("sum").orElse(0L);
                 if (lin.casOrCreate("sum", old, old + m.delta())) return new AddOk(); } }));
             """ + READ_KEY);
-        assertWire(run, Cause.APPLIED_TWICE, "more to the store than its clients asked for");
+        assertWire(run, Cause.APPLIED_TWICE, "but acknowledged adds sum to", "but never got the reply");
+    }
+
+    @Tag("long")
+    @Test
+    void blamesALostUpdateRatherThanAStaleRead() throws Exception {
+        Run run = counter("--node-count 3 --rate 100", GENERATED, """
+            var seq = new kv.Kv<>(this, kv.Kv.SEQ, Long.class);
+            on(Add.class, m -> { seq.write("sum", seq.read("sum").orElse(0L) + m.delta()); return new AddOk(); });
+            on(Read.class, m -> new ReadOk(seq.read("sum").orElse(0L)));
+            """);
+        assertWire(run, Cause.OVERWRITTEN, "but acknowledged adds sum to", "does not check the old value");
     }
 
     private static void assertFinding(Finding finding, Cause cause, int line, String... facts) {

@@ -11,7 +11,7 @@ public enum Cause {
     OVERWRITTEN(
             Premise.NONE,
             "That change assumes that the old content is no longer needed. Merge with what is there, remove only what"
-                    + " is known to be done, or make the write conditional."),
+                    + " is known to be done, or write with cas and retry if that fails."),
     LOST_IN_RESTART(
             Premise.FAULT,
             "A node's fields do not survive a crash. Save what must last in a store or on a peer before replying, and"

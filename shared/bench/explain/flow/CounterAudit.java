@@ -5,6 +5,7 @@ import bench.explain.flow.Memory.Write;
 import bench.explain.graph.FaultPhrases;
 import bench.explain.graph.Phrases;
 import bench.explain.graph.TracedMessage;
+import bench.explain.graph.TracedOperation;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -12,7 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Explains a wrong total when single adds cannot be followed, because many have the same amount. It balances the books
@@ -24,6 +25,8 @@ final class CounterAudit {
     private final Facts facts;
     private final String node;
     private final long total;
+    private final long own;
+    private final long asked;
     private final List<TracedMessage> inbox;
 
     CounterAudit(Memory memory, BackwardSlice read, Facts facts) {
@@ -32,15 +35,17 @@ final class CounterAudit {
         this.facts = facts;
         this.node = read.author();
         this.total = read.reply().body().path("value").asLong(0);
+        this.own = added(add -> add.server().equals(node));
+        this.asked = added(_ -> true);
         this.inbox = memory.graph().messages().stream()
                 .filter(message -> message.isBetweenServers() && message.dest().equals(node))
                 .toList();
     }
 
-    /** Returns whether the amounts add up in one of the known ways. */
+    /** Returns whether it found a mistake in the updates. If it did, a stale read would be beside the point. */
     boolean explain() {
         String ownAdds = node + "'s total of " + total + " is exactly the sum of its own clients' adds";
-        if (inbox.isEmpty() && total == added(node::equals) && total != added(_ -> true)) {
+        if (inbox.isEmpty() && total == own && total != asked) {
             facts.say(ownAdds + ". No node or store sent " + node + " any message")
                     .because(Cause.NOT_SENT);
             facts.show(read.end());
@@ -50,7 +55,7 @@ final class CounterAudit {
         increments.ifPresent(messages -> {
             facts.say(
                     ownAdds + " and of every " + Words.quote(messages.getFirst().type()) + " that it received");
-            boolean isTooHigh = total > added(_ -> true);
+            boolean isTooHigh = total > asked;
             messages.stream()
                     .filter(message -> isTooHigh
                             ? isResent(message, messages)
@@ -58,7 +63,7 @@ final class CounterAudit {
                     .findFirst()
                     .ifPresent(message -> blame(message, isTooHigh));
         });
-        return increments.isPresent() || storeBalance();
+        return increments.isPresent() || wrongInStore();
     }
 
     /** Returns the messages of one type, if one of their fields accounts for all that the node's own adds do not. */
@@ -73,9 +78,9 @@ final class CounterAudit {
                 carriers.computeIfAbsent(slot, _ -> new ArrayList<>()).add(message);
             }
         }
-        long rest = total - added(node::equals);
+
         return sums.keySet().stream()
-                .filter(slot -> sums.get(slot) == rest)
+                .filter(slot -> sums.get(slot) == total - own)
                 .findFirst()
                 .map(carriers::get);
     }
@@ -101,40 +106,44 @@ final class CounterAudit {
         facts.show(message.sent());
     }
 
-    /** Finds a node that added more to a store than its clients asked for, by the updates whose replies were lost. */
-    private boolean storeBalance() {
-        Map<String, List<Write>> byNode = read.inputs().reversed().stream()
-                .filter(write -> write.cell().isInStore() && write.after().isNumber())
-                .collect(Collectors.groupingBy(Write::node, TreeMap::new, Collectors.toList()));
-        for (String writer : byNode.keySet()) {
-            List<Write> unconfirmed = byNode.get(writer).stream()
-                    .filter(write -> memory.graph()
-                            .messageOf(write.event())
-                            .filter(WrongValue::hasLostReply)
-                            .isPresent())
-                    .toList();
-            long excess = growth(byNode.get(writer)) - added(writer::equals);
-            if (excess != 0 && excess == growth(unconfirmed)) {
-                facts.say(writer + " added " + excess
-                        + " more to the store than its clients asked for, exactly the amount of the updates"
-                        + " whose replies were lost");
-                facts.because(Cause.APPLIED_TWICE).show(unconfirmed.getFirst().event());
-                return true;
+    /** Checks the current values of the keys that were read against the adds, and looks for the update to blame. */
+    private boolean wrongInStore() {
+        List<JsonNode> values = read.storeReads().stream()
+                .flatMap(each -> each.latest().stream())
+                .map(Write::after)
+                .toList();
+        long stored = values.stream().mapToLong(value -> value.asLong(0)).sum();
+        long due = added(add -> add.operation().isOk() && add.completed().orElseThrow() < read.startAt(node));
+        if (values.isEmpty() || !values.stream().allMatch(JsonNode::isNumber) || due <= stored && stored <= asked) {
+            return false;
+        }
+        facts.say("The keys that " + node + " read held " + stored + " in all, but acknowledged adds sum to " + due);
+        for (Write write : read.inputs().reversed()) {
+            Optional<TracedMessage> request = memory.graph().messageOf(write.event());
+            boolean isBlind =
+                    request.filter(each -> each.type().equals("write")).isPresent();
+            if (stored < due
+                    && isBlind
+                    && write.after().asLong(0) < write.before().asLong(0)) {
+                facts.say(new Words(memory.graph()).write(write) + ", with a write that does not check the old value");
+                facts.because(Cause.OVERWRITTEN).show(write.event());
+                break;
+            }
+            if (stored > asked
+                    && !isBlind
+                    && request.filter(WrongValue::hasLostReply).isPresent()) {
+                facts.say(new Words(memory.graph()).write(write) + ", but never got the reply");
+                facts.because(Cause.APPLIED_TWICE).show(write.event());
+                break;
             }
         }
-        return false;
+        return true;
     }
 
-    private static long growth(List<Write> writes) {
-        return writes.stream()
-                .mapToLong(write -> write.after().asLong(0) - write.before().asLong(0))
-                .sum();
-    }
-
-    /** Returns the sum of the adds that reached the given nodes before the reply. */
-    private long added(Predicate<String> nodes) {
+    /** Returns the sum of those of the given adds that arrived before the reply. */
+    private long added(Predicate<TracedOperation> filter) {
         return memory.graph().operations().stream()
-                .filter(operation -> nodes.test(operation.server()))
+                .filter(filter)
                 .flatMap(operation -> operation.requests().stream())
                 .mapToLong(request -> request.body().path("delta").asLong(0) * arrivals(request))
                 .sum();
