@@ -49,19 +49,19 @@ class EventGraphTest {
     @Test
     void aRequestHappensBeforeItsReply() {
         assertEquals(List.of(reply), request.replies());
-        assertTrue(graph.happensBefore(request.sent(), reply.sent()));
+        assertTrue(graph.past(reply.sent()).get(request.sent()));
         assertTrue(graph.future(request.sent()).get(reply.sent()));
     }
 
     @Test
     void aLaterSendIsConcurrentWithTheReply() {
-        assertTrue(graph.happensBefore(request.sent(), dropped.sent()));
-        assertFalse(graph.happensBefore(dropped.sent(), reply.sent()));
+        assertTrue(graph.past(dropped.sent()).get(request.sent()));
+        assertFalse(graph.past(reply.sent()).get(dropped.sent()));
     }
 
     @Test
     void aDroppedMessageOrdersNothingAtItsDestination() {
         assertEquals(LOSS, dropped.drop().orElseThrow().fault());
-        assertFalse(graph.happensBefore(dropped.sent(), unrelated.sent()));
+        assertFalse(graph.past(unrelated.sent()).get(dropped.sent()));
     }
 }

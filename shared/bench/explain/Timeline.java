@@ -41,7 +41,7 @@ public final class Timeline {
                 new LinkedHashSet<>(evidence.subList(0, Math.min(MAX_EVIDENCE_FIRST, evidence.size())));
         candidates.addAll(finding.culprits());
         candidates.addAll(timeline.operationsIfAtMost(2));
-        candidates.addAll(finding.events());
+        finding.events().stream().filter(id -> !run.isBackground(id)).forEach(candidates::add);
         candidates.addAll(evidence);
         candidates.addAll(timeline.operationsIfAtMost(4));
         candidates.addAll(timeline.endsOfFaults(List.copyOf(candidates)));

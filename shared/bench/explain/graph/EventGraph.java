@@ -191,12 +191,7 @@ public final class EventGraph {
         return future;
     }
 
-    public boolean happensBefore(int earlier, int later) {
-        return earlier < later && past(later).get(earlier);
-    }
-
-    /** Returns the direct predecessors of an event. */
-    public IntStream predecessors(int id) {
+    private IntStream predecessors(int id) {
         var vertex = vertices.get(id);
         return IntStream.of(vertex.previous(), vertex.send(id)).filter(other -> other != NONE);
     }

@@ -1,8 +1,10 @@
 package bench.explain.graph;
 
 import bench.checker.Anomaly;
+import bench.trace.Event;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /**
  * The input of every analysis.
@@ -17,5 +19,20 @@ public record FailedRun(Anomaly anomaly, EventGraph graph, Optional<EventGraph> 
                 .flatMap(line -> graph.operationAt(line).stream())
                 .distinct()
                 .toList();
+    }
+
+    /** Returns whether the idle run has the same message or state change, such as a heartbeat or a node's setup. */
+    public boolean isBackground(int event) {
+        var content = content(graph, event);
+        return idle.isPresent()
+                && content.isPresent()
+                && IntStream.range(0, idle.get().size()).anyMatch(id -> content.equals(content(idle.get(), id)));
+    }
+
+    private static Optional<String> content(EventGraph graph, int id) {
+        if (graph.event(id) instanceof Event.Changed changed) {
+            return Optional.of(changed.node() + " " + Phrases.change(changed));
+        }
+        return graph.messageOf(id).map(sent -> sent.src() + " " + sent.dest() + " " + Phrases.message(sent.body()));
     }
 }
