@@ -8,6 +8,7 @@ import bench.explain.experiment.Experiment;
 import bench.explain.finding.Cause;
 import bench.explain.finding.Finding;
 import bench.explain.finding.Overrun;
+import bench.explain.finding.Premise;
 import bench.explain.graph.FailedRun;
 import bench.explain.graph.Phrases;
 import bench.trace.Event;
@@ -64,11 +65,21 @@ record Diagnosis(
         return lacksState ? " The run is too large to trace the nodes' state throughout." : "";
     }
 
-    /** A wrong cause is worse than none, so a cause goes if a re-run shows that the failure does not need its premise. */
+    /** A wrong cause is worse than none. */
     private Optional<Cause> confirmedCause() {
-        return finding.cause()
-                .filter(cause -> experiments.stream()
-                        .noneMatch(experiment -> experiment.premise() == cause.premise() && !experiment.confirms()));
+        return finding.cause().filter(cause -> holds(cause.premise()));
+    }
+
+    /** Without a re-run the graph's evidence counts, unless a small change shows that the bug is an ordinary slip. */
+    private boolean holds(Premise premise) {
+        if (premise == Premise.FAULT && run.graph().effectiveFaults().isEmpty()) {
+            return false;
+        }
+        return experiments.stream()
+                .filter(experiment -> experiment.premise() == premise)
+                .findFirst()
+                .map(Experiment::confirms)
+                .orElse(repair.isEmpty());
     }
 
     private List<Culprit> culprits() {

@@ -17,7 +17,7 @@ public enum Cause {
             "A node's fields do not survive a crash. Save what must last in a store or on a peer before replying, and"
                     + " load it after a restart."),
     APPLIED_TWICE(
-            Premise.NONE,
+            Premise.FAULT,
             "Retries and the network can both repeat an update. Make it idempotent: send totals instead of increments,"
                     + " or give each update an id and ignore repeats."),
     STALE_READ(

@@ -29,10 +29,10 @@ public final class DataFlow {
             return Optional.empty();
         }
         Memory memory = new Memory(run.graph());
-        return new Witnesses(run, memory).find().map(witness -> explain(memory, witness));
+        return new Witnesses(run, memory).find().map(witness -> explain(run, memory, witness));
     }
 
-    private static Finding explain(Memory memory, Witness witness) {
+    private static Finding explain(FailedRun run, Memory memory, Witness witness) {
         Facts facts = new Facts(memory.graph());
         BackwardSlice read = new BackwardSlice(memory, witness.reply());
         WrongValue wrong = new WrongValue(memory, read, facts);
@@ -47,6 +47,7 @@ public final class DataFlow {
                 }
             }
         }
+        Exceptions.report(run, read.end(), facts);
         read.cite(facts);
         return facts.show(read.end()).toFinding();
     }

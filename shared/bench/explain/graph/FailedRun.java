@@ -21,7 +21,7 @@ public record FailedRun(Anomaly anomaly, EventGraph graph, Optional<EventGraph> 
                 .toList();
     }
 
-    /** Returns whether the idle run has the same message or state change, such as a heartbeat or a node's setup. */
+    /** Returns whether the idle run has the same message, state change or exception, such as a heartbeat. */
     public boolean isBackground(int event) {
         var content = content(graph, event);
         return idle.isPresent()
@@ -32,6 +32,9 @@ public record FailedRun(Anomaly anomaly, EventGraph graph, Optional<EventGraph> 
     private static Optional<String> content(EventGraph graph, int id) {
         if (graph.event(id) instanceof Event.Changed changed) {
             return Optional.of(changed.node() + " " + Phrases.change(changed));
+        }
+        if (graph.event(id) instanceof Event.Threw threw) {
+            return Optional.of(threw.type() + " " + threw.message() + " " + threw.frames());
         }
         return graph.messageOf(id).map(sent -> sent.src() + " " + sent.dest() + " " + Phrases.message(sent.body()));
     }
