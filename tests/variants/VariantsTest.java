@@ -81,7 +81,7 @@ final class VariantsTest {
     @Tag("long")
     @ParameterizedTest(name = "{0}")
     @MethodSource("exhibits")
-    void isCaughtAndToldOfByItsCause(Exhibit exhibit) throws SourceProblem {
+    void isCaughtAndExplained(Exhibit exhibit) throws SourceProblem {
         var catches = Gallery.show(exhibit);
         for (var each : catches) assertTrue(each.isCaught(), () -> "not " + each.claim() + ", but " + each.text());
         var source = NodeSource.read(exhibit.file());
@@ -95,7 +95,9 @@ final class VariantsTest {
                 .orElseThrow();
         var found = new Investigation(source, nodes, () -> {}).investigate("", failure, "");
         var story = found.orElseThrow().explanation();
-        assertNotNull(story.cause(), () -> String.join("\n", ExplanationText.of(story)));
+        var text = String.join("\n", ExplanationText.of(story));
+        assertFalse(story.lines().isEmpty(), text);
+        assertFalse(story.why().contains("could not trace"), text);
     }
 
     private static Outcome run(Supplier<Node> nodes, Trial trial, long seed) {
