@@ -21,13 +21,11 @@ class CulpritsTest {
 
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-        challenges/variants/2-seeded.java --seed 1        | n1 -> c3 generate_ok 1767225600002-123372926, \
-                                                            n0 -> c2 generate_ok 1767225600002-123372926
+        challenges/variants/2-seeded.java --seed 1        | n0 -> c2 generate_ok 1767225600002-123372926
         challenges/variants/4-one-key-plain.java --seed 2 | n0 -> seq-kv read counter, \
                                                             seq-kv -> n0 error 20: key does not exist, n0 -> c2 read_ok 0
-        tests/gallery/nodes/4-adds-twice.java --seed 3    | n1 -> n2 apply_ok, n2 -> n1 apply 30, n1 value: 30 → 60, \
-                                                            n1 -> c4 read_ok 60
-        tests/gallery/nodes/5a-after-the-offset.java --time-limit 5 --rate 200 --seed 1 | n0 -> c3 poll_ok {9: [1 704]}
+        tests/gallery/nodes/4-adds-twice.java --seed 3    | n1 value: 10 → 20, n1 -> c4 read_ok 20
+        tests/gallery/nodes/5a-after-the-offset.java --time-limit 5 --rate 200 --seed 1 | n0 -> c3 poll_ok {9: [1 702]}
         """)
     void areWhatWasWrong(String run, String culprits) throws IOException {
         var out = folder.resolve("out.json");

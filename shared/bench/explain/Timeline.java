@@ -12,12 +12,15 @@ import bench.explain.graph.TracedOperation;
 import bench.history.Operation;
 import bench.trace.Event;
 import bench.world.faults.Act;
+import bench.world.faults.Cut;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * The few events of a run that matter for a finding, one per line. A request and its reply share a line, unless an
@@ -41,7 +44,9 @@ public final class Timeline {
                 new LinkedHashSet<>(evidence.subList(0, Math.min(MAX_EVIDENCE_FIRST, evidence.size())));
         candidates.addAll(finding.culprits());
         candidates.addAll(timeline.operationsIfAtMost(2));
-        finding.events().stream().filter(id -> !run.isBackground(id)).forEach(candidates::add);
+        Stream.concat(timeline.onlyFault().stream(), finding.events().stream())
+                .filter(id -> !run.isBackground(id))
+                .forEach(candidates::add);
         candidates.addAll(evidence);
         candidates.addAll(timeline.operationsIfAtMost(4));
         candidates.addAll(timeline.endsOfFaults(List.copyOf(candidates)));
@@ -79,6 +84,20 @@ public final class Timeline {
         return operations.size() <= count ? operations : List.of();
     }
 
+    /** Returns the first effect of the run's fault, if it has just one. */
+    private List<Integer> onlyFault() {
+        var faults = graph.effectiveFaults();
+        if (faults.size() != 1) {
+            return List.of();
+        }
+        return IntStream.range(0, graph.size())
+                .filter(id -> faultOf(id).equals(Optional.of(faults.getFirst())))
+                .filter(id -> !(graph.event(id) instanceof Event.Began began && began.act().effect() instanceof Cut))
+                .boxed()
+                .limit(1)
+                .toList();
+    }
+
     /** Returns the ends of the faults that begin in the chosen events or drop their messages. */
     private List<Integer> endsOfFaults(List<Integer> chosen) {
         var faults = chosen.stream().flatMap(id -> faultOf(id).stream()).toList();
@@ -92,7 +111,8 @@ public final class Timeline {
         if (graph.event(id) instanceof Event.Began began) {
             return Optional.of(began.act());
         }
-        return graph.messageOf(id).flatMap(TracedMessage::drop).map(TracedMessage.Drop::fault);
+        return graph.messageOf(id)
+                .flatMap(message -> message.drop().map(TracedMessage.Drop::fault).or(message::fault));
     }
 
     /** Returns the event whose line shows {@code id}. For anything that happens to a message, that is its request. */

@@ -49,6 +49,6 @@ public final class DataFlow {
         }
         Exceptions.report(run, read.end(), facts);
         read.cite(facts);
-        return facts.show(read.end()).toFinding();
+        return facts.toFinding(read.end());
     }
 }

@@ -2,6 +2,7 @@ package bench.explain.flow;
 
 import bench.explain.finding.Cause;
 import bench.explain.finding.Finding;
+import bench.explain.graph.Endpoints;
 import bench.explain.graph.EventGraph;
 import bench.explain.graph.TracedTask;
 import bench.trace.Place;
@@ -38,7 +39,7 @@ final class Facts {
         return this;
     }
 
-    /** Cites an event's line, and shows the event unless it is part of the start-up. The first one is the culprit. */
+    /** Cites an event's line, and shows the event unless it is part of the start-up. */
     Facts show(int event) {
         if (event >= graph.operations().getFirst().invoked()) {
             events.add(event);
@@ -59,12 +60,18 @@ final class Facts {
         return this;
     }
 
-    Finding toFinding() {
+    /** The culprits are the first event, its reply if it is a read of a store, and the wrong reply to the client. */
+    Finding toFinding(int wrongReply) {
+        show(wrongReply);
+        var culprits = new ArrayList<>(List.of(events.stream().findFirst().orElse(wrongReply), wrongReply));
+        graph.messageOf(culprits.getFirst())
+                .filter(message -> Endpoints.isService(message.dest()) && message.type().equals("read"))
+                .ifPresent(read -> read.replies().forEach(reply -> culprits.add(reply.sent())));
         return new Finding(
                 Optional.ofNullable(cause),
                 String.join(" ", sentences),
                 events.stream().limit(MAX_EVENTS).toList(),
-                events.stream().limit(1).toList(),
+                culprits,
                 lines.stream().limit(MAX_LINES).toList());
     }
 }

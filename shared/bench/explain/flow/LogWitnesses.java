@@ -42,9 +42,10 @@ final class LogWitnesses {
         TracedOperation last = run.evidence().getLast();
         return switch (run.anomaly().type()) {
             case "inconsistent-offsets", "duplicate" ->
-                sameOffset().or(this::moved).or(() -> skippedBy(last));
+                sameOffset().or(this::moved).or(() -> skippedBy(last, 0));
             case "lost-write", "unseen" -> neverPolled();
-            case "poll-skip", "int-poll-skip", "diverged" -> skippedBy(last);
+            case "poll-skip", "diverged" -> skippedBy(last, 0);
+            case "int-poll-skip" -> skippedBy(last, firstOffsetOf(last));
             case "committed-offset-backwards" -> forgottenCommit(last);
             default -> Optional.empty();
         };
@@ -106,14 +107,22 @@ final class LogWitnesses {
                 .flatMap(poll -> missing(send, poll)));
     }
 
-    /** The witness is the first message that the poll asked for and did not return. */
-    private Optional<Witness> skippedBy(TracedOperation poll) {
+    private long firstOffsetOf(TracedOperation poll) {
+        return polls.stream()
+                .filter(each -> each.operation() == poll)
+                .mapToLong(Placement::offset)
+                .min()
+                .orElse(0);
+    }
+
+    /** The witness is the first message from {@code offset} on that the poll asked for and did not return. */
+    private Optional<Witness> skippedBy(TracedOperation poll, long offset) {
         List<Object> returned = polls.stream()
                 .filter(each -> each.operation() == poll)
                 .map(Placement::message)
                 .toList();
         return sends.stream()
-                .filter(send -> asksFor(poll, send) && !returned.contains(send.message()))
+                .filter(send -> send.offset() >= offset && asksFor(poll, send) && !returned.contains(send.message()))
                 .min(Comparator.comparing(Placement::offset))
                 .flatMap(send -> missing(send, poll));
     }
