@@ -51,7 +51,7 @@ public final class SpaceTime {
     /** @param story as {@code check --json} has it */
     public SpaceTime(JsonNode story, Transcript transcript) {
         this.story = story;
-        this.messages = drawn(story, transcript);
+        this.messages = new Provenance(transcript.messages()).complete(drawn(story, transcript));
         this.changes = transcript.changes().stream()
                 .filter(change -> isInTimeline(change) || isCulprit(change, story))
                 .toList();
@@ -158,7 +158,7 @@ public final class SpaceTime {
         return order;
     }
 
-    private static boolean isClient(String name) {
+    static boolean isClient(String name) {
         return name.matches("c\\d+");
     }
 

@@ -66,6 +66,33 @@ class SpaceTimeTest {
         assertEquals(1, picture.select("rect.cut").size());
     }
 
+    @Test
+    void eachValueCanBeFollowedBackToItsWriter() {
+        List<String> run = """
+               0.000000 ms  #1 c2 -> n0 write 701 is sent
+               1.000000 ms  #1 c2 -> n0 write 701 arrives: task 1
+               1.000000 ms  #2 n0 -> c2 write_ok is sent
+               1.000000 ms  #3 n0 -> n1 copy 701 is sent
+               1.000000 ms  #4 n0 -> n2 unrelated 701 is sent
+               2.000000 ms  #2 n0 -> c2 write_ok arrives: task 2
+               2.000000 ms  #3 n0 -> n1 copy 701 is lost: loss
+               2.000000 ms  #4 n0 -> n2 unrelated 701 arrives: task 3
+               5.000000 ms  #5 n0 -> n1 copy 701 is sent
+               6.000000 ms  #5 n0 -> n1 copy 701 arrives: task 4
+               8.000000 ms  #6 n1 -> c3 read_ok 701 is sent
+               9.000000 ms  #6 n1 -> c3 read_ok 701 arrives: task 5
+            """.lines().toList();
+        String explanation = """
+            {"subject": "x.java", "anomaly": "wrong", "why": "", "events": [],
+             "culprits": [{"message": 6, "time_ms": 8.0, "who": "n1 -> c3", "what": "read_ok 701"}]}
+            """;
+        var picture = Jsoup.parse(new SpaceTime(Json.MAPPER.readTree(explanation), Transcript.of(run)).svg());
+        assertEquals(
+                List.of("write 701", "write_ok", "copy 701", "copy 701", "read_ok 701"),
+                picture.select(".label.middle").eachText());
+        assertEquals(1, picture.select("line.lost").size());
+    }
+
     /** The same line may have done right before. */
     @Test
     void onlyCulpritsAreHighlighted() {
