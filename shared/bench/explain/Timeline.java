@@ -169,7 +169,7 @@ public final class Timeline {
                     case Event.Changed changed -> line(id, who, Phrases.change(changed), place);
                     case Event.Awaits _ -> line(id, who, "awaits", place);
                     case Event.Resumes _ -> line(id, who, "resumes after an await", "");
-                    case Event.Woke _ -> line(id, who, "a timer fires", "");
+                    case Event.Woke _ -> line(id, who, "a background task starts", "");
                     case Event.Threw threw when threw.isStop() -> line(id, who, threw.message(), place);
                     case Event.Threw threw -> line(id, who, "throws " + simpleName(threw.type()), place);
                     case Event.Logged logged -> line(id, who, "logs " + logged.line(), place);

@@ -58,8 +58,8 @@ public final class Transcript {
             case Event.Over over -> "ends: " + FaultPhrases.begin(over.act());
             case Event.Received received -> graph.message(received.message()) + " arrives: task " + received.task();
             case Event.Woke woke ->
-                task(woke.node(), woke.task()) + " is started by a timer"
-                        + woke.setBy().map(by -> " that task " + by + " set").orElse("");
+                task(woke.node(), woke.task()) + " starts in the background"
+                        + woke.setBy().map(by -> ", scheduled by task " + by).orElse("");
             case Event.Changed changed ->
                 task(changed.node(), changed.task()) + ": " + Phrases.change(changed)
                         + at(Optional.ofNullable(changed.place()));

@@ -285,7 +285,11 @@ public final class Trace {
 
     /** The calling thread's task, if it has one that is traced, awaits something. */
     public void awaits() {
-        task().ifPresent(task -> events.add(new Event.Awaits(clock.getAsLong(), task.number, task.node, here())));
+        task().ifPresent(task -> {
+            Optional<Place> place = here();
+            place.ifPresent(line -> lastPlaces.put(task.number, line)); // where a timeout would be thrown
+            events.add(new Event.Awaits(clock.getAsLong(), task.number, task.node, place));
+        });
     }
 
     /** The calling thread's task goes on. */

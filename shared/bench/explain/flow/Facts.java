@@ -60,10 +60,18 @@ final class Facts {
         return this;
     }
 
+    private boolean isPlainDelivery(int event) {
+        return graph.messageOf(event)
+                .filter(message -> Endpoints.isNode(message.dest()) && !message.isReply())
+                .filter(message -> message.drop().isEmpty() && message.fault().isEmpty())
+                .isPresent();
+    }
+
     /** The culprits are the first event, its reply if it is a read of a store, and the wrong reply to the client. */
     Finding toFinding(int wrongReply) {
         show(wrongReply);
-        var culprits = new ArrayList<>(List.of(events.stream().findFirst().orElse(wrongReply), wrongReply));
+        int first = events.stream().findFirst().filter(id -> !isPlainDelivery(id)).orElse(wrongReply);
+        var culprits = new ArrayList<>(List.of(first, wrongReply));
         graph.messageOf(culprits.getFirst())
                 .filter(message -> Endpoints.isService(message.dest()) && message.type().equals("read"))
                 .ifPresent(read -> read.replies().forEach(reply -> culprits.add(reply.sent())));

@@ -109,6 +109,10 @@ final class MissingValue {
         Optional<StoreRead> stale = read.storeReads().stream()
                 .filter(each -> each.isStale() && (each.cell().equals(cell) || !read.reads(cell)))
                 .findFirst();
+        List<TracedTask> fetches = trail.arrivalsAt(read.author()).stream()
+                .filter(task -> task.start() < read.end()
+                        && task.message().orElseThrow().src().equals(cell.owner()))
+                .toList();
         if (holding.end() < timeOfRead(cell) && holding.crash().isPresent()) {
             facts.say(stored + " and lost it when it crashed " + words.at(holding.end()));
             facts.because(Cause.LOST_IN_RESTART).show(holding.gain().event()).show(holding.end());
@@ -117,9 +121,13 @@ final class MissingValue {
             overwritten(holding.gain(), holding.removal().orElseThrow());
         } else if (stale.isPresent()) {
             WrongValue.reportStale(stale.get(), words, facts);
+        } else if (cell.isInStore() && !read.reads(cell) && !fetches.isEmpty()) {
+            arrived(fetches);
         } else {
-            String unread = read.reads(cell) ? "" : " without reading that " + (cell.isInStore() ? "key" : "field");
-            facts.say(stored + ", but " + Words.reply(read.reply()) + unread);
+            facts.say(stored + ", but " + Words.reply(read.reply()));
+            if (!read.reads(cell)) {
+                facts.say("The handler did not read that " + (cell.isInStore() ? "key" : "field"));
+            }
             if (cell.isInStore() && !read.reads(cell) && !read.storeReads().isEmpty()) {
                 facts.say("It read "
                         + Words.some(read.storeReads().stream()

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Phrases that the analyses of this package share. */
 record Words(EventGraph graph) {
@@ -30,8 +31,19 @@ record Words(EventGraph graph) {
 
     /** Returns {@code n0 changed `sum` from 10 to 20 in a background task}. */
     String write(Write write) {
-        String change = " from " + content(write.before()) + " to " + content(write.after());
+        String change = " from " + content(changedPart(write.before(), write.after())) + " to "
+                + content(changedPart(write.after(), write.before()));
         return write.node() + " changed " + write.cell() + change + " " + during(write.event());
+    }
+
+    /** Leaves out the fields that two long objects have in common, so that the difference is not cut off. */
+    private static JsonNode changedPart(JsonNode value, JsonNode other) {
+        if (!(value instanceof ObjectNode object) || Phrases.value(value).length() <= WIDTH) {
+            return value;
+        }
+        ObjectNode part = object.deepCopy();
+        part.properties().removeIf(field -> field.getValue().equals(other.get(field.getKey())));
+        return part.isEmpty() ? value : part;
     }
 
     /** Returns {@code c1's `read`} or {@code `gossip` from n1}. For a reply to a client, it names the request. */

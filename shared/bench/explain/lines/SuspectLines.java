@@ -27,6 +27,9 @@ public record SuspectLines(List<Place> lines, Optional<String> repair) {
     private static final double SLICE_WEIGHT = 0.3;
     private static final int RANK_DAMPING = 5;
 
+    /** Puts the line of a confirmed cause above all votes. Only a repair ranks higher. */
+    private static final double CAUSE_SCORE = 1;
+
     /**
      * @param shrunk the small form of {@code original}, or {@code original} itself if it only exceeded a limit
      * @param lines the lines that the analysis of {@code run} names
@@ -40,6 +43,9 @@ public record SuspectLines(List<Place> lines, Optional<String> repair) {
         Map<Place, Double> scores = new LinkedHashMap<>();
         vote(scores, clues.lines(), ANALYSIS_WEIGHT);
         vote(scores, LineSlice.of(clues.run(), program, clues.hasCause()), SLICE_WEIGHT);
+        if (clues.hasCause()) {
+            clues.lines().stream().limit(1).forEach(line -> scores.merge(line, CAUSE_SCORE, Double::sum));
+        }
         if (!program.isSafeToMutate() || Judge.wasOverfull(clues.shrunk().outcome())) {
             return new SuspectLines(ranked(scores), Optional.empty());
         }

@@ -62,7 +62,7 @@ function describeInFull(run, index) {
     case "THROW":
       return `${actor} throws ${run.texts[subject]}`;
     case "TIMER":
-      return `${actor}'s timer fires`;
+      return `${actor} starts a background task`;
     case "AWAIT":
       return `${actor} awaits`;
     case "RESUME":
