@@ -28,7 +28,8 @@ import org.junit.jupiter.api.Test;
 /** An investigation shrinks to the same failure, tests its claims, and can be stopped at any time. */
 class InvestigationTest {
     private static final String NO_RETRY = "tests/gallery/nodes/3c-no-retry.java";
-    private static final String PARTITIONS = "-w broadcast --node-count 5 --rate 10 --time-limit 20 --nemesis partition";
+    private static final String PARTITIONS =
+            "-w broadcast --node-count 5 --rate 10 --time-limit 20 --nemesis partition";
 
     /** A compiled node and its first failing run. */
     private record Subject(NodeSource source, Nodes nodes, Failure failure) {
@@ -37,8 +38,8 @@ class InvestigationTest {
             Nodes nodes = source.load();
             Trial trial = Exhibit.trials(options).getFirst();
             Failure failure = LongStream.rangeClosed(1, 20)
-                    .mapToObj(seed ->
-                            Simulation.run(nodes, Workloads.named(trial.options().workload()), trial, seed))
+                    .mapToObj(seed -> Simulation.run(
+                            nodes, Workloads.named(trial.options().workload()), trial, seed))
                     .filter(outcome -> outcome.verdict() == Verdict.FAIL)
                     .map(outcome -> new Failure(trial, outcome))
                     .findFirst()
@@ -66,7 +67,9 @@ class InvestigationTest {
     void aFaultIsBlamedAfterTheRunPassedWithoutIt() throws SourceProblem {
         Explanation explanation = Subject.of(NO_RETRY, PARTITIONS).explain();
         assertEquals("not resent", explanation.cause());
-        assertEquals("This run passes without the partition.", explanation.experiments().getFirst());
+        assertEquals(
+                "This run passes without the partition.",
+                explanation.experiments().getFirst());
     }
 
     @Test
@@ -82,8 +85,8 @@ class InvestigationTest {
     @Test
     void aCollisionBetweenNodesKeepsTwoNodes() throws SourceProblem {
         String options = "-w unique-ids --node-count 3 --rate 20 --time-limit 2";
-        Explanation explanation =
-                Subject.of("tests/explain/nodes/ids-stride-of-peers.java", options).explain();
+        Explanation explanation = Subject.of("tests/explain/nodes/ids-stride-of-peers.java", options)
+                .explain();
         assertEquals(2, explanation.shrunk().nodes());
     }
 

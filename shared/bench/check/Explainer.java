@@ -109,8 +109,8 @@ public final class Explainer {
     private Optional<Explanation> explain(String name, List<Failure> failures, String replay) throws SourceProblem {
         var chosen = failures.stream()
                 .filter(failure -> Obstacles.of(failure.outcome()).isEmpty())
-                .min(Comparator.comparing(
-                        failure -> MissedLimit.isLimit(failure.outcome().gravest().type())));
+                .min(Comparator.comparing(failure ->
+                        MissedLimit.isLimit(failure.outcome().gravest().type())));
         // If one run cannot be repeated, the node's other runs cannot be trusted either.
         boolean areRepeatable =
                 failures.stream().noneMatch(failure -> failure.outcome().failsFor(Simulation.NOT_DETERMINISTIC));

@@ -79,7 +79,8 @@ public final class ExplanationText {
             lines.add("    --> " + ofFile.getFirst().place());
             ofFile.stream()
                     .sorted(Comparator.comparingInt(quote -> quote.place().line()))
-                    .map(quote -> String.format(Locale.ROOT, "%5d | %s", quote.place().line(), quote.text()))
+                    .map(quote ->
+                            String.format(Locale.ROOT, "%5d | %s", quote.place().line(), quote.text()))
                     .forEach(line -> lines.add(Phrases.abbreviate(line, COLUMNS)));
         }
         return lines;

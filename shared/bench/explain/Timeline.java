@@ -92,7 +92,8 @@ public final class Timeline {
         }
         return IntStream.range(0, graph.size())
                 .filter(id -> faultOf(id).equals(Optional.of(faults.getFirst())))
-                .filter(id -> !(graph.event(id) instanceof Event.Began began && began.act().effect() instanceof Cut))
+                .filter(id -> !(graph.event(id) instanceof Event.Began began
+                        && began.act().effect() instanceof Cut))
                 .boxed()
                 .limit(1)
                 .toList();
@@ -112,7 +113,8 @@ public final class Timeline {
             return Optional.of(began.act());
         }
         return graph.messageOf(id)
-                .flatMap(message -> message.drop().map(TracedMessage.Drop::fault).or(message::fault));
+                .flatMap(
+                        message -> message.drop().map(TracedMessage.Drop::fault).or(message::fault));
     }
 
     /** Returns the event whose line shows {@code id}. For anything that happens to a message, that is its request. */

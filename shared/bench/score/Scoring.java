@@ -85,7 +85,10 @@ public record Scoring(int seeds, int faultSeeds, boolean isQuick, Runnable whenO
                 underFaults.get(Verdict.PASS),
                 underFaults.get(Verdict.FAIL),
                 underFaults.get(Verdict.VACUOUS),
-                Durability.of(nodes.simulated().orElseThrow().nodes(), first(stage).options()).orElse(null),
+                Durability.of(
+                                nodes.simulated().orElseThrow().nodes(),
+                                first(stage).options())
+                        .orElse(null),
                 CodeLines.in(source),
                 Bound.serverMessagesPerOp(first(stage).options(), first(stage).limits()),
                 false);

@@ -39,11 +39,16 @@ final class Exceptions {
         var threw = (Event.Threw) run.graph().event(id);
         Optional<TracedMessage> message = run.graph().taskOf(id).flatMap(TracedTask::message);
         if (isUnhandled(threw) && message.isPresent()) {
-            facts.say(threw.node() + " has no handler for " + Words.quote(message.get().type()));
+            facts.say(threw.node() + " has no handler for "
+                    + Words.quote(message.get().type()));
             return;
         }
         String type = threw.type().replaceAll(".*[.$]", "");
-        String place = run.graph().placeOf(id).map(line -> " at " + run.graph().phrase(line)).orElse("");
-        facts.say("A task on " + threw.node() + " ended with an uncaught " + type + place).show(id);
+        String place = run.graph()
+                .placeOf(id)
+                .map(line -> " at " + run.graph().phrase(line))
+                .orElse("");
+        facts.say("A task on " + threw.node() + " ended with an uncaught " + type + place)
+                .show(id);
     }
 }

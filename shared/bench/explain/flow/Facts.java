@@ -70,10 +70,12 @@ final class Facts {
     /** The culprits are the first event, its reply if it is a read of a store, and the wrong reply to the client. */
     Finding toFinding(int wrongReply) {
         show(wrongReply);
-        int first = events.stream().findFirst().filter(id -> !isPlainDelivery(id)).orElse(wrongReply);
+        int first =
+                events.stream().findFirst().filter(id -> !isPlainDelivery(id)).orElse(wrongReply);
         var culprits = new ArrayList<>(List.of(first, wrongReply));
         graph.messageOf(culprits.getFirst())
-                .filter(message -> Endpoints.isService(message.dest()) && message.type().equals("read"))
+                .filter(message ->
+                        Endpoints.isService(message.dest()) && message.type().equals("read"))
                 .ifPresent(read -> read.replies().forEach(reply -> culprits.add(reply.sent())));
         return new Finding(
                 Optional.ofNullable(cause),
