@@ -45,7 +45,10 @@ final class Provenance {
     }
 
     private static List<String> values(Message message) {
-        return VALUE.matcher(message.content()).results().map(MatchResult::group).toList();
+        return VALUE.matcher(message.content())
+                .results()
+                .map(MatchResult::group)
+                .toList();
     }
 
     /** Returns the message that first brought the value to the sender of {@code later}. */
