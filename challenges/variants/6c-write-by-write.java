@@ -23,7 +23,7 @@ import tools.jackson.databind.JsonNode;
  * all nodes come to the same, whatever the network does. But each write has its own time and its own message. Two transactions
  * that write the same two keys may end with one key of each, and who reads elsewhere sees a half of one on the way.
  *
- * <p>Maelstrom passes it: clients see values, not which write was installed over which, and every value that they see was committed.
+ * <p>Maelstrom passes it: clients see values, not which write was installed over which, and every value they see was committed.
  * The mixture is a dirty write (G0), which even read uncommitted forbids; it is found because nodes tell in their logs what they
  * install. 6b.java gives a transaction one time and one message, which costs less, and has atomic visibility.
  */

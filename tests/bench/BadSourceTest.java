@@ -85,7 +85,7 @@ final class BadSourceTest {
     @Test
     void needsALibrary() throws IOException {
         check("//DEPS com.google.guava:guava:33.0.0-jre\n" + NODE.formatted("A"))
-                .hasNoNodeWith("guava", "--processes");
+                .hasNoNodeWith("guava", "--bin PROGRAM");
     }
 
     /** JBang follows what they name too, and from where they are. */
@@ -97,7 +97,7 @@ final class BadSourceTest {
         var text = "//SOURCES parts/One.java\n" + NODE.formatted("A");
         NodeSource.read(Check.source(folder, "1-mine.java", text)).load();
         Check.source(parts, "Two.java", "//DEPS com.google.guava:guava:33.0.0-jre\nfinal class Two {}\n");
-        check(text).hasNoNodeWith("Two.java needs com.google.guava:guava:33.0.0-jre", "--processes");
+        check(text).hasNoNodeWith("Two.java needs com.google.guava:guava:33.0.0-jre", "--bin PROGRAM");
     }
 
     @Test

@@ -27,7 +27,8 @@ final class StockJBangTest {
         var check = Check.shortly(file.toString());
         check.passes();
         var warning = "    warning: jbang run fails (1): " + refusal.replace("FILE", file.toString()) + "\n";
-        assertTrue(check.out().endsWith(warning), check.out());
+        var hint = "    To treat warnings as failures, add --strict.\n";
+        assertTrue(check.out().endsWith(warning + hint), check.out());
     }
 
     @Test

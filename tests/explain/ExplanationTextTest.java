@@ -22,7 +22,7 @@ class ExplanationTextTest {
     @Test
     void aLongNoteLeavesRoomForAShortMessage() {
         String line = line("poll 7", LONG);
-        assertTrue(line.startsWith(" 3086 ms  n0 -> n1   poll 7  merge 1767"), line);
+        assertTrue(line.startsWith(" 3086 ms  n0 -> n1   poll 7   merge 1767"), line);
         assertEquals(ExplanationText.COLUMNS, line.length(), line);
     }
 

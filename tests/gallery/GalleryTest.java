@@ -43,7 +43,8 @@ final class GalleryTest {
 
     /** Where a checker counts a case of an anomaly: the first argument has its type, or one of two. */
     private static final Pattern COUNTED = Pattern.compile(
-            "\\b(?:Tally\\.(?:fails|violates)|(?:Tally|Anomaly)\\.warns|note|noteBeyond|noteCaseOfSingle|warn)\\(\\s*([^,;)]*\"[^,;)]*)");
+            "\\b(?:Tally\\.(?:fails|violates)|(?:Tally|Anomaly)\\.warns|note|noteBeyond|noteCaseOfSingle|warn)"
+                    + "\\(\\s*([^,;)]*\"[^,;)]*)");
 
     private static final Pattern LITERAL = Pattern.compile("\"([^\"]+)\"");
 
