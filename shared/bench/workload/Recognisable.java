@@ -17,7 +17,6 @@ import java.util.stream.LongStream;
  */
 public final class Recognisable {
     private static final long FIRST_VALUE = 701;
-    private static final long FIRST_OF_MANY = 10_000;
     private static final long UNIT = 10; // of what is added to a counter: what was shrunk has fewer operations
     private static final int MAX_DIGITS = 7;
 
@@ -87,12 +86,5 @@ public final class Recognisable {
                 new KafkaAction.Send(new KafkaAction.Sent(sent.key(), sent.offset(), number.longValue() + FIRST_VALUE));
             default -> action;
         };
-    }
-
-    /** The same for a run with thousands of values, where counts may be as many. */
-    public static Object amongMany(Object action) {
-        return action instanceof SetAction.Broadcast(Long value)
-                ? new SetAction.Broadcast(value + FIRST_OF_MANY)
-                : action;
     }
 }
