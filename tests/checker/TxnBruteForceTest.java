@@ -3,6 +3,7 @@ package checker;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import bench.checker.Anomaly;
 import bench.checker.Checker;
 import bench.checker.txn.ConsistencyModels;
 import bench.checker.txn.ListAppendChecker;
@@ -28,7 +29,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * The checkers against the definitions, on small random histories: every dependency by comparing all pairs of transactions, every
- * cycle by walking all of them.
+ * cycle by walking all of them. The dependencies are the ones that Elle infers, so this compares the official verdict.
+ * {@link TxnInstallationTest} checks the cycles that only our checkers find.
  */
 @Tag("long")
 class TxnBruteForceTest {
@@ -84,7 +86,10 @@ class TxnBruteForceTest {
             for (var model : MODELS) {
                 var forbidden = ConsistencyModels.forbiddenBy(List.of(model));
                 boolean expected = cycles.stream().noneMatch(forbidden::contains);
-                boolean found = TxnHistory.failures(checker.apply(model).check(history)).stream()
+                boolean found = checker.apply(model).check(history).anomalies().stream()
+                        .map(Anomaly::official)
+                        .filter(anomaly -> anomaly.severity() == Anomaly.Severity.FAILS)
+                        .map(Anomaly::type)
                         .noneMatch(Cycles.NAME.asMatchPredicate());
                 assertEquals(
                         expected,

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 
-/** What can be known of the order in which registers were written beyond what Maelstrom knows: it is a warning. */
+/** What can be known of the order in which registers were written beyond what Maelstrom knows. */
 class VersionOrderTest {
     private static final String RU = "read-uncommitted";
     private static final String SERIALIZABLE = "serializable";

@@ -37,9 +37,14 @@ final class SearchTest {
 
     @Tag("long")
     @ParameterizedTest
-    @CsvSource({"two-owners, nonlinearizable", "late-answer, malformed answer", "cas-tried-twice, G1a"})
-    void findsAndFindsAgain(String node, String anomaly) {
-        var found = Check.run(words(node, "--search"));
+    @CsvSource({
+        "two-owners, --search, false error",
+        "two-owners, --search --official, nonlinearizable",
+        "late-answer, --search, malformed answer",
+        "cas-tried-twice, --search, G1a"
+    })
+    void findsAndFindsAgain(String node, String options, String anomaly) {
+        var found = Check.run(words(node, options));
         found.failsWith("    " + anomaly + ": ", "replay: ./jbang check ");
 
         var replay = Pattern.compile("replay: ./jbang (.*)").matcher(found.out());
