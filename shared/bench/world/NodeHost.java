@@ -30,6 +30,7 @@ final class NodeHost implements Driver, Inhabitant {
     private final Correspondence correspondence; // a client's; null for others
     private final NodeOutput.Lines printed = new NodeOutput.Lines(this::note);
     private final ArrayDeque<Runnable> held = new ArrayDeque<>(); // in the order they came, while slow or paused
+    private final WaitingHandlers waitingHandlers = new WaitingHandlers();
     private long timersSet;
     private boolean willRunHeld;
     private boolean stopped;
@@ -119,12 +120,18 @@ final class NodeHost implements Driver, Inhabitant {
 
     /** A client answers nobody. */
     private void receive(Message message) {
-        if (correspondence == null) {
+        if (correspondence == null && isRequest(message) && !Envelope.isClient(message.src())) {
+            waitingHandlers.run(() -> node.receive(message), world.loop().nanoTime());
+        } else if (correspondence == null) {
             node.receive(message);
         } else {
             correspondence.received(message).ifPresent(world::warn);
             if (message.inReplyTo() != null) node.receive(correspondence.asAsked(message));
         }
+    }
+
+    private static boolean isRequest(Message message) {
+        return message.msgId() != null && message.inReplyTo() == null;
     }
 
     /**
@@ -174,6 +181,9 @@ final class NodeHost implements Driver, Inhabitant {
         requireOwnTurn();
         if (stopped) return;
         if (correspondence != null) correspondence.sent(message);
+        if (isRequest(message) && world.nodeIds().contains(message.dest())) {
+            world.requireNoForwardingLoop(waitingHandlers, message);
+        }
         world.send(Envelope.seal(message));
     }
 

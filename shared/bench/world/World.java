@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.random.RandomGenerator;
 import node.Loop;
+import node.Message;
 import node.Node;
 
 /** Everything around the nodes of one run: the network, the services, and the clock they all share. */
@@ -35,6 +36,8 @@ public final class World {
     private static final long MESSAGES_PER_OP_AND_NODE = 10;
     private static final long MESSAGES_PER_SECOND = 5_000;
     private static final long TIMERS_PER_MESSAGE = 5;
+    private static final long WAITING_HANDLERS_OF_A_NODE = 10_000;
+    private static final long BRIEF_BACKLOG_NANOS = 2_000_000_000L;
     private static final long CLIENTS_WAIT_NANOS = 5_000_000_000L;
 
     private final Loop loop;
@@ -59,6 +62,7 @@ public final class World {
     private final List<String> log = new ArrayList<>();
     private final List<Installation> installations = new ArrayList<>();
     private final Map<String, Integer> lives = new HashMap<>(); // how often each node and client was started
+    private long clientRequests;
 
     /** @param loop the clock: virtual time for a simulation, real time for processes */
     public World(Loop loop, Options options, Randomness randomness) {
@@ -310,6 +314,9 @@ public final class World {
      */
     void send(Envelope envelope) {
         network.send(envelope);
+        if (Envelope.isClient(envelope.src())) {
+            clientRequests++;
+        }
         long sent = network.traffic().of(envelope.src());
         boolean isWild = sent > mostAtOnce && sent > mostMessages(); // of most nodes the clock need not be asked
         if (isWild)
@@ -320,6 +327,25 @@ public final class World {
     /** A node that has sent more by now has gone wild. One that gossips all the time may go on as long as the run does. */
     private long mostMessages() {
         return mostAtOnce + MESSAGES_PER_SECOND * (loop.nanoTime() - beganNanos) / 1_000_000_000;
+    }
+
+    /**
+     * Stops nodes that forward a request in a loop. Every hop leaves a handler waiting, and the stacks of those
+     * handlers overwhelm the garbage collector long before the limit on messages is reached.
+     *
+     * <p>A correct node may hold a request from each node for each client request so far, so the limit grows with
+     * those. It may also forward in a loop for a moment, while nodes disagree about a leader, so a backlog counts only
+     * when it has lasted a while.
+     *
+     * @throws NodeEnded if the sender of {@code request} has such a backlog
+     */
+    void requireNoForwardingLoop(WaitingHandlers handlers, Message request) {
+        long limit = WAITING_HANDLERS_OF_A_NODE + nodeIds.size() * clientRequests;
+        if (handlers.count() > limit && loop.nanoTime() - handlers.sinceNanos() > BRIEF_BACKLOG_NANOS) {
+            throw NodeEnded.runaway("floods the network, probably by forwarding requests in a loop: "
+                    + handlers.count() + " requests from nodes are waiting for its reply, and it sends another "
+                    + request.type() + " to " + request.dest());
+        }
     }
 
     /** @throws NodeEnded where a node that has set so many timers by now has gone wild */
