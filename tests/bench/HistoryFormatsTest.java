@@ -4,10 +4,13 @@ import static java.nio.charset.StandardCharsets.UTF_16;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import bench.edn.HistoryReader;
+import bench.history.BadHistory;
 import bench.history.History;
+import bench.history.Installation;
 import bench.history.Op;
 import bench.report.HistoryFile;
 import bench.workload.Workloads;
@@ -19,6 +22,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.LongStream;
 import node.Json;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -158,6 +162,41 @@ final class HistoryFormatsTest {
                 .history();
         assertEquals(original.finalPhase(), copy.finalPhase());
         assertEquals(content(original), content(copy));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 4, 11})
+    void ourJsonLinesKeepInstalledWritesWithoutAddingLines(int count) throws IOException {
+        List<Installation> installations = LongStream.range(0, count)
+                .mapToObj(i -> new Installation("n" + i % 2, i, i == 0 ? null : List.of(i, "x")))
+                .toList();
+        String timed = STALE_READ_AS_JSON_LINES.replace("{", "{\"time\":0,");
+        History<?> original = readRegisters(timed).with(installations);
+
+        var json = new StringWriter();
+        HistoryFile.write(original, json);
+
+        History<?> copy = readRegisters(json.toString());
+        assertEquals(installations, copy.installations());
+        assertEquals(content(original), content(copy));
+        assertEquals(original.ops().size(), json.toString().lines().count());
+        assertEquals(count > 0, json.toString().contains("installed_writes"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"7", "[7]", "[[\"n0\", 1]]", "[[0, 1, 2]]"})
+    void malformedInstalledWritesAreRefused(String writes) {
+        String json = STALE_READ_AS_JSON_LINES.replaceFirst("\\{", "{\"installed_writes\": " + writes + ", ");
+
+        String message =
+                assertThrows(BadHistory.class, () -> readRegisters(json)).getMessage();
+
+        assertTrue(message.matches("line 1: :installed_writes is .*; it must be a list of .node key value."), message);
+    }
+
+    private static History<?> readRegisters(String json) throws IOException {
+        var bytes = new ByteArrayInputStream(json.getBytes(UTF_8));
+        return HistoryReader.read(bytes, Workloads.named("lin-kv").notation()).history();
     }
 
     private static List<?> content(History<?> history) {

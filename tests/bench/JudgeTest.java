@@ -204,11 +204,15 @@ final class JudgeTest {
     })
     void aHistoryOfAWrongNodeIsJudgedAsItsRun(
             String node, String run, String workload, String options, String anomalies) {
-        var file = folder.resolve("run.edn");
-        var words = "check tests/gallery/nodes/%s.java --no-story --time-limit 5 --rate 100 --history %s %s";
-        var checked = Check.run(words.formatted(node, file, run).split(" "));
-        for (var anomaly : anomalies.split(" ")) assertTrue(checked.out().contains(anomaly + " ("), checked.out());
-        assertEquals(told(checked), told(judge(workload, file, ("--node-count 2 " + options).strip())));
+        for (var name : List.of("run.edn", "run.jsonl")) {
+            var file = folder.resolve(name);
+            var words = "check tests/gallery/nodes/%s.java --no-story --time-limit 5 --rate 100 --history %s %s";
+            var checked = Check.run(words.formatted(node, file, run).split(" "));
+            for (var anomaly : anomalies.split(" ")) {
+                assertTrue(checked.out().contains(anomaly + " ("), checked.out());
+            }
+            assertEquals(told(checked), told(judge(workload, file, ("--node-count 2 " + options).strip())), name);
+        }
     }
 
     private static List<String> told(Check check) {

@@ -10,12 +10,17 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * Builds a history from the events of a file, and checks that invocations and completions pair up. The order of the
  * file is the order of the history, so an event needs neither {@code :time} nor {@code :index}.
  */
 final class HistoryBuilder<A> {
+    /** The key under which an event of our JSON lines carries a part of the history's installations. */
+    private static final String INSTALLED_WRITES = "installed_writes";
+
     private final Notation<A> notation;
     private final List<Op<A>> ops = new ArrayList<>();
     private final List<Installation> installations = new ArrayList<>();
@@ -45,6 +50,9 @@ final class HistoryBuilder<A> {
             addNemesisEvent(event);
         } else {
             addClientEvent(event);
+        }
+        if (event.has(INSTALLED_WRITES)) {
+            addInstalledWrites(event);
         }
     }
 
@@ -87,14 +95,27 @@ final class HistoryBuilder<A> {
         if (!EdnHistory.INSTALLED.equals(event.get("f"))) {
             return;
         }
-        if (event.get("value") instanceof List<?> parts
-                && parts.size() == 3
-                && parts.getFirst() instanceof String store) {
-            installations.add(new Installation(store, parts.get(1), parts.get(2)));
-        } else {
-            throw event.invalid("the :value of :" + EdnHistory.INSTALLED + " is " + event.shown("value")
-                    + "; it must be [node key value]");
+        installations.add(installation(event.get("value"))
+                .orElseThrow(() -> event.invalid("the :value of :" + EdnHistory.INSTALLED + " is "
+                        + event.shown("value") + "; it must be [node key value]")));
+    }
+
+    private void addInstalledWrites(Event event) {
+        Supplier<BadHistory> malformed = () -> event.invalid(":" + INSTALLED_WRITES + " is "
+                + event.shown(INSTALLED_WRITES) + "; it must be a list of [node key value]");
+        if (!(event.get(INSTALLED_WRITES) instanceof List<?> writes)) {
+            throw malformed.get();
         }
+        for (Object write : writes) {
+            installations.add(installation(write).orElseThrow(malformed));
+        }
+    }
+
+    private static Optional<Installation> installation(Object triple) {
+        if (triple instanceof List<?> parts && parts.size() == 3 && parts.getFirst() instanceof String store) {
+            return Optional.of(new Installation(store, parts.get(1), parts.get(2)));
+        }
+        return Optional.empty();
     }
 
     private void addClientEvent(Event event) {
