@@ -49,6 +49,10 @@ class WatchProgramTest {
             assertEquals(0, watch.exitCode());
         }
         assertTrue(Files.exists(project.resolve(".gossip-glomers/progress.json")));
+        try (var progress = WatchProcess.onPipesIn(project, "progress")) {
+            progress.await("1 of 14 exercises passed");
+            assertEquals(0, progress.exitCode());
+        }
     }
 
     /** The pseudo-terminal comes from util-linux's {@code script}. */

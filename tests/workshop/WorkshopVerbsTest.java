@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import node.Json;
 import org.junit.jupiter.api.BeforeEach;
@@ -116,6 +117,47 @@ class WorkshopVerbsTest {
         var out = Check.run("progress", ada.name()).out().replaceAll(" +", " ");
 
         assertContains(out, " 1 Echo passed 1 hint\n", "> 2 Unique IDs not started\n", "\n1 of ");
+    }
+
+    @Test
+    void progressReadsWhatWatchSavedForAProgram() throws IOException {
+        Path project = projectInAnotherLanguage();
+        var before = Workspaces.snapshot(temp);
+
+        for (Path folder : List.of(project, project.resolve(".gossip-glomers"))) {
+            var out = Check.run("progress", folder.toString()).out().replaceAll(" +", " ");
+            assertContains(out, "1 Echo passed", " started last anomaly: duplicated", "2 of ");
+            assertFalse(out.contains("-bug"), out);
+        }
+        var verified = Check.run("progress", "--verify", project.toString()).out();
+        assertContains(verified, "2 of ", "not verified");
+        assertEquals(before, Workspaces.snapshot(temp));
+    }
+
+    @Test
+    void classTableKeepsAProgramsVerdictsInTheirColumns() throws IOException {
+        Path project = projectInAnotherLanguage();
+
+        List<String> lines = Check.run("progress", ada.name(), project.toString())
+                .out()
+                .lines()
+                .toList();
+
+        String header = lines.getFirst();
+        String row = lines.get(3);
+        assertTrue(row.startsWith(project + " "), row);
+        assertEquals('+', row.charAt(header.indexOf("3a")), row);
+        assertEquals(' ', row.charAt(lines.get(1).indexOf("bug")), row);
+    }
+
+    private Path projectInAnotherLanguage() throws IOException {
+        Path project = temp.resolve("go project");
+        Files.createDirectories(project.resolve(".gossip-glomers"));
+        var workspace = Workspace.openInAnyLanguage(project, CATALOG);
+        workspace.recordPass(exercise("1"), new Pass("", Map.of()));
+        workspace.recordFailure(exercise("2"), Optional.of("duplicated"));
+        workspace.recordPass(exercise("3a"), new Pass("", Map.of()));
+        return project;
     }
 
     @Test

@@ -2,6 +2,7 @@ package bench.cli;
 
 import bench.report.Excerpt;
 import bench.support.Repository;
+import bench.support.Shell;
 import bench.support.UserError;
 import bench.workshop.ProgressTable;
 import bench.workshop.Recovery;
@@ -42,7 +43,9 @@ final class ProgressCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;
 
-    @Parameters(paramLabel = "DIR", description = "Workspaces, which are only read. Default: your own.")
+    @Parameters(
+            paramLabel = "DIR",
+            description = "Workspaces, or projects in which watch --bin ran. They are only read. Default: your own.")
     private List<Path> folders = List.of();
 
     @Option(names = "--json", description = "Print JSON instead of a table.")
@@ -76,7 +79,7 @@ final class ProgressCommand implements Callable<Integer> {
 
     private List<WorkspaceReport> reports(Catalog catalog) {
         try (var judge = new StepwiseVerifier()) {
-            var chosen = folders.isEmpty() ? List.of(ownWorkspace(judge)) : folders;
+            var chosen = folders.isEmpty() ? List.of(ownWorkspace(catalog, judge)) : folders;
             Optional<Verifier> verifier = verify ? Optional.of(announcing(judge)) : Optional.empty();
             return chosen.stream()
                     .map(folder -> WorkspaceReport.of(folder, catalog, verifier))
@@ -85,12 +88,25 @@ final class ProgressCommand implements Callable<Integer> {
     }
 
     /** Only the learner's own progress file is rebuilt, because that writes to the folder and runs its code. */
-    private Path ownWorkspace(Verifier verifier) {
+    private Path ownWorkspace(Catalog catalog, Verifier verifier) {
+        Optional<Workspace> ofProgram = Workspace.findForProgram(catalog);
+        if (ofProgram.isPresent()) {
+            Workspace.find(catalog).ifPresent(this::mentionJavaWorkspace);
+            return ofProgram.get().folder();
+        }
         var workspace = Workspace.locate(null);
         if (!verify) {
             Recovery.run(workspace, verifier, spec.commandLine().getErr());
         }
         return workspace.folder();
+    }
+
+    private void mentionJavaWorkspace(Workspace workspace) {
+        var command = Repository.launcher() + " progress " + Shell.quoted(workspace.name());
+        spec.commandLine()
+                .getErr()
+                .println(Excerpt.escaped(
+                        "This is the progress of watch --bin. For your Java workspace, run: " + command));
     }
 
     /** Judging a class takes minutes, so say which file is being judged. */

@@ -7,6 +7,7 @@ import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** Prints progress for a terminal. Every cell is escaped, because folder names and reasons come from learners. */
 public final class ProgressTable {
@@ -47,7 +48,7 @@ public final class ProgressTable {
                 "hints",
                 exerciseIds.stream().map(id -> part(id, 1)).toList()));
         for (var report : reports) {
-            lines.add(learnerLine(report));
+            lines.add(learnerLine(report, exerciseIds));
         }
         printAligned(lines, " ");
         out.println();
@@ -57,13 +58,16 @@ public final class ProgressTable {
         }
     }
 
-    private static List<String> learnerLine(WorkspaceReport report) {
+    private static List<String> learnerLine(WorkspaceReport report, List<String> exerciseIds) {
         if (report.error().isPresent()) {
             return List.of(report.folder(), "error");
         }
         var rows = report.exercises();
         int hints = rows.stream().mapToInt(Row::hintsShown).sum();
-        var symbols = rows.stream().map(ProgressTable::symbol).toList();
+        var symbolsById = rows.stream().collect(Collectors.toMap(Row::id, ProgressTable::symbol));
+        // A learner who works in another language has no find-the-bug exercises.
+        var symbols =
+                exerciseIds.stream().map(id -> symbolsById.getOrDefault(id, "")).toList();
         return line(report.folder(), report.passed() + "/" + rows.size(), String.valueOf(hints), symbols);
     }
 

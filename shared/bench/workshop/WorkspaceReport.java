@@ -95,29 +95,29 @@ public record WorkspaceReport(
      */
     public static WorkspaceReport of(Path folder, Catalog catalog, Optional<Verifier> verifier) {
         try {
-            return of(Workspace.open(folder, catalog), verifier);
+            var name = folder.toString().isEmpty() ? "." : folder.toString();
+            return of(name, Workspace.openInAnyLanguage(folder, catalog), verifier);
         } catch (UserError e) {
             return new WorkspaceReport(
                     folder.toString(), Optional.of(e.getMessage()), Optional.empty(), Optional.empty(), List.of());
         }
     }
 
-    private static WorkspaceReport of(Workspace workspace, Optional<Verifier> verifier) {
+    private static WorkspaceReport of(String name, Workspace workspace, Optional<Verifier> verifier) {
         var progress = workspace.progress();
         var rows = new ArrayList<Row>();
         for (var exercise : workspace.catalog().exercises()) {
             var row = recorded(workspace, exercise, progress);
             boolean needsJudging = workspace.isEdited(exercise) || row.recordedAsPassed();
-            if (verifier.isPresent() && needsJudging) {
+            if (verifier.isPresent() && needsJudging && !workspace.isForProgram()) {
                 row = row.judged(Verification.of(exercise, workspace.file(exercise), verifier.get()));
             }
             rows.add(row);
         }
-        var warning = verifier.isPresent() ? Optional.<String>empty() : warning(workspace);
+        var warning = warning(workspace, verifier.isPresent());
         var current =
                 progress.current().filter(workspace.catalog().ids()::contains).orElseGet(() -> firstOpen(rows));
-        return new WorkspaceReport(
-                workspace.name(), Optional.empty(), warning, Optional.of(current), List.copyOf(rows));
+        return new WorkspaceReport(name, Optional.empty(), warning, Optional.of(current), List.copyOf(rows));
     }
 
     @JsonProperty
@@ -149,8 +149,17 @@ public record WorkspaceReport(
                 hasPassed ? entry.pass().orElseThrow().figures() : Map.of());
     }
 
-    private static Optional<String> warning(Workspace workspace) {
-        var advice = ", so passes may be missing here. Add --verify to judge the files.";
+    private static Optional<String> warning(Workspace workspace, boolean verify) {
+        if (verify) {
+            return workspace.isForProgram()
+                    ? Optional.of("not verified, because --verify judges only Java workspaces. These verdicts are the"
+                            + " ones that watch --bin recorded.")
+                    : Optional.empty();
+        }
+        var advice = ", so passes may be missing here. "
+                + (workspace.isForProgram()
+                        ? "Run watch --bin to judge the program again."
+                        : "Add --verify to judge the files.");
         return switch (workspace.progressFile().contents()) {
             case Damaged _ -> Optional.of(ProgressFile.NAME + " is damaged" + advice);
             case Missing _ -> Optional.of("there is no " + ProgressFile.NAME + advice);
