@@ -52,12 +52,18 @@ record Diagnosis(
                 run.anomaly().text(),
                 cause.map(Cause::label).orElse(null),
                 finding.statement() + caveat(heading),
-                Stream.concat(experiments.stream().map(Experiment::sentence), repair.stream())
-                        .toList(),
+                tested(cause),
                 culprits(),
                 quotes,
                 cause.map(Cause::advice).orElse(null),
                 heading.replay());
+    }
+
+    /** Beside a repair, a re-run that supports no stated cause would suggest a race or a fault that is not to blame. */
+    private List<String> tested(Optional<Cause> cause) {
+        var premise = cause.map(Cause::premise).orElse(Premise.NONE);
+        var relevant = experiments.stream().filter(each -> repair.isEmpty() || each.premise() == premise);
+        return Stream.concat(relevant.map(Experiment::sentence), repair.stream()).toList();
     }
 
     private String caveat(Heading heading) {

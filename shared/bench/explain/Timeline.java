@@ -44,9 +44,9 @@ public final class Timeline {
                 new LinkedHashSet<>(evidence.subList(0, Math.min(MAX_EVIDENCE_FIRST, evidence.size())));
         candidates.addAll(finding.culprits());
         candidates.addAll(timeline.operationsIfAtMost(2));
-        Stream.concat(timeline.onlyFault().stream(), finding.events().stream())
-                .filter(id -> !run.isBackground(id))
-                .forEach(candidates::add);
+        var events = finding.events().stream().filter(id -> !run.isBackground(id)).toList();
+        timeline.onlyFault(events).filter(id -> !run.isBackground(id)).ifPresent(candidates::add);
+        candidates.addAll(events);
         candidates.addAll(evidence);
         candidates.addAll(timeline.operationsIfAtMost(4));
         candidates.addAll(timeline.endsOfFaults(List.copyOf(candidates)));
@@ -84,37 +84,36 @@ public final class Timeline {
         return operations.size() <= count ? operations : List.of();
     }
 
-    /** Returns the first effect of the run's fault, if it has just one. */
-    private List<Integer> onlyFault() {
+    /** Returns the first effect of the run's fault, if it has just one and none of {@code events} shows it. */
+    private Optional<Integer> onlyFault(List<Integer> events) {
         var faults = graph.effectiveFaults();
-        if (faults.size() != 1) {
-            return List.of();
+        if (faults.size() != 1 || events.stream().flatMap(this::faultsShownBy).anyMatch(faults::contains)) {
+            return Optional.empty();
         }
         return IntStream.range(0, graph.size())
-                .filter(id -> faultOf(id).equals(Optional.of(faults.getFirst())))
-                .filter(id -> !(graph.event(id) instanceof Event.Began began
-                        && began.act().effect() instanceof Cut))
+                .filter(id -> faultsShownBy(id).anyMatch(faults::contains))
+                .filter(id -> !(graph.event(id) instanceof Event.Began began && began.act().effect() instanceof Cut))
                 .boxed()
-                .limit(1)
-                .toList();
+                .findFirst();
     }
 
-    /** Returns the ends of the faults that begin in the chosen events or drop their messages. */
+    /** Returns the ends of the faults that the chosen events show. */
     private List<Integer> endsOfFaults(List<Integer> chosen) {
-        var faults = chosen.stream().flatMap(id -> faultOf(id).stream()).toList();
+        var faults = chosen.stream().flatMap(this::faultsShownBy).toList();
         return graph.idsOf(Event.Over.class)
                 .filter(id -> faults.contains(((Event.Over) graph.event(id)).act()))
                 .boxed()
                 .toList();
     }
 
-    private Optional<Act> faultOf(int id) {
+    /** Returns the fault that begins in an event, or the faults that hit its message and the replies to that. */
+    private Stream<Act> faultsShownBy(int id) {
         if (graph.event(id) instanceof Event.Began began) {
-            return Optional.of(began.act());
+            return Stream.of(began.act());
         }
-        return graph.messageOf(id)
-                .flatMap(
-                        message -> message.drop().map(TracedMessage.Drop::fault).or(message::fault));
+        return graph.messageOf(id).stream()
+                .flatMap(message -> Stream.concat(Stream.of(message), message.replies().stream()))
+                .flatMap(message -> message.drop().map(TracedMessage.Drop::fault).or(message::fault).stream());
     }
 
     /** Returns the event whose line shows {@code id}. For anything that happens to a message, that is its request. */

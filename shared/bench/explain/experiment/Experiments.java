@@ -127,7 +127,7 @@ public final class Experiments {
                 .mapToObj(offset -> replays.runUnlessStopped(changed, failure.seed() + offset, null))
                 .toList();
         if (outcomes.stream().anyMatch(outcome -> outcome.failsFor(run.anomaly().type()))) {
-            return Optional.of(new Experiment(premise, false, "These operations can also fail " + condition + "."));
+            return Optional.of(new Experiment(premise, false, "The failure can also occur " + condition + "."));
         }
         if (outcomes.stream().anyMatch(outcome -> outcome.verdict() == Verdict.FAIL)) {
             return Optional.empty();

@@ -47,7 +47,10 @@ public final class DataFlow {
                 }
             }
         }
-        Exceptions.report(run, read.end(), facts);
+        int start = witness instanceof Witness.Missing missing
+                ? missing.value().request().sent()
+                : 0;
+        Exceptions.report(run, start, read.end(), facts);
         read.cite(facts);
         return facts.toFinding(read.end());
     }

@@ -1,5 +1,6 @@
 package bench.explain.flow;
 
+import bench.explain.graph.EventGraph;
 import bench.explain.graph.FailedRun;
 import bench.explain.graph.TracedMessage;
 import bench.explain.graph.TracedTask;
@@ -11,14 +12,23 @@ import node.RpcError;
 final class Exceptions {
     private Exceptions() {}
 
-    /** Adds the first exception before event {@code end} that the idle run does not have too. */
-    static void report(FailedRun run, int end, Facts facts) {
+    /** Adds the first exception that can have affected what happened between the events {@code start} and {@code end}. */
+    static void report(FailedRun run, int start, int end, Facts facts) {
         var graph = run.graph();
         graph.idsOf(Event.Threw.class)
                 .filter(id -> id < end && !run.isBackground(id))
+                .filter(id -> id > start || !runsAgain(graph, id))
                 .filter(id -> !isRejection((Event.Threw) graph.event(id), graph.taskOf(id)))
                 .findFirst()
                 .ifPresent(id -> describe(run, id, facts));
+    }
+
+    /** Returns whether a later task ran the line that threw, so that the exception did not end that work for good. */
+    private static boolean runsAgain(EventGraph graph, int threw) {
+        return graph.tasks().stream()
+                .filter(task -> task.start() > threw && graph.endpointOf(threw).equals(Optional.of(task.node())))
+                .flatMap(task -> graph.trace().linesRun(task.number()).stream())
+                .anyMatch(line -> graph.placeOf(threw).equals(Optional.of(line)));
     }
 
     /** A handler rejects a request by throwing an {@link RpcError}, which the sender receives. */

@@ -51,8 +51,8 @@ final class MissingValue {
             held(holding.get());
         } else if (late.isPresent()) {
             Write gain = late.get().gain();
-            facts.say(gain.node() + " stored " + value + " in " + gain.cell() + " only " + words.at(gain.time())
-                    + tooLate());
+            facts.say(
+                    gain.node() + " stored " + value + " in " + gain.cell() + " " + words.at(gain.time()) + tooLate());
             facts.show(gain.event()).show(read.end());
         } else if (!arrivals.isEmpty()) {
             arrived(arrivals);
@@ -90,7 +90,7 @@ final class MissingValue {
     }
 
     private String tooLate() {
-        return ", after " + read.reply().src() + " had begun to handle " + Words.request(read.reply());
+        return ", but " + read.reply().src() + " had already begun to handle " + Words.request(read.reply());
     }
 
     private void rejected(TracedMessage attempt) {

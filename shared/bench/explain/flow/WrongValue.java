@@ -86,6 +86,7 @@ final class WrongValue {
     /** Compares this reply with an earlier one that gave out the same id or offset. */
     void explainCollision(String what, BackwardSlice earlier) {
         String node = read.author();
+        String nodes = Words.some(Stream.of(node, earlier.author()).sorted());
         boolean isSameNode = node.equals(earlier.author());
         Optional<Integer> crash = memory.crash(node, earlier.end(), read.startAt(node));
         boolean areLocal = Stream.of(read, earlier)
@@ -96,10 +97,10 @@ final class WrongValue {
                     + ", and gave it out again after the restart");
             facts.because(Cause.LOST_IN_RESTART).show(read.end()).show(crash.get());
         } else if (!isSameNode && areLocal) {
-            facts.say(Words.some(Stream.of(node, earlier.author()).sorted()) + " each chose " + what + " locally");
+            facts.say(nodes + " each chose " + what + " locally");
             facts.because(Cause.UNCOORDINATED).show(read.end());
         } else if (!reportRace(read) && !reportRace(earlier)) {
-            explainComputation(Words.reply(earlier.reply()) + ", and " + Words.reply(read.reply()));
+            explainComputation(nodes + (isSameNode ? " gave out " + what + " twice" : " both gave out " + what));
         }
         earlier.cite(facts);
     }
