@@ -106,7 +106,7 @@ class DependencyTest {
                 "node"),
         EXPLAIN_GRAPH(
                 "bench.explain.graph", "bench.trace", "bench.world.faults", "bench.checker", "bench.history", "node"),
-        EXPLAIN_FINDING("bench.explain.finding", "bench.trace"),
+        EXPLAIN_FINDING("bench.explain.finding", "bench.explain.graph", "bench.trace"),
         EXPLAIN_FLOW(
                 "bench.explain.flow",
                 "bench.explain.graph",

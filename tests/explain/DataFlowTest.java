@@ -4,14 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import bench.checker.Anomaly;
 import bench.checker.counter.CounterAction;
 import bench.checker.set.SetAction;
 import bench.explain.finding.Cause;
 import bench.explain.finding.Finding;
 import bench.explain.flow.DataFlow;
-import bench.explain.graph.EventGraph;
-import bench.explain.graph.FailedRun;
 import bench.gallery.Exhibit;
 import bench.run.Outcome;
 import bench.run.Script;
@@ -74,37 +71,21 @@ class DataFlowTest {
     private static final List<Object> TWO_ADDS = List.of(new CounterAction.Add(1), new CounterAction.Add(1));
     private static final List<Object> GENERATED = List.of();
 
-    private record Run(Anomaly anomaly, Outcome outcome, Trace trace) {
-        Finding finding() {
-            return analyse(trace);
-        }
-
-        Finding fromWire() {
-            return analyse(Wire.of(trace));
-        }
-
-        private Finding analyse(Trace events) {
-            EventGraph graph = EventGraph.of(outcome.history(), events);
-            return DataFlow.analyse(new FailedRun(anomaly, graph, Optional.empty()))
-                    .orElseThrow();
-        }
-    }
-
     @TempDir
     private Path directory;
 
     @Test
     void findsAValueThatArrivedAndWasNotStored() throws Exception {
-        Run run = set("--node-count 2", ONE_ELEMENT, SEND_ONCE + """
+        TracedFailure run = set("--node-count 2", ONE_ELEMENT, SEND_ONCE + """
             on(Copy.class, (Copy m) -> { if (m.count() > 1) seen.add(m.element()); });
             """);
-        assertFinding(run.finding(), null, 4, "n1 received 701 in `copy` from n0", "never stored it");
-        assertWire(run, null, "n1 received 701 in `copy` from n0", "later n1 replied `[]`");
+        assertFinding(run.finding(), null, 4, "n1 received 701 in n0's `copy`", "never stored it");
+        assertWire(run, null, "n1 received 701 in n0's `copy`", "later n1 replied `[]`");
     }
 
     @Test
     void findsALostUpdateInAStore() throws Exception {
-        Run run = counter("--node-count 2", TWO_ADDS, """
+        TracedFailure run = counter("--node-count 2", TWO_ADDS, """
             on(Add.class, m -> { long old = lin.read("sum").orElse(0L); sleep(Duration.ofMillis(50));
                 lin.write("sum", old + m.delta()); return new AddOk(); });
             """ + READ_KEY);
@@ -115,7 +96,7 @@ class DataFlowTest {
     @Tag("long")
     @Test
     void findsAValueThatWasNeverSent() throws Exception {
-        Run run = set(
+        TracedFailure run = set(
                 "--node-count 2", ONE_ELEMENT, "on(Add.class, m -> { seen.add(m.element()); return new AddOk(); });\n");
         assertFinding(run.finding(), Cause.NOT_SENT, 2, "no message to n1 contained it");
         assertWire(run, Cause.NOT_SENT, "n0 received 701");
@@ -124,7 +105,7 @@ class DataFlowTest {
     @Tag("long")
     @Test
     void findsAValueThatWasDroppedAndNotResent() throws Exception {
-        Run run = set("--node-count 2 --rate 20 --faults partition", GENERATED, SEND_ONCE + """
+        TracedFailure run = set("--node-count 2 --rate 20 --faults partition", GENERATED, SEND_ONCE + """
             on(Copy.class, (Copy m) -> { seen.add(m.element()); });
             """);
         assertFinding(run.finding(), Cause.NOT_RESENT, 3, "once, the partition dropped it, and no later message");
@@ -134,7 +115,7 @@ class DataFlowTest {
     @Tag("long")
     @Test
     void doesNotTakeASequenceNumberForAValueNorRuleItOut() throws Exception {
-        Run run = set("--node-count 2 --rate 20", GENERATED, """
+        TracedFailure run = set("--node-count 2 --rate 20", GENERATED, """
             on(Add.class, m -> { seen.add(m.element()); return new AddOk(); });
             int[] beats = {0}; on(Beat.class, (Beat m) -> {});
             every(Duration.ofMillis(900), () -> {
@@ -146,7 +127,7 @@ class DataFlowTest {
     @Tag("long")
     @Test
     void doesNotTakeACursorForAnUpdate() throws Exception {
-        Run run = set("--node-count 2", List.of(new SetAction.Add(0), new SetAction.Add(1)), """
+        TracedFailure run = set("--node-count 2", List.of(new SetAction.Add(0), new SetAction.Add(1)), """
             on(Add.class, m -> { seen.add(m.element()); return new AddOk(); });
             on(Above.class, m -> new ReadOk(new TreeSet<>(seen).tailSet(m.cursor(), false)));
             every(Duration.ofSeconds(1), () -> seen.addAll(rpc(peers().getFirst(),
@@ -158,7 +139,7 @@ class DataFlowTest {
     @Tag("long")
     @Test
     void findsAValueThatWasRemoved() throws Exception {
-        Run run = set("--node-count 1", ONE_ELEMENT, """
+        TracedFailure run = set("--node-count 1", ONE_ELEMENT, """
             on(Add.class, m -> { seen.add(m.element()); return new AddOk(); });
             every(Duration.ofSeconds(3), () -> seen = new TreeSet<>());
             """);
@@ -168,7 +149,7 @@ class DataFlowTest {
     @Tag("long")
     @Test
     void findsAValueThatWasLostInARestart() throws Exception {
-        Run run = set(
+        TracedFailure run = set(
                 "--node-count 1 --rate 20 --faults crash",
                 GENERATED,
                 "on(Add.class, m -> { seen.add(m.element()); return new AddOk(); });\n");
@@ -179,7 +160,7 @@ class DataFlowTest {
     @Tag("long")
     @Test
     void findsAValueUnderAnotherKey() throws Exception {
-        Run run = counter("--node-count 1", TWO_ADDS.subList(0, 1), """
+        TracedFailure run = counter("--node-count 1", TWO_ADDS.subList(0, 1), """
             on(Add.class, m -> { lin.write("total", m.delta()); return new AddOk(); });
             """ + READ_KEY);
         assertFinding(run.finding(), null, 3, "in key `total` of lin-kv", "It read `sum`");
@@ -188,7 +169,7 @@ class DataFlowTest {
     @Tag("long")
     @Test
     void findsAnAddThatWasAppliedTwice() throws Exception {
-        Run run = counter("--node-count 1", TWO_ADDS, """
+        TracedFailure run = counter("--node-count 1", TWO_ADDS, """
             on(Add.class, m -> { sum += m.delta();
                 if (sum > 10) sum += m.delta(); return new AddOk(); });
             on(Read.class, m -> new ReadOk(sum));
@@ -199,7 +180,7 @@ class DataFlowTest {
     @Tag("long")
     @Test
     void balancesAStoreWhenAddsCannotBeToldApart() throws Exception {
-        Run run = counter("--node-count 1 --rate 50 --faults service-timeout", GENERATED, """
+        TracedFailure run = counter("--node-count 1 --rate 50 --faults service-timeout", GENERATED, """
             on(Add.class, m -> retry(() -> { while (true) { long old = lin.read("sum").orElse(0L);
                 if (lin.casOrCreate("sum", old, old + m.delta())) return new AddOk(); } }));
             """ + READ_KEY);
@@ -209,7 +190,7 @@ class DataFlowTest {
     @Tag("long")
     @Test
     void blamesALostUpdateRatherThanAStaleRead() throws Exception {
-        Run run = counter("--node-count 3 --rate 100", GENERATED, """
+        TracedFailure run = counter("--node-count 3 --rate 100", GENERATED, """
             var seq = new kv.Kv<>(this, kv.Kv.SEQ, Long.class);
             on(Add.class, m -> { seq.write("sum", seq.read("sum").orElse(0L) + m.delta()); return new AddOk(); });
             on(Read.class, m -> new ReadOk(seq.read("sum").orElse(0L)));
@@ -223,7 +204,7 @@ class DataFlowTest {
         assertTrue(finding.lines().stream().limit(2).anyMatch(place -> place.line() == line), finding::toString);
     }
 
-    private static void assertWire(Run run, Cause cause, String... facts) {
+    private static void assertWire(TracedFailure run, Cause cause, String... facts) {
         Finding finding = run.fromWire();
         assertSays(finding, cause, facts);
         assertEquals(List.of(), finding.lines());
@@ -236,16 +217,18 @@ class DataFlowTest {
         assertEquals(Optional.ofNullable(cause), finding.cause(), finding::statement);
     }
 
-    private Run set(String options, List<Object> actions, String statements) throws IOException, SourceProblem {
+    private TracedFailure set(String options, List<Object> actions, String statements)
+            throws IOException, SourceProblem {
         return run("g-set", options, actions, NODE.formatted(statements + READ_SET, SET), "lost");
     }
 
-    private Run counter(String options, List<Object> actions, String statements) throws IOException, SourceProblem {
+    private TracedFailure counter(String options, List<Object> actions, String statements)
+            throws IOException, SourceProblem {
         return run("g-counter", options, actions, NODE.formatted(statements, COUNTER), "wrong final read");
     }
 
     /** Plays the actions 10 ms apart on alternating threads, or a generated workload if there are none. */
-    private Run run(String workload, String options, List<Object> actions, String source, String anomalyType)
+    private TracedFailure run(String workload, String options, List<Object> actions, String source, String anomalyType)
             throws IOException, SourceProblem {
         Trial generated =
                 Exhibit.trials("-w " + workload + " --time-limit 2 " + options).getFirst();
@@ -261,7 +244,7 @@ class DataFlowTest {
             Trace trace = new Trace();
             Outcome outcome = Simulation.run(nodes, Workloads.named(workload), trial, seed, trace);
             if (outcome.failsFor(anomalyType) && outcome.gravest().type().equals(anomalyType)) {
-                return new Run(outcome.gravest(), outcome, trace);
+                return new TracedFailure(outcome.gravest(), outcome, trace, DataFlow::analyse);
             }
         }
         throw new AssertionError("no seed has the anomaly " + anomalyType);

@@ -61,7 +61,7 @@ class EventGraphTest {
 
     @Test
     void aDroppedMessageOrdersNothingAtItsDestination() {
-        assertEquals(LOSS, dropped.drop().orElseThrow().fault());
+        assertEquals(LOSS, dropped.drop().orElseThrow());
         assertFalse(graph.past(unrelated.sent()).get(dropped.sent()));
     }
 }

@@ -6,8 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import bench.checker.Anomaly;
 import bench.explain.finding.Cause;
 import bench.explain.finding.Finding;
-import bench.explain.graph.EventGraph;
-import bench.explain.graph.FailedRun;
 import bench.explain.waits.FailedRequests;
 import bench.gallery.Exhibit;
 import bench.run.Outcome;
@@ -49,28 +47,12 @@ class FailedRequestsTest {
 
     private static final String RUN = "-w echo --node-count 2 --concurrency 1 --rate 1 --time-limit 1";
 
-    private record Run(Anomaly anomaly, Outcome outcome, Trace trace) {
-        Finding finding() {
-            return analyse(trace);
-        }
-
-        Finding fromWire() {
-            return analyse(Wire.of(trace));
-        }
-
-        private Finding analyse(Trace events) {
-            var graph = EventGraph.of(outcome.history(), events);
-            return FailedRequests.analyse(new FailedRun(anomaly, graph, Optional.empty()))
-                    .orElseThrow();
-        }
-    }
-
     @TempDir
     private Path directory;
 
     @Test
     void followsARequestToTheExceptionOnAnotherNode() throws Exception {
-        Run run = run("unanswered", """
+        TracedFailure run = run("unanswered", """
             on(Echo.class, m -> { rpc(peers().getFirst(), new Ask()); return new EchoOk(m.echo()); });
             on(Ask.class, m -> { throw new IllegalStateException("two\\nlines"); });
             """);
@@ -81,7 +63,7 @@ class FailedRequestsTest {
     @Tag("long")
     @Test
     void findsAMissingHandler() throws Exception {
-        Run run = run("unanswered", """
+        TracedFailure run = run("unanswered", """
             on(Echo.class, m -> { rpc(peers().getFirst(), new Ask()); return new EchoOk(m.echo()); });
             """);
         assertFinding(run.finding(), null, 13, "n1 replied to n0's `ask` with `error 10");
@@ -90,7 +72,7 @@ class FailedRequestsTest {
     @Tag("long")
     @Test
     void findsAHandlerThatReturnsNoReply() throws Exception {
-        Run run = run("unanswered", "on(Echo.class, m -> null);");
+        TracedFailure run = run("unanswered", "on(Echo.class, m -> null);");
         assertFinding(run.finding(), null, 13, "its handler ended without a reply");
         assertSays(run.fromWire(), "n0 did not reply to c2's `echo`.");
     }
@@ -98,7 +80,7 @@ class FailedRequestsTest {
     @Tag("long")
     @Test
     void findsADeadlockAcrossNodes() throws Exception {
-        Run run = run("unanswered", """
+        TracedFailure run = run("unanswered", """
             Duration day = Duration.ofDays(1);
             on(Echo.class, m -> {
                 lock.run(() -> {
@@ -118,7 +100,7 @@ class FailedRequestsTest {
     @Tag("long")
     @Test
     void followsParallelRequests() throws Exception {
-        Run run = run("unanswered", """
+        TracedFailure run = run("unanswered", """
             on(Echo.class, m -> {
                 Parallel.forEach(this, peers(), peer -> rpc(peer, new Ask(), Duration.ofDays(1)));
                 return new EchoOk(m.echo());
@@ -131,7 +113,7 @@ class FailedRequestsTest {
     @Tag("long")
     @Test
     void countsRetriesThatCannotSucceed() throws Exception {
-        Run run = run("unanswered", """
+        TracedFailure run = run("unanswered", """
             on(Echo.class, m -> {
                 while (!store.cas("missing", 0L, 1L)) sleep(Duration.ofSeconds(1));
                 return new EchoOk(m.echo());
@@ -144,21 +126,21 @@ class FailedRequestsTest {
     @Tag("long")
     @Test
     void findsTheLineThatEndsANode() throws Exception {
-        Run run = run(Outcome.NODE_FAILURE, "on(Echo.class, m -> { System.exit(3); return null; });");
+        TracedFailure run = run(Outcome.NODE_FAILURE, "on(Echo.class, m -> { System.exit(3); return null; });");
         assertFinding(run.finding(), null, 13, "exited the process with code 3");
     }
 
     @Tag("long")
     @Test
     void findsAnExceptionDuringInitialisation() throws Exception {
-        Run run = run(Outcome.NODE_FAILURE, "whenInitialised(() -> nodes().get(2));");
+        TracedFailure run = run(Outcome.NODE_FAILURE, "whenInitialised(() -> nodes().get(2));");
         assertFinding(run.finding(), Cause.UNCAUGHT_EXCEPTION, 13, "`init` threw", "IndexOutOfBounds");
     }
 
     @Tag("long")
     @Test
     void findsALockThatIsTakenTwice() throws Exception {
-        Run run = run("unanswered", """
+        TracedFailure run = run("unanswered", """
             on(Echo.class, m -> {
                 lock.run(() -> lock.run(() -> {}));
                 return new EchoOk(m.echo());
@@ -170,7 +152,7 @@ class FailedRequestsTest {
     @Tag("long")
     @Test
     void findsAMessageThatNoClientExpects() throws Exception {
-        Run run = run("stray message", """
+        TracedFailure run = run("stray message", """
             record Hello() implements Notice {}
             on(Echo.class, (Echo m, String client) -> { send(client, new Hello()); return new EchoOk(m.echo()); });
             """);
@@ -189,7 +171,7 @@ class FailedRequestsTest {
         }
     }
 
-    private Run run(String anomalyType, String statements) throws IOException, SourceProblem {
+    private TracedFailure run(String anomalyType, String statements) throws IOException, SourceProblem {
         Path file = Files.writeString(directory.resolve("echo.java"), NODE.formatted(statements));
         Trial trial = Exhibit.trials(RUN).getFirst();
         var trace = new Trace();
@@ -198,6 +180,6 @@ class FailedRequestsTest {
                 .filter(found -> found.type().equals(anomalyType))
                 .findFirst()
                 .orElseThrow(() -> new AssertionError(outcome.anomalies()));
-        return new Run(anomaly, outcome, trace);
+        return new TracedFailure(anomaly, outcome, trace, FailedRequests::analyse);
     }
 }

@@ -23,6 +23,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.LongStream;
 import node.Node;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** An investigation shrinks to the same failure, tests its claims, and can be stopped at any time. */
@@ -79,6 +80,19 @@ class InvestigationTest {
                 Subject.of("tests/gallery/nodes/1-one-field.java", options).explain();
         assertEquals("interleaved", explanation.cause());
         assertTrue(explanation.experiments().contains("This run passes when the operations do not overlap."));
+    }
+
+    @Tag("long")
+    @Test
+    void theTimelineShowsTheDropThatMattersAndNoOther() throws SourceProblem {
+        String options = "-w g-counter --node-count 3 --rate 10 --time-limit 20 --nemesis partition";
+        Explanation explanation =
+                Subject.of("tests/gallery/nodes/4-adds-twice.java", options).explain();
+        List<String> dropped = explanation.events().stream()
+                .filter(line -> line.note().startsWith("dropped"))
+                .map(Explanation.Line::what)
+                .toList();
+        assertEquals(List.of("apply_ok"), dropped);
     }
 
     /** A single node has no peers, so its stride is 0 and it repeats its own id. That is another failure. */

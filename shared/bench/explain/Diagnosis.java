@@ -11,6 +11,7 @@ import bench.explain.finding.Overrun;
 import bench.explain.finding.Premise;
 import bench.explain.graph.FailedRun;
 import bench.explain.graph.Phrases;
+import bench.explain.graph.TracedMessage;
 import bench.trace.Event;
 import java.util.List;
 import java.util.Optional;
@@ -63,7 +64,8 @@ record Diagnosis(
     private List<String> tested(Optional<Cause> cause) {
         var premise = cause.map(Cause::premise).orElse(Premise.NONE);
         var relevant = experiments.stream().filter(each -> repair.isEmpty() || each.premise() == premise);
-        return Stream.concat(relevant.map(Experiment::sentence), repair.stream()).toList();
+        return Stream.concat(relevant.map(Experiment::sentence), repair.stream())
+                .toList();
     }
 
     private String caveat(Heading heading) {
@@ -90,8 +92,7 @@ record Diagnosis(
 
     private List<Culprit> culprits() {
         return finding.culprits().stream()
-                .map(id ->
-                        run.graph().messageOf(id).map(message -> message.sent()).orElse(id))
+                .map(id -> run.graph().messageOf(id).map(TracedMessage::sent).orElse(id))
                 .distinct()
                 .sorted()
                 .flatMap(id -> culprit(id).stream())
@@ -105,11 +106,6 @@ record Diagnosis(
         }
         return run.graph()
                 .messageOf(id)
-                .map(message -> new Culprit(
-                        message.number(),
-                        millis,
-                        message.src() + " -> " + message.dest(),
-                        Phrases.message(message.body()),
-                        id));
+                .map(message -> new Culprit(message.number(), millis, message.route(), message.text(), id));
     }
 }

@@ -2,6 +2,7 @@ package bench.explain;
 
 import bench.checker.Anomaly;
 import bench.explain.Diagnosis.Heading;
+import bench.explain.Explanation.Shrunk;
 import bench.explain.experiment.Experiment;
 import bench.explain.experiment.Experiments;
 import bench.explain.experiment.Replays;
@@ -9,6 +10,8 @@ import bench.explain.finding.Cause;
 import bench.explain.finding.Premise;
 import bench.explain.graph.EventGraph;
 import bench.explain.graph.FailedRun;
+import bench.explain.graph.FaultPhrases;
+import bench.explain.graph.Phrases;
 import bench.explain.limits.MissedLimit;
 import bench.explain.lines.SuspectLines;
 import bench.run.Failure;
@@ -42,7 +45,17 @@ public final class Investigation {
     }
 
     /** A shrunk run, and what it took to find it. */
-    record ShrunkFailure(Failure failure, int runs, boolean isPartial) {}
+    record ShrunkFailure(Failure failure, int runs, boolean isPartial) {
+        /** Counts what is left of the run, whose events are {@code graph}. */
+        Shrunk summary(EventGraph graph) {
+            var operations = graph.mainOperations().stream()
+                    .map(each -> each.operation().invocation().f());
+            var faults = graph.effectiveFaults().stream().map(act -> FaultPhrases.noun(act.fault()));
+            int nodes = failure.trial().options().nodeCount();
+            return new Shrunk(
+                    nodes, Phrases.counts(operations), Phrases.counts(faults), failure.seed(), runs, isPartial);
+        }
+    }
 
     private record TracedRun(Outcome outcome, Trace trace) {}
 
@@ -130,14 +143,14 @@ public final class Investigation {
             finding = finding.withoutCause();
         }
         var premise = finding.cause().map(Cause::premise).orElse(Premise.NONE);
-        var experiments = Experiments.on(shrunk.failure(), run, premise, replays);
+        var experiments = new Experiments(shrunk.failure(), run, replays).results(premise);
         boolean hasCause = finding.cause().isPresent() && experiments.stream().allMatch(Experiment::confirms);
         var clues = new SuspectLines.Clues(original, shrunk.failure(), run, finding.lines(), hasCause);
         var suspects = SuspectLines.find(replays.source(), clues, replays::isStopped);
         var quotes = Quotes.of(suspects.lines(), replays.source());
         var diagnosis = new Diagnosis(run, finding, experiments, suspects.repair(), quotes);
 
-        var summary = ShrunkRuns.summary(shrunk.failure(), graph, shrunk.runs(), shrunk.isPartial());
+        var summary = shrunk.summary(graph);
         var heading = new Heading(subject, original.seed(), replay, summary, null);
         return new Found(diagnosis.explanation(heading), traced.outcome(), traced.trace());
     }

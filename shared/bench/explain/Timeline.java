@@ -39,12 +39,13 @@ public final class Timeline {
     /** Returns at most {@code maxLines} lines: the checker's evidence, the finding's events, and then their context. */
     static List<Line> of(FailedRun run, Finding finding, int maxLines) {
         var timeline = new Timeline(run.graph());
-        var evidence = run.evidence().stream().map(Timeline::eventOf).toList();
+        var evidence = requestsOf(run.evidence());
         Set<Integer> candidates =
                 new LinkedHashSet<>(evidence.subList(0, Math.min(MAX_EVIDENCE_FIRST, evidence.size())));
         candidates.addAll(finding.culprits());
         candidates.addAll(timeline.operationsIfAtMost(2));
-        var events = finding.events().stream().filter(id -> !run.isBackground(id)).toList();
+        var events =
+                finding.events().stream().filter(id -> !run.isBackground(id)).toList();
         timeline.onlyFault(events).filter(id -> !run.isBackground(id)).ifPresent(candidates::add);
         candidates.addAll(events);
         candidates.addAll(evidence);
@@ -68,32 +69,27 @@ public final class Timeline {
         return new Line(Phrases.time(nanos), nanos / 1e6, client, Phrases.operation(operation, key), outcome);
     }
 
-    private static int eventOf(TracedOperation operation) {
-        return operation.requests().isEmpty()
-                ? operation.invoked()
-                : operation.requests().getFirst().sent();
+    /** Returns the first request of each operation that has one. */
+    private static List<Integer> requestsOf(List<TracedOperation> operations) {
+        return operations.stream()
+                .flatMap(operation -> operation.requests().stream().limit(1))
+                .map(TracedMessage::sent)
+                .toList();
     }
 
     /** Returns the operations before the final phase if there are few. Shrinking has shown that each is needed. */
     private List<Integer> operationsIfAtMost(int count) {
-        int finalPhase = graph.history().finalPhase();
-        var operations = graph.operations().stream()
-                .filter(operation -> operation.operation().invocation().index() < finalPhase)
-                .map(Timeline::eventOf)
-                .toList();
-        return operations.size() <= count ? operations : List.of();
+        return graph.mainOperations().size() <= count ? requestsOf(graph.mainOperations()) : List.of();
     }
 
-    /** Returns the first effect of the run's fault, if it has just one and none of {@code events} shows it. */
+    /** If the run has just one fault, returns the first of {@code events} that shows it, or else its first effect. */
     private Optional<Integer> onlyFault(List<Integer> events) {
         var faults = graph.effectiveFaults();
-        if (faults.size() != 1 || events.stream().flatMap(this::faultsShownBy).anyMatch(faults::contains)) {
-            return Optional.empty();
-        }
-        return IntStream.range(0, graph.size())
-                .filter(id -> faultsShownBy(id).anyMatch(faults::contains))
-                .filter(id -> !(graph.event(id) instanceof Event.Began began && began.act().effect() instanceof Cut))
-                .boxed()
+        var effects = IntStream.range(0, graph.size())
+                .filter(id -> !(graph.event(id) instanceof Event.Began began
+                        && began.act().effect() instanceof Cut));
+        return Stream.concat(events.stream(), effects.boxed())
+                .filter(id -> faults.size() == 1 && faultsShownBy(id).anyMatch(faults::contains))
                 .findFirst();
     }
 
@@ -113,7 +109,7 @@ public final class Timeline {
         }
         return graph.messageOf(id).stream()
                 .flatMap(message -> Stream.concat(Stream.of(message), message.replies().stream()))
-                .flatMap(message -> message.drop().map(TracedMessage.Drop::fault).or(message::fault).stream());
+                .flatMap(message -> message.drop().or(message::fault).stream());
     }
 
     /** Returns the event whose line shows {@code id}. For anything that happens to a message, that is its request. */
@@ -128,9 +124,7 @@ public final class Timeline {
         for (int id : shown) {
             graph.messageOf(id).flatMap(this::separateReply).ifPresent(reply -> ids.add(reply.sent()));
         }
-        var lines = new ArrayList<Line>();
-        ids.forEach(id -> line(id).ifPresent(lines::add));
-        return lines;
+        return ids.stream().flatMap(id -> line(id).stream()).toList();
     }
 
     /** Returns the reply to a request if it needs its own line, because it was lost or may depend on a later line. */
@@ -160,20 +154,12 @@ public final class Timeline {
                 switch (graph.event(id)) {
                     case Event.Sent sent -> {
                         var message = graph.message(sent.message());
-                        var route = message.src() + " -> " + message.dest();
-                        yield line(id, route, Phrases.message(message.body()), fate(message));
-                    }
-                    case Event.Invoked invoked -> {
-                        var operation = graph.operationAt(invoked.op()).orElseThrow();
-                        yield line(id, who, Phrases.operation(operation.operation()), "");
+                        yield line(id, message.route(), message.text(), fate(message));
                     }
                     case Event.Changed changed -> line(id, who, Phrases.change(changed), place);
                     case Event.Awaits _ -> line(id, who, "awaits", place);
-                    case Event.Resumes _ -> line(id, who, "resumes after an await", "");
-                    case Event.Woke _ -> line(id, who, "a background task starts", "");
                     case Event.Threw threw when threw.isStop() -> line(id, who, threw.message(), place);
-                    case Event.Threw threw -> line(id, who, "throws " + simpleName(threw.type()), place);
-                    case Event.Logged logged -> line(id, who, "logs " + logged.line(), place);
+                    case Event.Threw threw -> line(id, who, "throws " + Phrases.exception(threw), place);
                     case Event.Ended _ -> line(id, who, "the task ends", place);
                     case Event.Began began -> line(id, "", FaultPhrases.begin(began.act()), "");
                     case Event.Over over -> line(id, "", FaultPhrases.end(over.act()), "");
@@ -183,19 +169,12 @@ public final class Timeline {
 
     private Line line(int id, String who, String what, String note) {
         long nanos = graph.nanos(id);
-        if (nanos < 0) {
-            return new Line("at init", nanos / 1e6, who, what, note, id);
-        }
-        return new Line(Phrases.time(nanos), nanos / 1e6, who, what, note, id);
-    }
-
-    private static String simpleName(String className) {
-        return className.substring(Math.max(className.lastIndexOf('.'), className.lastIndexOf('$')) + 1);
+        return new Line(nanos < 0 ? "at init" : Phrases.time(nanos), nanos / 1e6, who, what, note, id);
     }
 
     private String fate(TracedMessage message) {
         if (message.drop().isPresent()) {
-            return FaultPhrases.dropNote(message.drop().get().fault(), message);
+            return FaultPhrases.dropNote(message.drop().get(), message);
         }
         var notes = new ArrayList<String>();
         message.fault().map(FaultPhrases::begin).ifPresent(notes::add);

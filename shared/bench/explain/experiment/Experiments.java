@@ -23,7 +23,7 @@ import java.util.stream.LongStream;
  * Tests what a failure needs by removing it and running again: the faults, a store's stale values, or the overlap of
  * client operations.
  */
-public final class Experiments {
+public record Experiments(Failure failure, FailedRun run, Replays replays) {
     /** A change to a run also shifts its timing, so one passing seed could be luck. */
     private static final int SEEDS = 5;
 
@@ -32,30 +32,19 @@ public final class Experiments {
 
     private static final Set<String> STALE_STORES = Set.of("seq-kv", "lww-kv");
 
-    private final Replays replays;
-    private final Failure failure;
-    private final FailedRun run;
-
-    private Experiments(Replays replays, Failure failure, FailedRun run) {
-        this.replays = replays;
-        this.failure = failure;
-        this.run = run;
-    }
-
     /**
      * Returns the experiments that apply to a run and have a clear result.
      *
      * @param claimed the premise of the suspected cause
      */
-    public static List<Experiment> on(Failure failure, FailedRun run, Premise claimed, Replays replays) {
-        var experiments = new Experiments(replays, failure, run);
+    public List<Experiment> results(Premise claimed) {
         var results = new ArrayList<Experiment>();
         try {
-            experiments.withoutFaults().ifPresent(results::add);
-            experiments.withCurrentStores().ifPresent(results::add);
+            withoutFaults().ifPresent(results::add);
+            withCurrentStores().ifPresent(results::add);
             // Moving the operations also moves them away from the faults, which would pass for the wrong reason.
             if (claimed == Premise.RACE || run.graph().effectiveFaults().isEmpty()) {
-                experiments.withoutOverlap().ifPresent(results::add);
+                withoutOverlap().ifPresent(results::add);
             }
         } catch (Shrinker.Abandoned _) {
             return results;
@@ -107,10 +96,7 @@ public final class Experiments {
 
     private static boolean hasOverlap(EventGraph graph) {
         int busyUntil = -1;
-        for (TracedOperation operation : graph.operations()) {
-            if (operation.operation().invocation().index() >= graph.history().finalPhase()) {
-                break;
-            }
+        for (TracedOperation operation : graph.mainOperations()) {
             if (operation.invoked() < busyUntil) {
                 return true;
             }

@@ -1,5 +1,6 @@
 package bench.explain.flow;
 
+import bench.explain.finding.Facts;
 import bench.explain.flow.Memory.Cell;
 import bench.explain.flow.Memory.StoreRead;
 import bench.explain.flow.Memory.Write;
@@ -10,7 +11,6 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -51,28 +51,14 @@ final class BackwardSlice {
         }
         for (int id = handler.start(); id < answer.sent(); id++) {
             TracedMessage call = memory.graph().messageOf(id).orElse(answer);
-            if (call.sent() == id && call.expectsReply() && isSentFor(handler, call) && !calls.contains(call)) {
+            if (call.sent() == id && call.expectsReply() && handler.caused(call) && !calls.contains(call)) {
                 calls.add(call);
                 call.replies().stream()
-                        .filter(each -> each.isBetweenNodes() && arrivesBefore(each, answer.sent()))
+                        .filter(each -> each.isBetweenNodes() && each.arrivesBefore(answer.sent()))
                         .findFirst()
                         .ifPresent(this::follow);
             }
         }
-    }
-
-    private static boolean arrivesBefore(TracedMessage message, int time) {
-        return message.deliveries().stream().anyMatch(delivery -> delivery.start() < time);
-    }
-
-    /** Returns whether the handler or a task that it started sent a message. For a process, any message may be one. */
-    private static boolean isSentFor(TracedTask handler, TracedMessage message) {
-        Optional<TracedTask> ancestor = message.sender();
-        while (ancestor.isPresent() && ancestor.get() != handler) {
-            ancestor = ancestor.get().setBy();
-        }
-        return ancestor.isPresent()
-                || message.sender().isEmpty() && message.src().equals(handler.node());
     }
 
     TracedMessage reply() {
@@ -91,6 +77,11 @@ final class BackwardSlice {
                 .mapToInt(TracedTask::start)
                 .min()
                 .orElse(end());
+    }
+
+    /** Returns the event at which the slice read a key, or else the earliest at which it can have read the cell. */
+    int timeOfRead(Cell cell) {
+        return storeReads.containsKey(cell) ? storeReads.get(cell).time() : startAt(cell.owner());
     }
 
     int end() {

@@ -1,11 +1,12 @@
 package bench.explain.flow;
 
 import bench.explain.finding.Cause;
+import bench.explain.finding.Facts;
 import bench.explain.flow.Memory.Write;
 import bench.explain.graph.FaultPhrases;
-import bench.explain.graph.Phrases;
 import bench.explain.graph.TracedMessage;
 import bench.explain.graph.TracedOperation;
+import bench.explain.graph.Words;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -94,14 +95,13 @@ final class CounterAudit {
     }
 
     private void blame(TracedMessage message, boolean wasResent) {
-        String sent = message.src() + " sent " + Words.quote(Phrases.message(message.body())) + " "
-                + new Words(memory.graph()).at(message.sent());
+        String sent = message.src() + " sent " + Words.quote(message.text()) + " "
+                + memory.graph().when(message.sent());
         if (wasResent) {
             facts.say(sent + ", the reply was lost, and " + message.src() + " sent the same again")
                     .because(Cause.APPLIED_TWICE);
         } else {
-            facts.say(sent + ", and "
-                    + FaultPhrases.dropClause(message.drop().orElseThrow().fault()));
+            facts.say(sent + ", and " + FaultPhrases.dropClause(message.drop().orElseThrow()));
         }
         facts.show(message.sent());
     }
@@ -125,14 +125,14 @@ final class CounterAudit {
             if (stored < due
                     && isBlind
                     && write.after().asLong(0) < write.before().asLong(0)) {
-                facts.say(new Words(memory.graph()).write(write) + ", with a write that does not check the old value");
+                facts.say(memory.describe(write) + ", with a write that does not check the old value");
                 facts.because(Cause.OVERWRITTEN).show(write.event());
                 break;
             }
             if (stored > asked
                     && !isBlind
                     && request.filter(WrongValue::hasLostReply).isPresent()) {
-                facts.say(new Words(memory.graph()).write(write) + ", but never got the reply");
+                facts.say(memory.describe(write) + ", but never got the reply");
                 facts.because(Cause.APPLIED_TWICE).show(write.event());
                 break;
             }

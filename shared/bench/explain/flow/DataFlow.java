@@ -1,7 +1,14 @@
 package bench.explain.flow;
 
+import bench.explain.finding.Facts;
 import bench.explain.finding.Finding;
+import bench.explain.graph.Endpoints;
+import bench.explain.graph.EventGraph;
 import bench.explain.graph.FailedRun;
+import bench.explain.graph.TracedMessage;
+import bench.explain.graph.Words;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -37,12 +44,14 @@ public final class DataFlow {
         BackwardSlice read = new BackwardSlice(memory, witness.reply());
         WrongValue wrong = new WrongValue(memory, read, facts);
         switch (witness) {
-            case Witness.Missing missing -> new MissingValue(memory, missing.value(), read, facts).explain();
+            case Witness.Missing missing ->
+                new MissingValue(memory, missing.value(), new ForwardSlice(memory, missing.value()), read, facts)
+                        .explain();
             case Witness.Extra extra -> wrong.explainExtra(extra.value());
             case Witness.Collision both -> wrong.explainCollision(both.what(), new BackwardSlice(memory, both.other()));
             case Witness.Miscomputed miscomputed -> wrong.explainComputation(miscomputed.observation());
             case Witness.WrongSum(var reply) -> {
-                if (!new CounterAudit(memory, read, facts).explain() && !wrong.reportRace(read)) {
+                if (!new CounterAudit(memory, read, facts).explain()) {
                     wrong.explainComputation(Words.reply(reply));
                 }
             }
@@ -52,6 +61,26 @@ public final class DataFlow {
                 : 0;
         Exceptions.report(run, start, read.end(), facts);
         read.cite(facts);
-        return facts.toFinding(read.end());
+        facts.show(read.end());
+        return facts.toFinding(culprits(run.graph(), facts.firstEvent().orElseThrow(), read.end()));
+    }
+
+    /** The culprits are the wrong reply and the first event, with its reply if it is a read of a store. */
+    private static List<Integer> culprits(EventGraph graph, int first, int wrongReply) {
+        Optional<TracedMessage> message = graph.messageOf(first);
+        if (message.filter(DataFlow::isPlainDelivery).isPresent()) {
+            return List.of(wrongReply);
+        }
+        var culprits = new ArrayList<>(List.of(first, wrongReply));
+        message.filter(each -> Endpoints.isService(each.dest()) && each.type().equals("read"))
+                .ifPresent(read -> read.replies().forEach(reply -> culprits.add(reply.sent())));
+        return culprits;
+    }
+
+    private static boolean isPlainDelivery(TracedMessage message) {
+        return Endpoints.isNode(message.dest())
+                && !message.isReply()
+                && message.drop().isEmpty()
+                && message.fault().isEmpty();
     }
 }

@@ -1,9 +1,12 @@
 package bench.explain.flow;
 
+import bench.explain.finding.Facts;
 import bench.explain.graph.EventGraph;
 import bench.explain.graph.FailedRun;
+import bench.explain.graph.Phrases;
 import bench.explain.graph.TracedMessage;
 import bench.explain.graph.TracedTask;
+import bench.explain.graph.Words;
 import bench.trace.Event;
 import java.util.Optional;
 import node.RpcError;
@@ -12,18 +15,21 @@ import node.RpcError;
 final class Exceptions {
     private Exceptions() {}
 
-    /** Adds the first exception that can have affected what happened between the events {@code start} and {@code end}. */
+    /**
+     * Adds the first exception before event {@code end} that may matter. It does not if the idle run has it too, or if
+     * its task began before event {@code start} and the same work was done again later, as with a heartbeat.
+     */
     static void report(FailedRun run, int start, int end, Facts facts) {
         var graph = run.graph();
         graph.idsOf(Event.Threw.class)
                 .filter(id -> id < end && !run.isBackground(id))
-                .filter(id -> id > start || !runsAgain(graph, id))
+                .filter(id -> graph.taskOf(id).orElseThrow().start() > start || !runsAgain(graph, id))
                 .filter(id -> !isRejection((Event.Threw) graph.event(id), graph.taskOf(id)))
                 .findFirst()
                 .ifPresent(id -> describe(run, id, facts));
     }
 
-    /** Returns whether a later task ran the line that threw, so that the exception did not end that work for good. */
+    /** Returns whether a later task of the same node ran the line that threw. */
     private static boolean runsAgain(EventGraph graph, int threw) {
         return graph.tasks().stream()
                 .filter(task -> task.start() > threw && graph.endpointOf(threw).equals(Optional.of(task.node())))
@@ -51,14 +57,11 @@ final class Exceptions {
         if (isUnhandled(threw) && message.isPresent()) {
             facts.say(threw.node() + " has no handler for "
                     + Words.quote(message.get().type()));
-            return;
+        } else {
+            String type = Phrases.exception(threw);
+            facts.say("A task on " + threw.node() + " ended with an uncaught " + type
+                    + run.graph().where(id));
+            facts.show(id);
         }
-        String type = threw.type().replaceAll(".*[.$]", "");
-        String place = run.graph()
-                .placeOf(id)
-                .map(line -> " at " + run.graph().phrase(line))
-                .orElse("");
-        facts.say("A task on " + threw.node() + " ended with an uncaught " + type + place)
-                .show(id);
     }
 }

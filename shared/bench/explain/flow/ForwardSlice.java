@@ -1,5 +1,6 @@
 package bench.explain.flow;
 
+import bench.explain.finding.Facts;
 import bench.explain.flow.Memory.Cell;
 import bench.explain.flow.Memory.Write;
 import bench.explain.graph.TracedMessage;
@@ -21,6 +22,11 @@ final class ForwardSlice {
     record Holding(Write gain, Optional<Write> removal, Optional<Integer> crash) {
         Cell cell() {
             return gain.cell();
+        }
+
+        /** Returns whether it begins before one event and ends after another. */
+        boolean covers(int beginsBefore, int endsAfter) {
+            return gain.time() < beginsBefore && endsAfter < end();
         }
 
         int end() {
@@ -48,7 +54,7 @@ final class ForwardSlice {
                         .filter(later -> later.time() > write.time() && !isIn(cell, later.after()))
                         .findFirst();
                 int end = removal.map(Write::time).orElse(Integer.MAX_VALUE);
-                Optional<Integer> crash = memory.crash(cell.owner(), write.time(), end);
+                Optional<Integer> crash = memory.graph().crash(cell.owner(), write.time(), end);
                 holdings.add(new Holding(write, crash.isPresent() ? Optional.empty() : removal, crash));
             }
         }
@@ -78,7 +84,7 @@ final class ForwardSlice {
         return message.isBetweenNodes() && queryTypes.contains(message.type());
     }
 
-    boolean isIn(Cell cell, JsonNode content) {
+    private boolean isIn(Cell cell, JsonNode content) {
         return value.countIn(cell, content) > 0;
     }
 
@@ -96,17 +102,19 @@ final class ForwardSlice {
                 .toList();
     }
 
-    /** Returns the holdings that began before {@code time} in the cells that {@code filter} accepts, in order. */
-    List<Holding> holdings(Predicate<Cell> filter, int time) {
-        return holdings.stream()
-                .filter(holding -> filter.test(holding.cell()) && holding.gain().time() < time)
-                .toList();
+    /** Returns the holdings in the cells that {@code filter} accepts, in order. */
+    List<Holding> holdings(Predicate<Cell> filter) {
+        return holdings.stream().filter(holding -> filter.test(holding.cell())).toList();
+    }
+
+    List<Holding> holdingsAt(String owner) {
+        return holdings(cell -> cell.owner().equals(owner));
     }
 
     /** Cites the lines that stored and sent the value. */
     void cite(Facts facts) {
         holdings.forEach(holding -> facts.cite(holding.gain().event()));
         carriers.forEach(carrier -> facts.cite(carrier.sent()));
-        value.request().deliveries().forEach(handler -> facts.citeEndOf(handler));
+        value.request().deliveries().forEach(facts::citeEndOf);
     }
 }

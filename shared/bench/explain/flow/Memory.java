@@ -2,19 +2,21 @@ package bench.explain.flow;
 
 import bench.explain.graph.Endpoints;
 import bench.explain.graph.EventGraph;
+import bench.explain.graph.Phrases;
 import bench.explain.graph.TracedMessage;
+import bench.explain.graph.TracedTask;
+import bench.explain.graph.Words;
 import bench.trace.Event;
-import bench.world.faults.Effect;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.IntStream;
 import node.Json;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.MissingNode;
+import tools.jackson.databind.node.ObjectNode;
 import tools.jackson.databind.node.StringNode;
 
 /**
@@ -90,13 +92,33 @@ final class Memory {
         return reads;
     }
 
-    /** Returns the first crash of a node between two events. */
-    Optional<Integer> crash(String node, int after, int before) {
-        return IntStream.range(after, Math.min(before, graph.size()))
-                .filter(id -> graph.event(id) instanceof Event.Began began
-                        && began.act().effect().equals(new Effect.Crash(node)))
-                .boxed()
-                .findFirst();
+    /** Returns {@code n0 changed `sum` from 10 to 20 in a background task}. */
+    String describe(Write write) {
+        String change = " from " + content(changedPart(write.before(), write.after())) + " to "
+                + content(changedPart(write.after(), write.before()));
+        return write.node() + " changed " + write.cell() + change + " " + during(write.event());
+    }
+
+    /** Returns what the node was doing: {@code while handling n1's `gossip`}, {@code in a background task}. */
+    String during(int event) {
+        Optional<TracedTask> task = graph.taskOf(event);
+        Optional<String> handling =
+                task.flatMap(TracedTask::message).map(cause -> "while handling " + Words.name(cause));
+        return handling.orElse(task.isPresent() ? "in a background task" : graph.when(event));
+    }
+
+    /** Leaves out the fields that two long objects have in common, so that the difference is not cut off. */
+    private static JsonNode changedPart(JsonNode value, JsonNode other) {
+        if (!(value instanceof ObjectNode object) || Phrases.value(value).length() <= Words.WIDTH) {
+            return value;
+        }
+        ObjectNode part = object.deepCopy();
+        part.properties().removeIf(field -> field.getValue().equals(other.get(field.getKey())));
+        return part.isEmpty() ? value : part;
+    }
+
+    static String content(JsonNode content) {
+        return content.isMissingNode() ? "nothing" : Words.oneLine(Phrases.value(content), Words.WIDTH);
     }
 
     /** Returns the key that a request to a store names. */

@@ -1,13 +1,14 @@
 package bench.explain.flow;
 
 import bench.explain.finding.Cause;
+import bench.explain.finding.Facts;
 import bench.explain.flow.ForwardSlice.Holding;
 import bench.explain.flow.Memory.Write;
 import bench.explain.graph.EventGraph;
 import bench.explain.graph.FaultPhrases;
-import bench.explain.graph.Phrases;
 import bench.explain.graph.TracedMessage;
 import bench.explain.graph.TracedTask;
+import bench.explain.graph.Words;
 import bench.trace.Event;
 import java.util.Comparator;
 import java.util.List;
@@ -42,9 +43,7 @@ record Transport(Memory memory, Value value, ForwardSlice trail, String target, 
     private void dropped(List<TracedMessage> sent) {
         TracedMessage last = sent.getLast();
         Stream<String> fates = sent.stream()
-                .map(copy -> copy.drop()
-                        .map(drop -> FaultPhrases.dropClause(drop.fault()))
-                        .orElse("it never arrived"));
+                .map(copy -> copy.drop().map(FaultPhrases::dropClause).orElse("it never arrived"));
         String senders = Words.some(sent.stream().map(TracedMessage::src));
         facts.say(senders + " sent " + value + " to " + target + " " + Words.times(sent.size()) + ", "
                 + Words.some(fates) + (sent.size() > 1 ? " each time" : "") + ", and "
@@ -58,15 +57,15 @@ record Transport(Memory memory, Value value, ForwardSlice trail, String target, 
                 .filter(query -> query.src().equals(target)
                         && trail.isQuery(query)
                         && !query.replies().isEmpty())
-                .filter(query -> trail.holdings(cell -> cell.owner().equals(query.dest()), query.sent()).stream()
-                        .anyMatch(holding ->
-                                holding.end() > query.replies().getFirst().sent()))
+                .filter(query -> trail.holdingsAt(query.dest()).stream()
+                        .anyMatch(holding -> holding.covers(
+                                query.sent(), query.replies().getFirst().sent())))
                 .filter(query -> !value.mayBeIn(query.replies().getFirst()))
                 .findFirst();
     }
 
     private void leftOut(TracedMessage query) {
-        String request = target + "'s " + Words.quote(Phrases.message(query.body()));
+        String request = target + "'s " + Words.quote(query.text());
         facts.say(query.dest() + " had " + value + ", but left it out of its reply to " + request
                 + " and of all later replies");
         facts.show(query.replies().getFirst().sent()).show(query.sent());
@@ -82,8 +81,8 @@ record Transport(Memory memory, Value value, ForwardSlice trail, String target, 
                 + (receivers.isEmpty() ? "" : ". It was sent on to " + receivers) + ", but "
                 + notContained("message", request.sent()));
         // A node may encode its values in a way that the judge does not recognise.
-        boolean isRecognisable = !receivers.isEmpty()
-                || !trail.holdings(_ -> true, Integer.MAX_VALUE).isEmpty();
+        boolean isRecognisable =
+                !receivers.isEmpty() || !trail.holdings(_ -> true).isEmpty();
         boolean isSilent = messagesToTarget(request.sent()).findAny().isEmpty();
         boolean noneDropped =
                 trail.carriers().stream().allMatch(copy -> copy.drop().isEmpty());
@@ -117,8 +116,7 @@ record Transport(Memory memory, Value value, ForwardSlice trail, String target, 
 
     /** Reports that the sender lost the value in a crash, or took it out of a field such as an outbox. */
     private void reportEnd(String sender) {
-        Words words = new Words(memory.graph());
-        List<Holding> holdings = trail.holdings(cell -> cell.owner().equals(sender), Integer.MAX_VALUE);
+        List<Holding> holdings = trail.holdingsAt(sender);
         holdings.stream()
                 .filter(holding -> holdings.stream()
                         .noneMatch(other -> other.cell().equals(holding.cell()) && other.end() > holding.end()))
@@ -127,10 +125,10 @@ record Transport(Memory memory, Value value, ForwardSlice trail, String target, 
                         .thenComparing(Holding::end))
                 .ifPresent(holding -> {
                     if (holding.crash().isPresent()) {
-                        facts.say(sender + " crashed " + words.at(holding.end()))
+                        facts.say(sender + " crashed " + memory.graph().when(holding.end()))
                                 .because(Cause.LOST_IN_RESTART);
                     } else {
-                        facts.say(sender + " removed it from " + holding.cell() + " " + words.during(holding.end()));
+                        facts.say(sender + " removed it from " + holding.cell() + " " + memory.during(holding.end()));
                     }
                     facts.show(holding.end());
                 });
@@ -143,7 +141,6 @@ record Transport(Memory memory, Value value, ForwardSlice trail, String target, 
                 .flatMap(task -> task.events().reversed().stream())
                 .filter(id -> graph.event(id) instanceof Event.Threw || graph.event(id) instanceof Event.Changed)
                 .forEach(facts::show);
-        graph.idsOf(Event.Threw.class).limit(1).forEach(facts::cite);
         memory.writes().reversed().stream()
                 .filter(write -> write.node().equals(sender) && mentionsTarget(write))
                 .forEach(write -> facts.cite(write.event()));

@@ -10,6 +10,7 @@ import bench.explain.graph.EventGraph;
 import bench.explain.graph.FailedRun;
 import bench.explain.graph.TracedMessage;
 import bench.explain.graph.TracedOperation;
+import bench.explain.graph.Words;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;

@@ -1,12 +1,14 @@
 package bench.explain.flow;
 
 import bench.explain.finding.Cause;
+import bench.explain.finding.Facts;
 import bench.explain.flow.ForwardSlice.Holding;
 import bench.explain.flow.Memory.StoreRead;
 import bench.explain.flow.Memory.Write;
 import bench.explain.graph.EventGraph;
 import bench.explain.graph.TracedMessage;
 import bench.explain.graph.TracedTask;
+import bench.explain.graph.Words;
 import bench.trace.Event;
 import java.util.List;
 import java.util.Optional;
@@ -14,26 +16,12 @@ import java.util.stream.Stream;
 import node.RpcError;
 
 /** Explains a reply that contains something wrong, by working backwards from it. */
-final class WrongValue {
-    private final Memory memory;
-    private final EventGraph graph;
-    private final Words words;
-    private final BackwardSlice read;
-    private final Facts facts;
-
-    WrongValue(Memory memory, BackwardSlice read, Facts facts) {
-        this.memory = memory;
-        this.graph = memory.graph();
-        this.words = new Words(graph);
-        this.read = read;
-        this.facts = facts;
-    }
-
+record WrongValue(Memory memory, BackwardSlice read, Facts facts) {
     /** Finds the write that made a second copy of a value, or else the one that stored a value that was rejected. */
     void explainExtra(Value value) {
         ForwardSlice trail = new ForwardSlice(memory, value);
-        List<Holding> sources = trail.holdings(read::reads, read.end()).stream()
-                .filter(holding -> holding.end() > read.startAt(read.author()))
+        List<Holding> sources = trail.holdings(read::reads).stream()
+                .filter(holding -> holding.covers(read.end(), read.startAt(read.author())))
                 .toList();
         Optional<Write> repeat = read.inputs().reversed().stream()
                 .filter(write -> value.countIn(write.cell(), write.before()) == 1
@@ -50,7 +38,7 @@ final class WrongValue {
             facts.show(refusal.get().sent());
             new BackwardSlice(memory, refusal.get()).cite(facts);
         } else if (repeat.isPresent()) {
-            facts.say(words.write(repeat.get()) + ", although it already included " + value);
+            facts.say(memory.describe(repeat.get()) + ", although it already included " + value);
             facts.because(Cause.APPLIED_TWICE).show(repeat.get().event());
             showRetry(trail, repeat.get());
         } else if (sources.stream().map(Holding::cell).distinct().count() > 1) {
@@ -65,7 +53,7 @@ final class WrongValue {
 
     /** Shows the messages behind a write, and says so if the reply to an earlier copy was lost. */
     private void showRetry(ForwardSlice trail, Write repeat) {
-        graph.taskOf(repeat.time()).flatMap(TracedTask::message).ifPresent(second -> {
+        memory.graph().taskOf(repeat.time()).flatMap(TracedTask::message).ifPresent(second -> {
             facts.show(second.sent());
             trail.carriers().stream()
                     .filter(first ->
@@ -88,12 +76,12 @@ final class WrongValue {
         String node = read.author();
         String nodes = Words.some(Stream.of(node, earlier.author()).sorted());
         boolean isSameNode = node.equals(earlier.author());
-        Optional<Integer> crash = memory.crash(node, earlier.end(), read.startAt(node));
+        Optional<Integer> crash = memory.graph().crash(node, earlier.end(), read.startAt(node));
         boolean areLocal = Stream.of(read, earlier)
                 .allMatch(slice ->
                         slice.calls().stream().noneMatch(call -> call.src().equals(slice.author())));
         if (isSameNode && crash.isPresent() && read.storeReads().stream().noneMatch(StoreRead::isStale)) {
-            facts.say(node + " gave out " + what + ", crashed " + words.at(crash.get())
+            facts.say(node + " gave out " + what + ", crashed " + memory.graph().when(crash.get())
                     + ", and gave it out again after the restart");
             facts.because(Cause.LOST_IN_RESTART).show(read.end()).show(crash.get());
         } else if (!isSameNode && areLocal) {
@@ -113,16 +101,16 @@ final class WrongValue {
             read.inputs().stream()
                     .findFirst()
                     .ifPresent(write ->
-                            facts.say("Before that, " + words.write(write)).show(write.event()));
+                            facts.say("Before that, " + memory.describe(write)).show(write.event()));
         }
     }
 
     /** Reports an input that was out of date: a stale read, or a cell that changed during an await. */
-    boolean reportRace(BackwardSlice slice) {
+    private boolean reportRace(BackwardSlice slice) {
         Optional<StoreRead> stale =
                 slice.storeReads().stream().filter(StoreRead::isStale).findFirst();
         if (stale.isPresent()) {
-            reportStale(stale.get(), words, facts);
+            reportStale(stale.get());
             return true;
         }
         for (Write write : slice.inputs()) {
@@ -130,15 +118,11 @@ final class WrongValue {
             boolean wasSeen = slice.storeReads().stream()
                     .anyMatch(each -> each.cell().equals(write.cell()) && each.time() > write.time());
             for (TracedTask task : slice.tasks()) {
-                Optional<Integer> await = awaitAround(graph, task, write.time());
+                Optional<Integer> await = awaitAround(memory.graph(), task, write.time());
                 boolean isShared = write.cell().isInStore() || write.node().equals(task.node());
                 if (await.isPresent() && isShared && !wasSeen && !slice.made(write)) {
-                    String place = graph.placeOf(await.get())
-                            .map(line -> " at " + graph.phrase(line))
-                            .orElse("");
-                    facts.say(task.node() + "'s handler for "
-                            + Words.request(task.message().orElseThrow()) + " waited" + place + ". Meanwhile "
-                            + words.write(write));
+                    facts.say(Words.name(task) + " waited" + memory.graph().where(await.get()));
+                    facts.say("Meanwhile " + memory.describe(write));
                     facts.because(Cause.INTERLEAVED).show(write.event()).show(await.get());
                     return true;
                 }
@@ -147,12 +131,12 @@ final class WrongValue {
         return false;
     }
 
-    static void reportStale(StoreRead stale, Words words, Facts facts) {
+    void reportStale(StoreRead stale) {
         Write latest = stale.latest().orElseThrow();
         facts.say(stale.request().src() + "'s read of " + stale.cell().owner() + " returned "
-                + Words.content(stale.returned())
-                + " when key " + Words.quote(stale.cell().name()) + " held " + Words.content(latest.after())
-                + ", which " + latest.node() + " had written " + words.at(latest.time()));
+                + Memory.content(stale.returned())
+                + " when key " + Words.quote(stale.cell().name()) + " held " + Memory.content(latest.after())
+                + ", which " + latest.node() + " had written " + memory.graph().when(latest.time()));
         facts.because(Cause.STALE_READ).show(stale.request().sent()).show(latest.event());
     }
 

@@ -34,11 +34,7 @@ public final class EventGraph {
     private record RequestId(String src, String dest, Long msgId) {}
 
     /** An event with its links. {@code endpoint}, {@code task} and {@code message} are null where it has none. */
-    private record Vertex(Event event, String endpoint, TracedTask task, TracedMessage message, int previous) {
-        int send(int id) {
-            return message == null || message.sent() == id ? NONE : message.sent();
-        }
-    }
+    private record Vertex(Event event, String endpoint, TracedTask task, TracedMessage message, int previous) {}
 
     private final History<?> history;
     private final Trace trace;
@@ -120,13 +116,23 @@ public final class EventGraph {
         };
     }
 
-    /** Returns {@code line 30}, or {@code 4.java:30} if the run executed more than one source file. */
-    public String phrase(Place place) {
-        boolean isOneFile = IntStream.range(0, size())
+    /** Returns {@code " at line 30"}, or {@code " at 4.java:30"} if several files ran. It is empty without a line. */
+    public String where(int id) {
+        return placeOf(id)
+                .map(place -> " at " + (isOnlyFile(place.file()) ? "line " + place.line() : place))
+                .orElse("");
+    }
+
+    private boolean isOnlyFile(String file) {
+        return IntStream.range(0, size())
                 .boxed()
                 .flatMap(id -> placeOf(id).stream())
-                .allMatch(other -> other.file().equals(place.file()));
-        return isOneFile ? "line " + place.line() : place.toString();
+                .allMatch(place -> place.file().equals(file));
+    }
+
+    /** Returns {@code at 4.1 ms}. */
+    public String when(int id) {
+        return nanos(id) < 0 ? "during start-up" : "at " + Phrases.time(nanos(id));
     }
 
     /** Returns all messages, in the order in which they were sent. */
@@ -148,6 +154,13 @@ public final class EventGraph {
         return Collections.unmodifiableList(operations);
     }
 
+    /** Returns the client operations before the final phase. */
+    public List<TracedOperation> mainOperations() {
+        return operations.stream()
+                .filter(each -> each.operation().invocation().index() < history.finalPhase())
+                .toList();
+    }
+
     /** Returns the operation that a line of the history invokes or completes. */
     public Optional<TracedOperation> operationAt(int historyLine) {
         return Optional.ofNullable(operationsByLine.get(historyLine));
@@ -157,7 +170,6 @@ public final class EventGraph {
     public List<Act> effectiveFaults() {
         var dropping = messages.values().stream()
                 .flatMap(message -> message.drop().stream())
-                .map(TracedMessage.Drop::fault)
                 .collect(Collectors.toSet());
         return trace.events().stream()
                 .flatMap(event -> switch (event) {
@@ -167,6 +179,15 @@ public final class EventGraph {
                 })
                 .filter(act -> !(act.effect() instanceof Cut) || dropping.contains(act))
                 .toList();
+    }
+
+    /** Returns the first crash of a node between two events. */
+    public Optional<Integer> crash(String node, int after, int before) {
+        return IntStream.range(after, Math.min(before, size()))
+                .filter(id -> event(id) instanceof Event.Began began
+                        && began.act().effect().equals(new Effect.Crash(node)))
+                .boxed()
+                .findFirst();
     }
 
     /** Returns an event and all events that happen before it. */
@@ -193,7 +214,8 @@ public final class EventGraph {
 
     private IntStream predecessors(int id) {
         var vertex = vertices.get(id);
-        return IntStream.of(vertex.previous(), vertex.send(id)).filter(other -> other != NONE);
+        int send = vertex.message() == null ? NONE : vertex.message().sent();
+        return IntStream.of(vertex.previous(), send).filter(other -> other != NONE && other != id);
     }
 
     private void add(Event event) {
@@ -201,15 +223,13 @@ public final class EventGraph {
             case Event.Invoked invoked -> addInvocation(invoked);
             case Event.Completed completed -> addCompletion(completed);
             case Event.Sent sent -> addSend(sent);
-            case Event.Received received -> addDelivery(received);
-            case Event.Woke woke -> {
-                var task = new TracedTask(
-                        woke.task(), woke.node(), Optional.empty(), woke.setBy().map(tasks::get));
-                tasks.put(task.number(), task);
-                addStep(event, task.number());
+            case Event.Received received -> {
+                var message = message(received.message());
+                message.deliveries.add(addTask(received, received.task(), received.node(), message, Optional.empty()));
             }
+            case Event.Woke woke -> addTask(woke, woke.task(), woke.node(), null, woke.setBy());
             case Event.Lost lost -> {
-                message(lost.message()).drop = Optional.of(new TracedMessage.Drop(size(), lost.act()));
+                message(lost.message()).drop = Optional.of(lost.act());
                 link(event, null, null, message(lost.message()));
             }
             case Event.Befell befell -> {
@@ -224,8 +244,7 @@ public final class EventGraph {
             case Event.Signalled signalled -> addStep(event, signalled.task());
             case Event.Threw threw -> addStep(event, threw.task());
             case Event.Ended ended -> {
-                tasks.get(ended.task()).hasEnded = true;
-                tasks.get(ended.task()).lastPlace = ended.place();
+                tasks.get(ended.task()).end = Optional.of(ended);
                 addStep(event, ended.task());
             }
             case Event.Logged logged -> link(event, logged.node(), null, null);
@@ -242,7 +261,7 @@ public final class EventGraph {
         if (operations.isEmpty()) {
             startNanos = invoked.timeNanos() - recorded.startNanos();
         }
-        var operation = new TracedOperation(recorded, invoked.client(), invoked.server(), size());
+        var operation = new TracedOperation(recorded, invoked.server(), size());
         operations.add(operation);
         operationsByLine.put(invoked.op(), operation);
         openByClient.put(invoked.client(), operation);
@@ -263,7 +282,6 @@ public final class EventGraph {
         var sender = sent.task().map(tasks::get);
         var message = new TracedMessage(sent.message(), size(), content, sender, sent.place());
         messages.put(message.number(), message);
-        sender.ifPresent(task -> task.sent.add(message));
         if (message.isReply()) {
             var id = new RequestId(content.dest(), content.src(), content.inReplyTo());
             message.request = Optional.ofNullable(requests.get(id));
@@ -277,12 +295,11 @@ public final class EventGraph {
         link(sent, content.src(), sender.orElse(null), message);
     }
 
-    private void addDelivery(Event.Received received) {
-        var message = message(received.message());
-        var task = new TracedTask(received.task(), received.node(), Optional.of(message), Optional.empty());
-        tasks.put(task.number(), task);
-        message.deliveries.add(task);
-        link(received, received.node(), task, message);
+    private TracedTask addTask(Event start, int number, String node, TracedMessage message, Optional<Integer> setBy) {
+        var task = new TracedTask(number, node, Optional.ofNullable(message), setBy.map(tasks::get));
+        tasks.put(number, task);
+        link(start, node, task, message);
+        return task;
     }
 
     private void addStep(Event event, int taskNumber) {

@@ -36,6 +36,6 @@ public record FailedRun(Anomaly anomaly, EventGraph graph, Optional<EventGraph> 
         if (graph.event(id) instanceof Event.Threw threw) {
             return Optional.of(threw.type() + " " + threw.message() + " " + threw.frames());
         }
-        return graph.messageOf(id).map(sent -> sent.src() + " " + sent.dest() + " " + Phrases.message(sent.body()));
+        return graph.messageOf(id).map(sent -> sent.route() + " " + sent.text());
     }
 }

@@ -7,7 +7,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import node.Json;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -34,6 +36,15 @@ public final class Phrases {
     /** Returns {@code 1 read} or {@code 2 reads}. */
     public static String count(long count, String noun) {
         return count + " " + noun(count, noun);
+    }
+
+    /** Counts each kind of noun, in alphabetical order: {@code 1 read}, {@code 2 writes}. */
+    public static List<String> counts(Stream<String> nouns) {
+        Map<String, Integer> counts = new TreeMap<>();
+        nouns.forEach(noun -> counts.merge(noun, 1, Integer::sum));
+        return counts.keySet().stream()
+                .map(noun -> count(counts.get(noun), noun))
+                .toList();
     }
 
     /** Returns {@code noun}, in the plural unless {@code count} is 1. */
@@ -71,8 +82,7 @@ public final class Phrases {
                 .toList();
     }
 
-    /** Returns a message's type and payload: {@code broadcast 7}, {@code send key 9, msg 2}. */
-    public static String message(ObjectNode body) {
+    static String message(ObjectNode body) {
         var type = body.path("type").asString("?");
         if (type.equals("error")) {
             return "error " + body.path("code") + ": " + body.path("text").asString("");
@@ -136,12 +146,10 @@ public final class Phrases {
         return array.valueStream().anyMatch(JsonNode::isContainer);
     }
 
-    /** Returns what a client did and saw, from the history alone: {@code assign [7 9]}, {@code txn [r 7 nil]}. */
-    public static String operation(Operation<?> operation) {
-        return operation(operation, null);
-    }
-
-    /** Like {@link #operation(Operation)}, but a result for several keys is narrowed to {@code key}, if not null. */
+    /**
+     * Returns what a client did and saw, from the history alone: {@code assign [7 9]}, {@code txn [r 7 nil]}. A result
+     * for several keys is narrowed to {@code key}, unless that is null.
+     */
     public static String operation(Operation<?> operation, Object key) {
         var kind = operation.invocation().f();
         JsonNode action = Json.MAPPER.valueToTree(operation.action());
@@ -161,6 +169,11 @@ public final class Phrases {
         } else {
             value.forEach(part -> retainKey(part, key));
         }
+    }
+
+    /** Returns the name of an exception's class, without its package. */
+    public static String exception(Event.Threw threw) {
+        return threw.type().replaceAll(".*[.$]", "");
     }
 
     /** Returns a state change: {@code value: 3 → 6}, {@code seen gains 7}. */
@@ -183,7 +196,7 @@ public final class Phrases {
     }
 
     /** Returns the value of a field, as {@link Event.Changed} has it. */
-    public static String state(Object value) {
+    private static String state(Object value) {
         return value instanceof List<?> list ? "[" + join(list) + "]" : String.valueOf(value);
     }
 

@@ -11,8 +11,6 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** A message of a traced run, and what became of it. Events are named by their ids in the {@link EventGraph}. */
 public final class TracedMessage {
-    /** The event in which a fault dropped a message. */
-    public record Drop(int event, Act fault) {}
 
     private final int number;
     private final int sent;
@@ -23,7 +21,7 @@ public final class TracedMessage {
     final List<TracedMessage> replies = new ArrayList<>();
     Optional<TracedMessage> request = Optional.empty();
     Optional<TracedOperation> operation = Optional.empty();
-    Optional<Drop> drop = Optional.empty();
+    Optional<Act> drop = Optional.empty();
     Optional<Act> fault = Optional.empty();
 
     TracedMessage(int number, int sent, Message content, Optional<TracedTask> sender, Optional<Place> place) {
@@ -75,7 +73,12 @@ public final class TracedMessage {
         return Collections.unmodifiableList(deliveries);
     }
 
-    public Optional<Drop> drop() {
+    public boolean arrivesBefore(int event) {
+        return deliveries.stream().anyMatch(delivery -> delivery.start() < event);
+    }
+
+    /** Returns the fault that dropped it. */
+    public Optional<Act> drop() {
         return drop;
     }
 
@@ -120,8 +123,18 @@ public final class TracedMessage {
         return Endpoints.isNode(src()) && Endpoints.isNode(dest());
     }
 
+    /** Returns {@code n0 -> n1}. */
+    public String route() {
+        return src() + " -> " + dest();
+    }
+
+    /** Returns its type and payload: {@code broadcast 7}, {@code send key 9, msg 2}. */
+    public String text() {
+        return Phrases.message(body());
+    }
+
     @Override
     public String toString() {
-        return "#" + number + " " + src() + " -> " + dest() + " " + Phrases.message(body());
+        return "#" + number + " " + route() + " " + text();
     }
 }

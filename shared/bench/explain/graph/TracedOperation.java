@@ -9,15 +9,13 @@ import java.util.Optional;
 /** A client's operation, with the messages that carried it out. */
 public final class TracedOperation {
     private final Operation<?> operation;
-    private final String client;
     private final String server;
     private final int invoked;
     final List<TracedMessage> requests = new ArrayList<>();
     Optional<Integer> completed = Optional.empty();
 
-    TracedOperation(Operation<?> operation, String client, String server, int invoked) {
+    TracedOperation(Operation<?> operation, String server, int invoked) {
         this.operation = operation;
-        this.client = client;
         this.server = server;
         this.invoked = invoked;
     }
@@ -25,10 +23,6 @@ public final class TracedOperation {
     /** Returns the operation as the history has it. */
     public Operation<?> operation() {
         return operation;
-    }
-
-    public String client() {
-        return client;
     }
 
     /** Returns the node that the client talks to. */
@@ -57,10 +51,5 @@ public final class TracedOperation {
                 .limit(1)
                 .flatMap(request -> request.replies().stream())
                 .findFirst();
-    }
-
-    @Override
-    public String toString() {
-        return client + " -> " + server + " " + Phrases.operation(operation);
     }
 }

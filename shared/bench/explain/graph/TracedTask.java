@@ -1,10 +1,13 @@
 package bench.explain.graph;
 
+import bench.trace.Event;
 import bench.trace.Place;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * What an endpoint does because of one message or one timer, across all its awaits. The judge cannot see into a
@@ -16,9 +19,7 @@ public final class TracedTask {
     private final Optional<TracedMessage> message;
     private final Optional<TracedTask> setBy;
     final List<Integer> events = new ArrayList<>();
-    final List<TracedMessage> sent = new ArrayList<>();
-    Optional<Place> lastPlace = Optional.empty();
-    boolean hasEnded;
+    Optional<Event.Ended> end = Optional.empty();
 
     TracedTask(int number, String node, Optional<TracedMessage> message, Optional<TracedTask> setBy) {
         this.number = number;
@@ -46,9 +47,17 @@ public final class TracedTask {
         return message;
     }
 
-    /** Returns the task that set the timer that started this one. */
-    public Optional<TracedTask> setBy() {
-        return setBy;
+    /** Returns whether this is {@code other}, or a task that {@code other} started directly or indirectly. */
+    public boolean descendsFrom(TracedTask other) {
+        return Stream.iterate(this, Objects::nonNull, task -> task.setBy.orElse(null))
+                .anyMatch(other::equals);
+    }
+
+    /** Returns whether this task or a descendant sent a message. For a process, any message of the node may be one. */
+    public boolean caused(TracedMessage sent) {
+        return sent.sender()
+                .map(sender -> sender.descendsFrom(this))
+                .orElse(sent.src().equals(node));
     }
 
     /** Returns its events, in order. */
@@ -56,21 +65,12 @@ public final class TracedTask {
         return Collections.unmodifiableList(events);
     }
 
-    public List<TracedMessage> sent() {
-        return Collections.unmodifiableList(sent);
-    }
-
     /** Returns the last line that it ran, if it has ended. */
     public Optional<Place> lastPlace() {
-        return lastPlace;
+        return end.flatMap(Event.Ended::place);
     }
 
     public boolean hasEnded() {
-        return hasEnded;
-    }
-
-    @Override
-    public String toString() {
-        return node + " task " + number;
+        return end.isPresent();
     }
 }

@@ -1,13 +1,12 @@
 package bench.explain.limits;
 
 import bench.checker.set.StableLatency;
+import bench.explain.finding.Facts;
 import bench.explain.finding.Finding;
 import bench.explain.graph.Endpoints;
 import bench.explain.graph.EventGraph;
 import bench.explain.graph.TracedMessage;
 import bench.explain.graph.TracedOperation;
-import bench.explain.graph.TracedTask;
-import bench.trace.Place;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -27,10 +26,11 @@ record CriticalPath(EventGraph graph, StableLatency latency) {
         int value = ((Number) latency.value()).intValue();
         var read = Optional.ofNullable(latency.missed()).flatMap(missed -> graph.operationAt(missed.index()));
         var arrival = read.map(TracedOperation::server).flatMap(node -> spread.firstArrival(node, value));
-        String subject = "Value " + value + ", " + role + ", was still missing after " + latency.millis() + " ms";
+        var facts = new Facts(graph);
+        facts.say("Value " + value + ", " + role + ", was still missing after " + latency.millis() + " ms");
         if (arrival.isEmpty() || !spread.isComplete()) {
-            String statement = subject + ". The judge could not trace its path in the recorded messages.";
-            return new Finding(Optional.empty(), statement, List.of(), List.of(), List.of());
+            return facts.say("The judge could not trace its path in the recorded messages")
+                    .toFinding(List.of());
         }
         List<Hop> hops = new ArrayList<>();
         List<String> route = new ArrayList<>(List.of(read.get().server()));
@@ -44,33 +44,27 @@ record CriticalPath(EventGraph graph, StableLatency latency) {
         hops.sort(Comparator.comparingLong(this::heldMillis).reversed());
         long held = hops.stream().mapToLong(this::heldMillis).sum();
         long hidden = latency.millis() - elapsedMillis(arrival.get());
-        String statement = subject + ". On the path " + String.join(" → ", route) + ", it had spent "
+        facts.say("On the path " + String.join(" → ", route) + ", it had spent "
                 + (latency.millis() - held - hidden) + " ms in the network and " + held + " ms waiting to be sent"
-                + (hidden == 0 ? "" : ", and then " + hidden + " ms at " + route.getLast()) + "."
-                + (held == 0 ? "" : longestWait(hops.getFirst()));
-
-        List<Place> lines = new ArrayList<>();
-        graph.taskOf(arrival.get()).filter(_ -> hidden > 0).ifPresent(task -> lines.addAll(linesOf(task)));
-        hops.forEach(hop -> hop.message().place().ifPresent(lines::add));
-        hops.forEach(hop -> hop.message().sender().ifPresent(task -> lines.addAll(linesOf(task))));
+                + (hidden == 0 ? "" : ", and then " + hidden + " ms at " + route.getLast()));
+        if (held > 0) {
+            facts.say(longestWait(hops.getFirst()));
+        }
+        facts.show(message.sent());
+        read.get().requests().forEach(request -> facts.show(request.sent()));
+        graph.taskOf(arrival.get()).filter(_ -> hidden > 0).ifPresent(facts::citeAllOf);
         var sends = hops.stream().map(hop -> hop.message().sent()).toList();
-        var events = new ArrayList<>(List.of(message.sent()));
-        read.get().requests().forEach(request -> events.add(request.sent()));
-        events.addAll(sends);
-        return new Finding(Optional.empty(), statement, events, sends, lines);
+        sends.forEach(facts::show);
+        hops.forEach(hop -> hop.message().sender().ifPresent(facts::citeAllOf));
+        return facts.toFinding(sends);
     }
 
     private String longestWait(Hop hop) {
         TracedMessage message = hop.message();
         var timer = message.sender()
                 .filter(task -> task.message().isEmpty() && graph.nanos(task.start()) > graph.nanos(hop.received()));
-        return " It waited longest at " + message.src() + ", which sent it"
-                + message.place().map(place -> " at " + graph.phrase(place)).orElse("")
-                + (timer.isPresent() ? " after a timer fired." : ".");
-    }
-
-    private List<Place> linesOf(TracedTask task) {
-        return graph.trace().linesRun(task.number());
+        return "It waited longest at " + message.src() + ", which sent it" + graph.where(message.sent())
+                + (timer.isPresent() ? " after a timer fired" : "");
     }
 
     private long heldMillis(Hop hop) {

@@ -5,11 +5,13 @@ import static java.util.stream.Collectors.toList;
 
 import bench.explain.finding.Cause;
 import bench.explain.finding.Cost;
+import bench.explain.finding.Facts;
 import bench.explain.finding.Finding;
 import bench.explain.graph.EventGraph;
 import bench.explain.graph.Phrases;
 import bench.explain.graph.TracedMessage;
 import bench.explain.graph.TracedTask;
+import bench.explain.graph.Words;
 import bench.trace.Place;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -25,7 +27,6 @@ import java.util.Set;
 /** Says where the messages between servers go: by type, by line, and by what they achieve. */
 final class MessageCosts {
     private static final int MAX_ROWS = 5;
-    private static final int MAX_QUOTE = 40;
 
     private final EventGraph graph;
     private final List<TracedMessage> all;
@@ -87,11 +88,11 @@ final class MessageCosts {
                 .filter(each -> content(each).equals(content(example)))
                 .toList();
         TracedMessage first = copies.getFirst();
-        String statement = breakdown + ". For example, " + first.src() + " sent " + first.dest() + " `"
-                + Phrases.abbreviate(Phrases.message(first.body()), MAX_QUOTE) + "`"
-                + (copies.size() == 1 ? "" : " " + copies.size() + " times");
-        Optional<TracedTask> response = first.deliveries().stream()
-                .flatMap(handler -> handler.sent().stream())
+        String statement = breakdown + ". For example, " + first.src() + " sent " + first.dest() + " "
+                + Words.quote(first.text()) + (copies.size() == 1 ? "" : " " + copies.size() + " times");
+        Optional<TracedTask> response = all.stream()
+                .filter(message ->
+                        message.sender().filter(first.deliveries()::contains).isPresent())
                 .filter(message -> copies.size() > 1 && message.dest().equals(first.src()))
                 .flatMap(message -> message.deliveries().stream())
                 .findFirst();
@@ -99,11 +100,11 @@ final class MessageCosts {
             long nanos = graph.nanos(response.get().start()) - graph.nanos(first.sent());
             statement += "; the response to the first arrived after " + Phrases.time(nanos);
         }
-        List<Place> lines = new ArrayList<>(example.place().stream().toList());
-        response.flatMap(TracedTask::lastPlace).ifPresent(lines::add);
-        example.sender().ifPresent(task -> lines.addAll(graph.trace().linesRun(task.number())));
-        List<Integer> sends = List.of(first.sent(), example.sent());
-        return new Finding(Optional.of(Cause.EXCESS_MESSAGES), statement + ".", sends, sends, lines);
+        var facts = new Facts(graph).say(statement).because(Cause.EXCESS_MESSAGES);
+        facts.show(example.sent()).show(first.sent());
+        facts.cite(response.flatMap(TracedTask::lastPlace).stream().toList());
+        example.sender().ifPresent(facts::citeAllOf);
+        return facts.toFinding(List.of(first.sent(), example.sent()));
     }
 
     private static List<?> content(TracedMessage message) {

@@ -1,5 +1,6 @@
 package bench.explain.waits;
 
+import bench.explain.graph.EventGraph;
 import bench.explain.graph.TracedMessage;
 import bench.explain.graph.TracedTask;
 import java.util.Optional;
@@ -10,9 +11,22 @@ import java.util.Optional;
  * @param deadline the event at which the sender stopped waiting; later events do not count
  */
 record Call(TracedMessage request, int deadline) {
+    /** Returns the last request that a task caused, if it failed. For a process, any request that failed counts. */
+    static Optional<Call> lastFailed(EventGraph graph, TracedTask task, int before) {
+        return graph.messages().reversed().stream()
+                .filter(message -> message.sent() > task.start() && message.sent() < before)
+                .filter(message -> message.expectsReply() && task.caused(message))
+                .filter(message -> message.sender().isPresent() || new Call(message, graph.size()).failed())
+                .findFirst()
+                .map(request -> new Call(request, before))
+                .filter(Call::failed);
+    }
+
     /** Returns the receiver's task for the request, if it started in time. */
     Optional<TracedTask> handler() {
-        return request.deliveries().stream().filter(this::startedInTime).findFirst();
+        return request.deliveries().stream()
+                .filter(task -> task.start() < deadline)
+                .findFirst();
     }
 
     /** Returns the first reply, if it was sent in time. */
@@ -22,16 +36,12 @@ record Call(TracedMessage request, int deadline) {
 
     Optional<TracedMessage> arrivedReply() {
         return request.replies().stream()
-                .filter(reply -> reply.deliveries().stream().anyMatch(this::startedInTime))
+                .filter(reply -> reply.arrivesBefore(deadline))
                 .findFirst();
     }
 
     /** Returns whether the sender got an error or no reply. */
     boolean failed() {
         return arrivedReply().map(TracedMessage::isError).orElse(true);
-    }
-
-    private boolean startedInTime(TracedTask task) {
-        return task.start() < deadline;
     }
 }

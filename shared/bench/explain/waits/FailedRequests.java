@@ -1,16 +1,20 @@
 package bench.explain.waits;
 
+import bench.explain.finding.Facts;
 import bench.explain.finding.Finding;
 import bench.explain.graph.Endpoints;
 import bench.explain.graph.EventGraph;
 import bench.explain.graph.FailedRun;
 import bench.explain.graph.TracedMessage;
 import bench.explain.graph.TracedOperation;
+import bench.explain.graph.Words;
 import bench.run.Liveness;
 import bench.run.Outcome;
 import bench.run.Symptom;
+import bench.trace.Event;
 import bench.trace.Undisturbed;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -25,14 +29,12 @@ public final class FailedRequests {
     private final FailedRun run;
     private final EventGraph graph;
     private final Facts facts;
-    private final Tasks tasks;
     private final RequestChain chain;
 
     private FailedRequests(FailedRun run) {
         this.run = run;
         this.graph = run.graph();
         this.facts = new Facts(graph);
-        this.tasks = new Tasks(graph);
         this.chain = new RequestChain(graph, facts);
     }
 
@@ -40,7 +42,7 @@ public final class FailedRequests {
     public static Optional<Finding> analyse(FailedRun run) {
         var analysis = new FailedRequests(run);
         analysis.followAnomaly();
-        return analysis.facts.finding();
+        return analysis.facts.firstEvent().map(origin -> analysis.facts.toFinding(List.of(origin)));
     }
 
     private void followAnomaly() {
@@ -51,7 +53,11 @@ public final class FailedRequests {
             case "unanswered", "mostly unanswered", Liveness.UNRESPONSIVE, "false error" ->
                 failedOperation(run.evidence()::contains);
             case "malformed answer" -> run.evidence().stream().findFirst().ifPresent(this::follow);
-            case "exception" -> tasks.unintendedExceptions().findFirst().ifPresent(chain::threw);
+            case "exception" ->
+                graph.idsOf(Event.Threw.class)
+                        .filter(chain::isUnintendedException)
+                        .findFirst()
+                        .ifPresent(chain::threw);
             case "second answer", "stray answer", "stray message" ->
                 misdirected(FailedRequests::isUnexpected, "did not expect it");
             case Outcome.NODE_FAILURE -> nodeFailure();
@@ -83,10 +89,11 @@ public final class FailedRequests {
                 .flatMap(message -> Stream.of(message.src(), message.dest()))
                 .collect(Collectors.toSet());
         misdirected(each -> !endpoints.contains(each.dest()) && !Endpoints.isService(each.dest()), "does not exist");
-        if (facts.finding().isEmpty()) {
-            tasks.unintendedExceptions()
+        if (facts.firstEvent().isEmpty()) {
+            graph.idsOf(Event.Threw.class)
+                    .filter(chain::isUnintendedException)
                     .filter(id -> graph.nanos(id) == graph.nanos(graph.size() - 1))
-                    .max(Comparator.naturalOrder())
+                    .max()
                     .ifPresentOrElse(chain::threw, this::failedSetup);
         }
     }
@@ -104,8 +111,8 @@ public final class FailedRequests {
 
     private void misdirected(Predicate<TracedMessage> isMisdirected, String reason) {
         graph.messages().stream().filter(isMisdirected).findFirst().ifPresent(message -> {
-            String sent = message.src() + " sent a message to " + Facts.quote(message.dest());
-            facts.add(message.sent(), sent + ", which " + reason + ": " + Facts.content(message), "");
+            String sent = message.src() + " sent a message to " + Words.oneLine(message.dest(), Words.WIDTH);
+            facts.link(message.sent(), sent + ", which " + reason + ": " + Words.quote(message.text()), "");
             message.sender().ifPresent(task -> chain.suspectInputs(task, message.sent()));
         });
     }

@@ -1,14 +1,15 @@
 package bench.explain.waits;
 
-import static bench.explain.waits.Facts.content;
-import static bench.explain.waits.Facts.name;
+import static bench.explain.graph.Words.name;
 
 import bench.explain.finding.Cause;
+import bench.explain.finding.Facts;
 import bench.explain.graph.EventGraph;
 import bench.explain.graph.FaultPhrases;
 import bench.explain.graph.Phrases;
 import bench.explain.graph.TracedMessage;
 import bench.explain.graph.TracedTask;
+import bench.explain.graph.Words;
 import bench.trace.Event;
 import java.util.Collections;
 import java.util.Comparator;
@@ -16,6 +17,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Follows a failed request to its handler, from there to what the handler waited for, and so on. The chain ends at an
@@ -24,6 +27,7 @@ import java.util.Set;
 final class RequestChain {
     private static final int MAX_INPUTS = 2;
     private static final int MIN_RETRIES = 3;
+    private static final int MAX_EXCEPTION_MESSAGE = 120;
 
     /** The queue of a lock can hold thousands of tasks. */
     private static final int MAX_WAITS = 20;
@@ -33,13 +37,11 @@ final class RequestChain {
 
     private final EventGraph graph;
     private final Facts facts;
-    private final Tasks tasks;
     private final Set<Integer> waitStarts = new HashSet<>();
 
     RequestChain(EventGraph graph, Facts facts) {
         this.graph = graph;
         this.facts = facts;
-        this.tasks = new Tasks(graph);
     }
 
     void follow(Call call) {
@@ -57,25 +59,27 @@ final class RequestChain {
 
     private void undelivered(TracedMessage message, int deadline) {
         String fate = message.drop()
-                .map(drop -> " never arrived: " + FaultPhrases.dropClause(drop.fault()))
+                .map(fault -> " never arrived: " + FaultPhrases.dropClause(fault))
                 .orElse(" had not arrived after " + Phrases.time(nanos(message.sent(), deadline)));
-        facts.add(message.sent(), name(message) + " to " + message.dest(), fate);
+        facts.link(message.sent(), name(message) + " to " + message.dest(), fate);
         boolean isCutOff = message.isBetweenServers() && message.drop().isPresent();
         if (isCutOff && !graph.trace().isFromWire()) {
-            facts.conclude(Cause.DEPENDS_ON_A_PEER);
+            facts.because(Cause.DEPENDS_ON_A_PEER);
         }
     }
 
     private void replied(Call call, TracedMessage reply) {
         TracedTask handler = reply.sender().or(call::handler).orElseThrow();
         Optional<Integer> exception =
-                tasks.unintendedExceptions().filter(handler.events()::contains).findFirst();
+                handler.events().stream().filter(this::isUnintendedException).findFirst();
         if (exception.isPresent()) {
             threw(exception.get());
         } else {
-            String fact = reply.src() + " replied to " + name(call.request()) + " with " + content(reply);
-            facts.add(reply.sent(), fact, "");
-            tasks.failedCall(handler, reply.sent()).filter(_ -> reply.isError()).ifPresent(this::follow);
+            String fact = reply.src() + " replied to " + name(call.request()) + " with " + Words.quote(reply.text());
+            facts.link(reply.sent(), fact, "");
+            Call.lastFailed(graph, handler, reply.sent())
+                    .filter(_ -> reply.isError())
+                    .ifPresent(this::follow);
             suspectInputs(handler, reply.sent());
         }
     }
@@ -84,20 +88,20 @@ final class RequestChain {
         String silence = handler.node() + " did not reply to " + name(call.request());
         int last = handler.events().getLast();
         boolean hasEnded = handler.hasEnded() && last < call.deadline();
-        Optional<Integer> crash = tasks.crash(handler, hasEnded ? last : call.deadline());
-        Optional<Integer> exception = tasks.exception(handler, call.deadline());
+        Optional<Integer> crash = graph.crash(handler.node(), handler.start(), hasEnded ? last : call.deadline());
+        Optional<Integer> exception = exception(handler, call.deadline());
         if (crash.isPresent()) {
-            facts.add(crash.get(), silence + " before it crashed", "");
+            facts.link(crash.get(), silence + " before it crashed", "");
         } else if (graph.trace().isFromWire()) {
-            facts.add(handler.start(), silence, call.request().replies().isEmpty() ? "" : " in time");
-            tasks.failedCall(handler, call.deadline()).ifPresent(this::follow);
+            facts.link(handler.start(), silence, call.request().replies().isEmpty() ? "" : " in time");
+            Call.lastFailed(graph, handler, call.deadline()).ifPresent(this::follow);
         } else if (!Wait.of(graph, handler, call.deadline()).isEmpty()
                 && !(hasEnded && nanos(handler.start(), last) < REPLY_DEADLINE_NANOS)) {
             waited(handler, call.deadline(), silence + " in time: its handler");
         } else if (exception.isPresent()) {
             threw(exception.get());
         } else {
-            facts.add(last, silence + ": its handler ended without a reply", "");
+            facts.link(last, silence + ": its handler ended without a reply", "");
             suspectInputs(handler, last);
         }
     }
@@ -115,13 +119,13 @@ final class RequestChain {
                 .filter(call -> call.deadline() < deadline && call.failed())
                 .toList();
         if (waitStarts.contains(longest.start()) && Collections.max(waitStarts) < longest.end()) {
-            facts.add(task.start(), "That is a deadlock: these tasks wait for each other", "");
-            facts.conclude(Cause.ENDLESS_WAIT);
+            facts.link(task.start(), "That is a deadlock: these tasks wait for each other", "");
+            facts.because(Cause.ENDLESS_WAIT);
         } else if (failed.size() >= MIN_RETRIES && 2 * nanos < nanos(task.start(), deadline)) {
             String fact = subject + " made " + failed.size() + " requests that failed, the last";
             waitStarts.add(failed.getLast().request().sent());
-            facts.add(failed.getLast().request().sent(), fact, "");
-            facts.conclude(Cause.ENDLESS_WAIT);
+            facts.link(failed.getLast().request().sent(), fact, "");
+            facts.because(Cause.ENDLESS_WAIT);
             follow(failed.getLast());
         } else {
             waitStarts.add(longest.start());
@@ -134,15 +138,15 @@ final class RequestChain {
     private void followWait(TracedTask task, Wait wait, String waited) {
         if (wait.call().isPresent()) {
             TracedMessage request = wait.call().get().request();
-            facts.add(request.sent(), waited + " for " + request.dest(), "");
+            facts.link(request.sent(), waited + " for " + request.dest(), "");
             follow(wait.call().get());
             return;
         }
-        facts.add(wait.start(), waited, wait.wokenBy().isEmpty() ? ", and nothing ended that wait in this run" : "");
-        Optional<TracedTask> other = wait.wokenBy().or(() -> tasks.blocker(task, wait));
-        Optional<Integer> exception = other.flatMap(blocker -> tasks.exception(blocker, wait.end()));
+        facts.link(wait.start(), waited, wait.wokenBy().isEmpty() ? ", and nothing ended that wait in this run" : "");
+        Optional<TracedTask> other = wait.wokenBy().or(() -> blocker(task, wait));
+        Optional<Integer> exception = other.flatMap(blocker -> exception(blocker, wait.end()));
         if (other.isEmpty()) {
-            facts.conclude(Cause.ENDLESS_WAIT);
+            facts.because(Cause.ENDLESS_WAIT);
         } else if (exception.isPresent()) {
             threw(exception.get());
         } else {
@@ -150,27 +154,61 @@ final class RequestChain {
         }
     }
 
+    /** Returns a failed or stuck task that may hold up a wait: a child, or one that ran the same line earlier. */
+    private Optional<TracedTask> blocker(TracedTask waiter, Wait wait) {
+        var line = graph.placeOf(wait.start()).orElse(null);
+        return graph.tasks().reversed().stream()
+                .filter(task -> task.node().equals(waiter.node()))
+                .filter(task -> task.start() < waiter.start()
+                        ? graph.trace().linesRun(task.number()).stream().anyMatch(place -> place.equals(line))
+                        : task != waiter && task.descendsFrom(waiter))
+                .filter(task -> exception(task, wait.end()).isPresent()
+                        || Wait.of(graph, task, wait.end()).stream().anyMatch(other -> other.end() == wait.end()))
+                .findFirst()
+                .filter(task ->
+                        graph.crash(task.node(), task.start(), wait.end()).isEmpty());
+    }
+
+    private Optional<Integer> exception(TracedTask task, int before) {
+        return task.events().stream()
+                .filter(id -> id < before && graph.event(id) instanceof Event.Threw)
+                .findFirst();
+    }
+
+    /** An {@code RpcError} is intended: a handler throws it to reject a request. */
+    boolean isUnintendedException(int event) {
+        return graph.event(event) instanceof Event.Threw threw
+                && threw.errorCode().isEmpty();
+    }
+
     /** Ends the chain at an exception. */
     void threw(int event) {
         var exception = (Event.Threw) graph.event(event);
         TracedTask task = graph.taskOf(event).orElseThrow();
-        String message = Facts.quote(exception.message());
+        String message = Words.oneLine(exception.message(), MAX_EXCEPTION_MESSAGE);
         if (exception.isStop()) {
-            facts.add(event, "In " + name(task), ", " + task.node() + " " + message);
+            facts.link(event, "In " + name(task), ", " + task.node() + " " + message);
         } else {
-            String type = exception.type().replaceAll(".*[.$]", "");
-            facts.add(event, name(task) + " threw " + type, message.isEmpty() ? "" : ": " + message);
-            facts.conclude(Cause.UNCAUGHT_EXCEPTION);
+            String type = Phrases.exception(exception);
+            facts.link(event, name(task) + " threw " + type, message.isEmpty() ? "" : ": " + message);
+            facts.because(Cause.UNCAUGHT_EXCEPTION);
         }
-        facts.suspect(exception.frames().stream().limit(MAX_INPUTS).toList());
+        facts.cite(exception.frames().stream().limit(MAX_INPUTS).toList());
         suspectInputs(task, event);
         task.message().ifPresent(request -> facts.show(request.sent()));
     }
 
     /** Suspects the lines that last wrote what a task read, and then the task's own lines. */
     void suspectInputs(TracedTask task, int before) {
-        tasks.inputs(task, before).limit(MAX_INPUTS).forEach(facts::show);
-        facts.suspect(graph.trace().linesRun(task.number()).reversed());
+        Set<String> fields = graph.trace().fieldsSeen().getOrDefault(task.number(), Set.of());
+        IntStream.iterate(before - 1, id -> id >= 0, id -> id - 1)
+                .filter(id -> graph.event(id) instanceof Event.Changed change
+                        && change.node().equals(task.node())
+                        && change.task() != task.number()
+                        && Stream.of(change.field().split("\\W+")).anyMatch(fields::contains))
+                .limit(MAX_INPUTS)
+                .forEach(facts::show);
+        facts.cite(graph.trace().linesRun(task.number()).reversed());
     }
 
     /** Returns the time between two events. The second may be the end of the graph. */
