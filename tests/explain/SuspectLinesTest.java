@@ -9,6 +9,7 @@ import bench.explain.graph.FailedRun;
 import bench.explain.limits.MissedLimit;
 import bench.explain.lines.SuspectLines;
 import bench.explain.lines.SuspectLines.Clues;
+import bench.explain.lines.SuspectLines.Quote;
 import bench.run.Arguments;
 import bench.run.Failure;
 import bench.run.Limits;
@@ -27,11 +28,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import node.Node;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each test puts one slip into a solution, and checks what the judge says about that line. */
 class SuspectLinesTest {
@@ -60,7 +63,17 @@ class SuspectLinesTest {
             };
         }
 
-        Clues clues() throws SourceProblem {
+        Place lineWith(String fragment) {
+            String before = source.text().substring(0, source.text().indexOf(fragment));
+            return new Place(place.file(), before.split("\n", -1).length);
+        }
+
+        /** Returns the lines that are cited without any mutant, if the analysis names the lines with these fragments. */
+        List<Place> citedFor(String... fragments) throws SourceProblem {
+            return places(SuspectLines.find(source, clues(fragments), () -> true));
+        }
+
+        Clues clues(String... fragments) throws SourceProblem {
             Nodes nodes = source.load();
             Failure original = new Failure(trial, run(nodes, trial, SEED, null));
             String anomaly = original.outcome().gravest().type();
@@ -69,12 +82,21 @@ class SuspectLinesTest {
             Trace trace = new Trace();
             Outcome traced = run(source.loadProbed(), shrunk.trial(), shrunk.seed(), trace);
             FailedRun run = new FailedRun(traced.gravest(), EventGraph.of(traced.history(), trace), Optional.empty());
-            return new Clues(original, shrunk, run, List.of(), false);
+            return new Clues(
+                    original,
+                    shrunk,
+                    run,
+                    Stream.of(fragments).map(this::lineWith).toList(),
+                    false);
         }
 
         SuspectLines suspects() throws SourceProblem {
             return SuspectLines.find(source, clues(), () -> false);
         }
+    }
+
+    private static List<Place> places(SuspectLines suspects) {
+        return suspects.quotes().stream().map(Quote::place).toList();
     }
 
     private static Outcome run(Supplier<Node> nodes, Trial trial, long seed, Trace trace) {
@@ -88,7 +110,7 @@ class SuspectLinesTest {
                 sentence.startsWith(
                         "With " + change + " on line " + slip.place().line() + ", "),
                 sentence);
-        assertEquals(slip.place(), suspects.lines().getFirst());
+        assertEquals(slip.place(), places(suspects).getFirst());
     }
 
     @Test
@@ -97,7 +119,7 @@ class SuspectLinesTest {
         SuspectLines suspects = slip.suspects();
         String sentence = "With -1 in place of 0 on line %d, the failing run passes, and 4 more runs show no anomaly.";
         assertEquals(Optional.of(sentence.formatted(slip.place().line())), suspects.repair());
-        assertEquals(slip.place(), suspects.lines().getFirst());
+        assertEquals(slip.place(), places(suspects).getFirst());
     }
 
     @Tag("long")
@@ -105,12 +127,9 @@ class SuspectLinesTest {
     @CsvSource(delimiter = '|', textBlock = """
         3d | !neighbour.equals(source)       | neighbour.equals(source)         | equals() negated
         3e | id().equals(hub())              | id() == hub()                    | references compared by equals()
-        4  | Math::max                       | Math::min                        | ::max in place of ::min
         4  | sum() + delta                   | sum() + 1                        | delta in place of 1
         5a | Math.clamp(offset, 0            | Math.clamp(offset + 1, 0         | 0 in place of 1
         5c | clock * nodes().size()          | clock * peers().size()           | nodes() in place of peers()
-        5c | List.copyOf(peer.unsentAppends) | peer.unsentAppends   | a copy of the List passed to Sync()
-        6a | put(op.key(), op.value())       | put(op.value(), op.key()) | the last two arguments of put() swapped
         """)
     void repairsOrdinarySlips(String stage, String right, String wrong, String change) throws SourceProblem {
         assertRepaired(Slip.in(stage, right, wrong), change);
@@ -134,10 +153,72 @@ class SuspectLinesTest {
 
     @Test
     void citesTheLinesThatRanWhenNoSmallChangeHelps() throws SourceProblem {
-        Slip slip = Slip.in("6a", "buffer.getOrDefault(op.key(), read(op.key()))", "read(op.key())");
+        Slip slip = Slip.in("6a", "put(op.key(), op.value())", "put(op.key(), NullNode.instance)");
         SuspectLines suspects = slip.suspects();
         assertEquals(Optional.empty(), suspects.repair());
-        assertTrue(suspects.lines().contains(slip.place()), suspects::toString);
+        assertTrue(places(suspects).contains(slip.place()), suspects::toString);
+    }
+
+    @Test
+    void citesTheLineThatAssignsAFieldWhichASuspectReads() throws SourceProblem {
+        Slip slip = Slip.in("2", "counter++", "counter = 7");
+        assertEquals(List.of(), slip.citedFor());
+        assertTrue(slip.citedFor("return new GenerateOk").contains(slip.place()));
+    }
+
+    @Tag("long")
+    @Test
+    void citesTheMethodThatASuspectCalls() throws SourceProblem {
+        Slip slip = Slip.in("6a", "store.putAll(buffer)", "store.clear()");
+        assertFalse(slip.citedFor().contains(slip.place()));
+        assertTrue(slip.citedFor("commit(buffer);").contains(slip.place()));
+    }
+
+    @Tag("long")
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "if (op.key() != null) {\n continue; // here\n}",
+                "try {\n"
+                        + " buffer.put(op.key(), List.<JsonNode>of().getFirst());\n"
+                        + "} catch (RuntimeException e) { // here\n"
+                        + "}"
+            })
+    void ranksALineThatLeavesTheNormalFlowFirst(String skipWrite) throws SourceProblem {
+        Slip slip = Slip.in("6a", "buffer.put(op.key(), op.value());", skipWrite);
+        assertEquals(slip.lineWith("// here"), slip.citedFor().getFirst());
+    }
+
+    @Tag("long")
+    @Test
+    void skipsLinesWithoutLogicUnlessTheAnalysisNamesThemFirst() throws SourceProblem {
+        Slip slip = Slip.in("6a", "store.putAll(buffer)", "store.clear()");
+        List<Place> cited = slip.citedFor("return new TxnOk", "record TxnOk", "var results", "on(Txn.class");
+        assertEquals(slip.lineWith("return new TxnOk"), cited.getFirst());
+        for (String filler : List.of("record TxnOk", "var results", "on(Txn.class")) {
+            assertFalse(cited.contains(slip.lineWith(filler)), filler);
+        }
+    }
+
+    @Tag("long")
+    @Test
+    void citesAConstantAfterAMissedLimit() throws SourceProblem {
+        Slip slip = Slip.in("3d", "ofMillis(330)", "ofMillis(3300)");
+        Trial limited = new Trial(slip.trial().options(), new Limits(null, null, 600d));
+        assertTrue(new Slip(slip.source(), slip.place(), limited).citedFor().contains(slip.place()));
+    }
+
+    /** The first passes once the reset never runs, and the second once the statement no longer removes anything. */
+    @Tag("long")
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        2  | counter++;           | counter++; if (counter > 0) {~ counter = Math.abs(5);~}
+        5a | return offset;       | log.remove(log.getLast()); return offset;
+        """)
+    void statesNoChangeThatOnlySwitchesAFeatureOff(String stage, String right, String wrong) throws SourceProblem {
+        SuspectLines suspects = Slip.in(stage, right, wrong.replace('~', '\n')).suspects();
+        assertTrue(suspects.isSlip());
+        assertEquals(Optional.empty(), suspects.repair());
     }
 
     @Tag("long")
@@ -153,7 +234,7 @@ class SuspectLinesTest {
         AtomicInteger checks = new AtomicInteger();
         SuspectLines suspects = SuspectLines.find(slip.source(), slip.clues(), () -> checks.incrementAndGet() > 50);
         assertEquals(Optional.empty(), suspects.repair());
-        assertTrue(suspects.lines().contains(slip.place()));
+        assertTrue(places(suspects).contains(slip.place()));
     }
 
     @Test
@@ -161,6 +242,6 @@ class SuspectLinesTest {
         Slip slip = Slip.in("2", "counter++", "counter += 0; new java.io.File(id()).getName()");
         SuspectLines suspects = slip.suspects();
         assertEquals(Optional.empty(), suspects.repair());
-        assertFalse(suspects.lines().isEmpty());
+        assertFalse(places(suspects).isEmpty());
     }
 }

@@ -2,7 +2,6 @@ package bench.explain;
 
 import bench.explain.Explanation.Culprit;
 import bench.explain.Explanation.Line;
-import bench.explain.Explanation.Quote;
 import bench.explain.Explanation.Shrunk;
 import bench.explain.experiment.Experiment;
 import bench.explain.finding.Cause;
@@ -12,19 +11,14 @@ import bench.explain.finding.Premise;
 import bench.explain.graph.FailedRun;
 import bench.explain.graph.Phrases;
 import bench.explain.graph.TracedMessage;
+import bench.explain.lines.SuspectLines;
 import bench.trace.Event;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/**
- * Everything that is known about a failed run, before it is cut down to fit a screen.
- *
- * @param repair a sentence about a small change to the source that makes the run pass, if one was found
- * @param quotes the source lines to look at, most suspect first
- */
-record Diagnosis(
-        FailedRun run, Finding finding, List<Experiment> experiments, Optional<String> repair, List<Quote> quotes) {
+/** Everything that is known about a failed run, before it is cut down to fit a screen. */
+record Diagnosis(FailedRun run, Finding finding, List<Experiment> experiments, SuspectLines suspects) {
     /** The timeline gets the lines that the rest leaves of these, but no fewer than {@link #MIN_TIMELINE}. */
     private static final int TARGET_LINES = 16;
 
@@ -55,7 +49,7 @@ record Diagnosis(
                 finding.statement() + caveat(heading),
                 tested(cause),
                 culprits(),
-                quotes,
+                suspects.quotes(),
                 cause.map(Cause::advice).orElse(null),
                 heading.replay());
     }
@@ -63,8 +57,8 @@ record Diagnosis(
     /** Beside a repair, a re-run that supports no stated cause would suggest a race or a fault that is not to blame. */
     private List<String> tested(Optional<Cause> cause) {
         var premise = cause.map(Cause::premise).orElse(Premise.NONE);
-        var relevant = experiments.stream().filter(each -> repair.isEmpty() || each.premise() == premise);
-        return Stream.concat(relevant.map(Experiment::sentence), repair.stream())
+        var relevant = experiments.stream().filter(each -> suspects.repair().isEmpty() || each.premise() == premise);
+        return Stream.concat(relevant.map(Experiment::sentence), suspects.repair().stream())
                 .toList();
     }
 
@@ -87,7 +81,7 @@ record Diagnosis(
                 .filter(experiment -> experiment.premise() == premise)
                 .findFirst()
                 .map(Experiment::confirms)
-                .orElse(repair.isEmpty());
+                .orElse(!suspects.isSlip());
     }
 
     private List<Culprit> culprits() {

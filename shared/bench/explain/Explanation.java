@@ -1,6 +1,7 @@
 package bench.explain;
 
 import bench.explain.finding.Overrun;
+import bench.explain.lines.SuspectLines.Quote;
 import bench.trace.Place;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonProperty;
@@ -89,9 +90,6 @@ public record Explanation(
             String who,
             String what,
             @JsonIgnore int event) {}
-
-    /** A source line with its text. */
-    public record Quote(Place place, String text) {}
 
     /** Returns the source lines to look at, most suspect first. */
     @JsonProperty

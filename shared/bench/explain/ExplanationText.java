@@ -1,9 +1,9 @@
 package bench.explain;
 
 import bench.explain.Explanation.Line;
-import bench.explain.Explanation.Quote;
 import bench.explain.finding.Cost;
 import bench.explain.graph.Phrases;
+import bench.explain.lines.SuspectLines.Quote;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;

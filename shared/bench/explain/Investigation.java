@@ -106,8 +106,7 @@ public final class Investigation {
         var finding = limit.finding();
         var clues = new SuspectLines.Clues(failure, failure, run, finding.lines(), false);
         var suspects = SuspectLines.find(replays.source(), clues, replays::isStopped);
-        var quotes = Quotes.of(suspects.lines(), replays.source());
-        var diagnosis = new Diagnosis(run, finding, List.of(), suspects.repair(), quotes);
+        var diagnosis = new Diagnosis(run, finding, List.of(), suspects);
         var heading = new Heading(subject, failure.seed(), replay, null, limit.overrun());
         return new Found(diagnosis.explanation(heading), outcome, trace);
     }
@@ -147,8 +146,7 @@ public final class Investigation {
         boolean hasCause = finding.cause().isPresent() && experiments.stream().allMatch(Experiment::confirms);
         var clues = new SuspectLines.Clues(original, shrunk.failure(), run, finding.lines(), hasCause);
         var suspects = SuspectLines.find(replays.source(), clues, replays::isStopped);
-        var quotes = Quotes.of(suspects.lines(), replays.source());
-        var diagnosis = new Diagnosis(run, finding, experiments, suspects.repair(), quotes);
+        var diagnosis = new Diagnosis(run, finding, experiments, suspects);
 
         var summary = shrunk.summary(graph);
         var heading = new Heading(subject, original.seed(), replay, summary, null);

@@ -4,6 +4,7 @@ import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassModel;
 import java.lang.classfile.CodeBuilder;
 import java.lang.classfile.CodeElement;
+import java.lang.classfile.CodeModel;
 import java.lang.classfile.CodeTransform;
 import java.lang.classfile.Instruction;
 import java.lang.classfile.Label;
@@ -18,11 +19,10 @@ import java.lang.constant.ConstantDescs;
 import java.lang.constant.MethodTypeDesc;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashMap;
-import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import node.Node;
@@ -42,48 +42,46 @@ public final class Mutants {
     private static final ClassDesc SELF = ClassDesc.of(Mutants.class.getName());
     private static final MethodTypeDesc CHOOSE =
             MethodTypeDesc.of(ConstantDescs.CD_int, ConstantDescs.CD_Class, ConstantDescs.CD_int);
-    private static final MethodTypeDesc STEP = MethodTypeDesc.of(ConstantDescs.CD_void, ConstantDescs.CD_Class);
-    private static final MethodTypeDesc WEIGH = STEP.insertParameterTypes(0, ConstantDescs.CD_Object);
+    private static final MethodTypeDesc STEP =
+            MethodTypeDesc.of(ConstantDescs.CD_void, ConstantDescs.CD_Object, ConstantDescs.CD_Class);
     private static final int CHARACTERS_PER_STEP = 16;
 
-    /**
-     * An instruction and its replacements, each of which has the same effect on the operand stack.
-     *
-     * @param index the position among the method's instructions
-     */
-    public record Edit(MethodModel method, int index, List<Consumer<CodeBuilder>> replacements) {}
-
-    /** Directs one run of the mutated classes. */
+    /** Directs the runs of the mutated classes. */
     public interface Controller {
-        /** Returns the index of the replacement to execute for the edit with this index, or {@link #ORIGINAL}. */
-        int choose(int edit);
+        /** Returns the index of the replacement to execute for this instruction, or {@link #ORIGINAL}. */
+        int choose(int instruction);
 
         /** Counts work: a step for each call, jump and element copied. Throws an error to end the node. */
         void spend(int steps);
     }
 
     private final Nodes nodes;
-    private Controller controller;
+    private final Controller controller;
     private int loads;
 
     /**
-     * @param classes the parsed classes of {@code source}, which the edits' methods belong to
-     * @throws IllegalArgumentException if the edits make a method too large or its stack inconsistent
+     * @param classes the parsed classes of {@code source}
+     * @param replacements for each of their instructions in order, code with the same effect on the operand stack
+     * @throws IllegalArgumentException if the replacements make a method too large or its stack inconsistent
      */
-    public Mutants(NodeSource source, List<ClassModel> classes, List<Edit> edits) throws SourceProblem {
-        Map<MethodModel, Map<Integer, Integer>> editsByMethod = new IdentityHashMap<>();
-        for (int i = 0; i < edits.size(); i++) {
-            Edit edit = edits.get(i);
-            editsByMethod.computeIfAbsent(edit.method(), _ -> new HashMap<>()).put(edit.index(), i);
-        }
+    public Mutants(
+            NodeSource source,
+            List<ClassModel> classes,
+            List<List<Consumer<CodeBuilder>>> replacements,
+            Controller controller)
+            throws SourceProblem {
+        this.controller = controller;
+        AtomicInteger instructions = new AtomicInteger();
         ClassFile context = Guard.classFileContext(Compilation.of(source));
         Map<String, byte[]> mutated = new TreeMap<>();
         for (ClassModel type : classes) {
             ClassDesc name = type.thisClass().asSymbol();
             byte[] bytes = context.transformClass(type, (builder, element) -> {
                 if (element instanceof MethodModel method) {
-                    Map<Integer, Integer> editAt = editsByMethod.getOrDefault(method, Map.of());
-                    CodeTransform switches = CodeTransform.ofStateful(() -> new Switches(name, editAt, edits));
+                    var code = method.code().stream().flatMap(CodeModel::elementStream);
+                    long count = code.filter(Instruction.class::isInstance).count();
+                    int first = instructions.getAndAdd((int) count);
+                    CodeTransform switches = CodeTransform.ofStateful(() -> new Switches(name, replacements, first));
                     builder.transformMethod(method, MethodTransform.transformingCode(switches));
                 } else {
                     builder.with(element);
@@ -94,13 +92,8 @@ public final class Mutants {
         nodes = source.loadMutants(mutated, this);
     }
 
-    /**
-     * Returns the nodes for one run, which {@code controller} directs until the next call.
-     *
-     * @param reload whether to load the classes again, so that their static initialisers run under this controller
-     */
-    public Supplier<Node> nodes(Controller controller, boolean reload) {
-        this.controller = controller;
+    /** Returns the nodes for one run. With {@code reload}, their static initialisers run again. */
+    public Supplier<Node> nodes(boolean reload) {
         return reload ? nodes.reloader().get() : nodes;
     }
 
@@ -113,22 +106,17 @@ public final class Mutants {
         loads++;
     }
 
-    /** Called by mutated code before an edited instruction. */
-    public static int choose(Class<?> caller, int edit) {
-        return controllerOf(caller).choose(edit);
+    /** Called by mutated code before an instruction that has replacements. */
+    public static int choose(Class<?> caller, int instruction) {
+        return controllerOf(caller).choose(instruction);
     }
 
-    /** Called by mutated code at the start of each method and before each jump. */
-    public static void step(Class<?> caller) {
-        controllerOf(caller).spend(1);
-    }
-
-    /** Called by mutated code with a value that library code copies: {@code list.addAll(list)} doubles in one step. */
-    public static void weigh(Object value, Class<?> caller) {
+    /** Called by mutated code with null or a value that it copies: {@code list.addAll(list)} doubles in one call. */
+    public static void step(Object value, Class<?> caller) {
         int steps = switch (value) {
             case Collection<?> collection -> collection.size();
             case CharSequence text -> text.length() / CHARACTERS_PER_STEP;
-            case null, default -> 0;
+            case null, default -> 1;
         };
         controllerOf(caller).spend(steps);
     }
@@ -140,19 +128,18 @@ public final class Mutants {
     /** Rewrites one method. */
     private static final class Switches implements CodeTransform {
         private final ClassDesc owner;
-        private final Map<Integer, Integer> editAt;
-        private final List<Edit> edits;
-        private int index;
+        private final List<List<Consumer<CodeBuilder>>> replacements;
+        private int number;
 
-        Switches(ClassDesc owner, Map<Integer, Integer> editAt, List<Edit> edits) {
+        Switches(ClassDesc owner, List<List<Consumer<CodeBuilder>>> replacements, int first) {
             this.owner = owner;
-            this.editAt = editAt;
-            this.edits = edits;
+            this.replacements = replacements;
+            this.number = first;
         }
 
         @Override
         public void atStart(CodeBuilder code) {
-            code.loadConstant(owner).invokestatic(SELF, "step", STEP);
+            code.aconst_null().loadConstant(owner).invokestatic(SELF, "step", STEP);
         }
 
         @Override
@@ -162,21 +149,20 @@ public final class Mutants {
                 return;
             }
             if (instruction instanceof BranchInstruction) {
-                code.loadConstant(owner).invokestatic(SELF, "step", STEP);
+                code.aconst_null().loadConstant(owner).invokestatic(SELF, "step", STEP);
             }
             if (instruction instanceof InvokeInstruction call && copiesLastArgument(call)) {
-                code.dup().loadConstant(owner).invokestatic(SELF, "weigh", WEIGH);
+                code.dup().loadConstant(owner).invokestatic(SELF, "step", STEP);
             }
-            Integer edit = editAt.get(index);
-            index++;
-            if (edit == null) {
+            if (replacements.get(number).isEmpty()) {
                 code.with(instruction);
             } else {
-                emitSwitch(code, edit, instruction);
+                emitSwitch(code, replacements.get(number), instruction);
             }
+            number++;
             if (instruction instanceof InvokeDynamicInstruction call
                     && call.typeSymbol().returnType().equals(ConstantDescs.CD_String)) {
-                code.dup().loadConstant(owner).invokestatic(SELF, "weigh", WEIGH);
+                code.dup().loadConstant(owner).invokestatic(SELF, "step", STEP);
             }
         }
 
@@ -185,19 +171,18 @@ public final class Mutants {
             return !parameters.isEmpty() && parameters.getLast().equals(ConstantDescs.CD_Collection);
         }
 
-        private void emitSwitch(CodeBuilder code, int edit, Instruction original) {
-            List<Consumer<CodeBuilder>> replacements = edits.get(edit).replacements();
+        private void emitSwitch(CodeBuilder code, List<Consumer<CodeBuilder>> choices, Instruction original) {
             List<SwitchCase> cases = new ArrayList<>();
-            for (int i = 0; i < replacements.size(); i++) {
+            for (int i = 0; i < choices.size(); i++) {
                 cases.add(SwitchCase.of(i, code.newLabel()));
             }
             Label unchanged = code.newLabel();
             Label end = code.newLabel();
-            code.loadConstant(owner).loadConstant(edit).invokestatic(SELF, "choose", CHOOSE);
+            code.loadConstant(owner).loadConstant(number).invokestatic(SELF, "choose", CHOOSE);
             code.tableswitch(unchanged, cases);
             for (SwitchCase each : cases) {
                 code.labelBinding(each.target());
-                code.block(replacements.get(each.caseValue())::accept);
+                code.block(choices.get(each.caseValue())::accept);
                 code.goto_(end);
             }
             // The nop gives the label an instruction even if the original is the method's last one.

@@ -21,17 +21,9 @@ final class BranchOperators {
 
     private BranchOperators() {}
 
-    static void apply(Site site) {
-        if (!(site.instruction instanceof BranchInstruction branch)) {
-            return;
-        }
+    static void apply(Site site, BranchInstruction branch) {
         String opcode = branch.opcode().name();
         int compiled = SUFFIXES.indexOf(opcode.substring(opcode.length() - 2));
-        if (opcode.endsWith("NULL")) {
-            Opcode negated = branch.opcode() == Opcode.IFNULL ? Opcode.IFNONNULL : Opcode.IFNULL;
-            site.offer(
-                    "[=!]= null", Kind.LIKELY, "the null check negated", code -> code.branch(negated, branch.target()));
-        }
         if (compiled < 0) {
             return;
         }
@@ -46,8 +38,8 @@ final class BranchOperators {
             String subject = Site.word(flag.get().replace("()", ""));
             Opcode negated = compiled == 0 ? Opcode.IFNE : Opcode.IFEQ;
             site.offer(subject, Kind.LIKELY, flag.get() + " negated", code -> code.branch(negated, branch.target()));
-            site.offer(subject, Kind.UNLIKELY, flag.get() + " always " + (compiled == 0), code -> code.pop());
-            site.offer(subject, Kind.UNLIKELY, flag.get() + " always " + (compiled != 0), code -> {
+            site.offer(subject, Kind.REMOVAL, flag.get() + " always " + (compiled == 0), code -> code.pop());
+            site.offer(subject, Kind.REMOVAL, flag.get() + " always " + (compiled != 0), code -> {
                 code.pop().goto_(branch.target());
             });
         } else {

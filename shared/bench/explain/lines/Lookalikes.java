@@ -66,7 +66,7 @@ final class Lookalikes {
     }
 
     /** Returns the share of characters that agree, counted from the start and again from the end. */
-    private static double similarity(String first, String second) {
+    static double similarity(String first, String second) {
         int equal = 0;
         for (int i = 0; i < Math.min(first.length(), second.length()); i++) {
             equal += first.charAt(i) == second.charAt(i) ? 1 : 0;

@@ -15,23 +15,16 @@ import node.Loop;
 
 /** Runs mutants. It counts their work in tasks of the event loop, so that limits mean the same on any machine. */
 final class MutantRunner implements Mutants.Controller {
-    static final Mutant UNCHANGED = new Mutant(Mutants.ORIGINAL, Mutants.ORIGINAL, null);
-
     private static final int STEPS_PER_TASK = 100;
     private static final int WORK_PER_RUN = 100;
     private static final int WORK_PER_CLASS_LOAD = 3_000;
 
-    /** The program with one mutation, which is number {@code index} of its site number {@code site}. */
-    record Mutant(int site, int index, Mutation mutation) {}
-
-    /** The numbers of the sites that any run has executed. */
-    final BitSet reached = new BitSet();
-
+    private final BitSet reached = new BitSet();
     private final List<Site> sites;
     private final Mutants mutants;
     private final BooleanSupplier isStopped;
     private long earlierWork;
-    private Mutant mutant;
+    private Mutation mutation;
     private long maxWork;
     private long steps;
     private Loop loop;
@@ -39,8 +32,16 @@ final class MutantRunner implements Mutants.Controller {
     MutantRunner(NodeSource source, Program program, BooleanSupplier isStopped) throws SourceProblem {
         this.isStopped = isStopped;
         sites = program.sites;
-        List<Mutants.Edit> edits = sites.stream().map(Site::edit).toList();
-        mutants = new Mutants(source, List.copyOf(program.classes.values()), edits);
+        var replacements = sites.stream()
+                .map(site -> site.mutations.stream().map(Mutation::replacement).toList());
+        mutants = new Mutants(source, List.copyOf(program.classes.values()), replacements.toList(), this);
+    }
+
+    /** Returns the mutable sites that have run since the last call. */
+    List<Site> takeReached() {
+        List<Site> taken = reached.stream().mapToObj(sites::get).toList();
+        reached.clear();
+        return taken;
     }
 
     /** Returns the work of all finished runs. */
@@ -48,14 +49,13 @@ final class MutantRunner implements Mutants.Controller {
         return earlierWork + (long) WORK_PER_CLASS_LOAD * mutants.loads();
     }
 
-    /** A run that needs more than {@code maxWork} ends with a node failure. */
-    Outcome run(Mutant mutant, Trial trial, long seed, long maxWork) {
-        this.mutant = mutant;
+    /** Runs the node with {@code mutation}, or unchanged if it is null. Past {@code maxWork} the node fails. */
+    Outcome run(Mutation mutation, Trial trial, long seed, long maxWork) {
+        this.mutation = mutation;
         this.maxWork = maxWork;
         steps = 0;
-        boolean isInStaticInitialiser = mutant != UNCHANGED
-                && sites.get(mutant.site()).method.methodName().equalsString("<clinit>");
-        var nodes = mutants.nodes(this, isInStaticInitialiser);
+        var nodes = mutants.nodes(
+                mutation != null && mutation.site().method.methodName().equalsString("<clinit>"));
         var workload = Workloads.named(trial.options().workload());
         Outcome outcome = Simulation.run(nodes, workload, trial, seed, null, running -> loop = running);
         earlierWork += WORK_PER_RUN + loop.turns() + steps / STEPS_PER_TASK;
@@ -65,7 +65,8 @@ final class MutantRunner implements Mutants.Controller {
     @Override
     public int choose(int site) {
         reached.set(site);
-        return site == mutant.site() ? mutant.index() : Mutants.ORIGINAL;
+        boolean isMutated = mutation != null && mutation.site() == sites.get(site);
+        return isMutated ? mutation.site().mutations.indexOf(mutation) : Mutants.ORIGINAL;
     }
 
     @Override

@@ -9,15 +9,17 @@ import java.lang.classfile.ClassModel;
 import java.lang.classfile.constantpool.MemberRefEntry;
 import java.lang.classfile.constantpool.PoolEntry;
 import java.lang.classfile.constantpool.StringEntry;
+import java.lang.classfile.instruction.BranchInstruction;
+import java.lang.classfile.instruction.InvokeInstruction;
 import java.lang.constant.ClassDesc;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** A node's compiled classes beside its source text. */
 final class Program {
@@ -31,20 +33,28 @@ final class Program {
             + "|java/util/concurrent/(?!Concurrent|CopyOnWrite|atomic/|TimeUnit\\.(to|[A-Z])).*");
 
     final Map<ClassDesc, ClassModel> classes = new LinkedHashMap<>();
+
+    /** Every instruction of {@link #classes}, in order. */
     final List<Site> sites = new ArrayList<>();
 
     /** The string literals, including those inside concatenations. */
     final Set<String> strings = new TreeSet<>();
 
-    private final Map<String, List<String>> linesByFile = new HashMap<>();
-    private boolean usesUnsafeMember;
+    /** The source text, with the node's main file first. */
+    final Map<Place, String> lines = new LinkedHashMap<>();
+
+    /** Whether mutants of this node could do damage outside the simulator, or block it. */
+    boolean usesUnsafeMember;
 
     Program(NodeSource source) throws SourceProblem {
         List<NodeSource> files = new ArrayList<>(source.companions());
-        files.add(source);
+        files.addFirst(source);
         for (NodeSource file : files) {
-            List<String> lines = file.text().lines().toList();
-            linesByFile.put(file.file().getFileName().toString(), lines);
+            String name = file.file().getFileName().toString();
+            List<String> text = file.text().lines().toList();
+            for (int i = 0; i < text.size(); i++) {
+                lines.put(new Place(name, i + 1), text.get(i).strip());
+            }
         }
         for (byte[] bytes : Compilation.of(source).values()) {
             ClassModel type = ClassFile.of().parse(bytes);
@@ -53,11 +63,13 @@ final class Program {
             type.methods().forEach(method -> sites.addAll(Site.allOf(this, type, method)));
         }
         for (Site site : sites) {
-            BranchOperators.apply(site);
-            CallOperators.apply(site);
+            if (site.instruction instanceof BranchInstruction branch) {
+                BranchOperators.apply(site, branch);
+            } else if (site.instruction instanceof InvokeInstruction call) {
+                CallOperators.apply(site, call);
+            }
             ValueOperators.apply(site);
         }
-        sites.removeIf(site -> site.mutations.isEmpty());
     }
 
     private void note(PoolEntry entry) {
@@ -69,17 +81,18 @@ final class Program {
         }
     }
 
-    /** Whether mutants of this node can neither do damage outside the simulator nor block it. */
-    boolean isSafeToMutate() {
-        return !usesUnsafeMember;
+    /** Returns the other lines that {@code line} depends on directly: one step of a static backward slice. */
+    Stream<Place> dependences(Place line) {
+        return sites.stream()
+                .filter(user -> user.place.equals(line))
+                .flatMap(user -> sites.stream().filter(user::dependsOn))
+                .map(site -> site.place)
+                .filter(other -> !other.equals(line));
     }
 
     /** Returns the code on a line. The header of a record counts as empty: the compiler writes its methods. */
     String text(Place place) {
-        List<String> lines = linesByFile.getOrDefault(place.file(), List.of());
-        String line = place.line() < 1 || place.line() > lines.size() ? "" : lines.get(place.line() - 1);
-        return line.replaceFirst("//.*", "")
-                .replaceFirst("\\brecord \\w+[(<][^;]*$", ";")
-                .strip();
+        String code = lines.getOrDefault(place, "").replaceFirst("\\s*//.*", "");
+        return code.replaceFirst("(\\w+ )*\\brecord \\w+[(<][^;]*$", ";");
     }
 }

@@ -2,7 +2,6 @@ package bench.explain.lines;
 
 import bench.checker.Anomaly;
 import bench.explain.limits.MissedLimit;
-import bench.explain.lines.MutantRunner.Mutant;
 import bench.explain.lines.Mutation.Kind;
 import bench.explain.lines.SuspectLines.Clues;
 import bench.run.Limits;
@@ -33,6 +32,8 @@ final class RepairSearch {
     /** A change on another line may work as well, and be the one that the author meant. */
     private static final long BUDGET_AFTER_REPAIR = 50_000;
 
+    private static final double RELEVANT_WEIGHT = 1;
+    private static final double PROMISING_WEIGHT = 2;
     private static final long MAX_SHORT_RUN = 60_000;
     private static final long MAX_ORIGINAL_RUN = 450_000;
     private static final long MIN_ALLOWANCE = 2_000;
@@ -40,11 +41,8 @@ final class RepairSearch {
     /** A small run exceeds no limit, so a mutant passes it by lowering the cost to this share. */
     private static final double IMPROVEMENT = 0.8;
 
-    /** Lines with a mutant that passes the first test. The failure depends on them. */
-    final List<Place> relevant = new ArrayList<>();
-
-    /** Lines with a mutant that also passes the other seeds. */
-    final List<Place> promising = new ArrayList<>();
+    /** A mutant that passes all tests. It is no repair if it only switches a feature off. */
+    record Cure(Mutation mutation, boolean isRepair) {}
 
     private final MutantRunner runner;
     private final Clues clues;
@@ -60,58 +58,65 @@ final class RepairSearch {
         isLimit = MissedLimit.isLimit(anomaly);
     }
 
-    /** Returns the first mutation that passes all tests. Mutants of one kind run in the order of {@code suspects}. */
-    Optional<Mutation> search(List<Site> sites, List<Place> suspects, BooleanSupplier isStopped) {
+    /** Votes for lines, and returns the first cure. Mutants of one kind run in the order of {@code ranking}. */
+    Optional<Cure> search(Ranking ranking, BooleanSupplier isStopped) {
         Trial trial = isLimit ? shortRun(3, 600, true) : clues.shrunk().trial();
         long seed = clues.shrunk().seed();
         long start = runner.work();
-        Outcome baseline = runner.run(MutantRunner.UNCHANGED, trial, seed, MAX_SHORT_RUN);
+        Outcome baseline = runner.run(null, trial, seed, MAX_SHORT_RUN);
         if (!isLimit && !baseline.failsFor(anomaly)) {
             return Optional.empty();
         }
         // A repaired node may do more than one that fails early, but one that does far more is in a loop or floods.
         long allowance = MIN_ALLOWANCE + (baseline.hasNodeFailure() ? 0 : 3 * (runner.work() - start));
         long budget = clues.hasCause() ? BUDGET_WITH_CAUSE : BUDGET;
-        Optional<Mutation> repair = Optional.empty();
-        for (Mutant mutant : reachedMutants(sites, suspects)) {
+        Optional<Cure> cure = Optional.empty();
+        List<Place> relevant = new ArrayList<>();
+        List<Place> promising = new ArrayList<>();
+        List<Site> reached = runner.takeReached();
+        for (Mutation mutant : mutantsInOrder(reached, ranking.lines())) {
             if (runner.work() > budget || isStopped.getAsBoolean()) {
                 break;
             }
+            runner.takeReached();
             if (isBetter(baseline, runner.run(mutant, trial, seed, allowance))) {
-                relevant.add(mutant.mutation().place());
+                relevant.add(mutant.place());
                 if (passesOtherSeeds(mutant)) {
-                    promising.add(mutant.mutation().place());
-                    if (repair.isEmpty() && isWorthStating(mutant) && passesOriginal(mutant)) {
-                        repair = Optional.of(mutant.mutation());
+                    promising.add(mutant.place());
+                    if (cure.isEmpty() && isWorthTesting(mutant) && passesOriginal(mutant)) {
+                        cure = Optional.of(new Cure(mutant, isRepair(mutant, reached)));
                         budget = runner.work() + BUDGET_AFTER_REPAIR;
                     }
                 }
             }
         }
-        return repair;
+        ranking.vote(relevant, RELEVANT_WEIGHT);
+        ranking.vote(promising, PROMISING_WEIGHT);
+        return cure;
     }
 
-    private List<Mutant> reachedMutants(List<Site> sites, List<Place> suspects) {
-        List<Mutant> mutants = new ArrayList<>();
-        for (int site : runner.reached.stream().toArray()) {
-            List<Mutation> mutations = sites.get(site).mutations;
-            for (int i = 0; i < mutations.size(); i++) {
-                mutants.add(new Mutant(site, i, mutations.get(i)));
-            }
-        }
-        mutants.sort(Comparator.comparing(this::kind)
-                .thenComparing(mutant -> suspects.indexOf(mutant.mutation().place()), Integer::compareUnsigned));
-        return mutants;
+    private List<Mutation> mutantsInOrder(List<Site> sites, List<Place> suspects) {
+        return sites.stream()
+                .flatMap(site -> site.mutations.stream())
+                .sorted(Comparator.comparing(this::kind)
+                        .thenComparing(mutant -> suspects.indexOf(mutant.place()), Integer::compareUnsigned))
+                .toList();
     }
 
-    private Kind kind(Mutant mutant) {
-        Kind kind = mutant.mutation().kind();
-        return kind == Kind.TIMING && isLimit ? Kind.LIKELY : kind;
+    /** A mutant that left a line of the failing run unused in all of its runs has only switched a feature off. */
+    private boolean isRepair(Mutation mutant, List<Site> before) {
+        var lines = runner.takeReached().stream().map(site -> site.place).toList();
+        boolean usesAllLines = before.stream().allMatch(site -> site.isInInitialiser() || lines.contains(site.place));
+        return usesAllLines && mutant.kind() != Kind.UNDOING && mutant.kind() != Kind.REMOVAL;
     }
 
-    /** An unlikely change tends to switch the faulty feature off. That distracts, above all from a known cause. */
-    private boolean isWorthStating(Mutant mutant) {
-        return kind(mutant).compareTo(clues.hasCause() ? Kind.LIKELY : Kind.UNLIKELY) <= 0;
+    private Kind kind(Mutation mutant) {
+        return mutant.kind() == Kind.TIMING && isLimit ? Kind.LIKELY : mutant.kind();
+    }
+
+    /** An unlikely change tends to hide the bug. That distracts, above all from a known cause. */
+    private boolean isWorthTesting(Mutation mutant) {
+        return kind(mutant).compareTo(clues.hasCause() ? Kind.UNDOING : Kind.UNLIKELY) <= 0;
     }
 
     /** Whether the failure is gone and nothing new is wrong. A shrunk run can be too small to pass outright. */
@@ -133,7 +138,7 @@ final class RepairSearch {
     }
 
     /** Half of the runs are dense, for races, and half are as long as the original, for its faults. */
-    private boolean passesOtherSeeds(Mutant mutant) {
+    private boolean passesOtherSeeds(Mutation mutant) {
         for (int i = 1; i <= OTHER_SEEDS; i++) {
             Trial trial = shortRun(5, 200, i % 2 == 1);
             Outcome outcome = runner.run(mutant, trial, clues.original().seed() + i, MAX_SHORT_RUN);
@@ -144,7 +149,7 @@ final class RepairSearch {
         return true;
     }
 
-    private boolean passesOriginal(Mutant mutant) {
+    private boolean passesOriginal(Mutation mutant) {
         Outcome outcome =
                 runner.run(mutant, clues.original().trial(), clues.original().seed(), MAX_ORIGINAL_RUN);
         return outcome.verdict() == Verdict.PASS && outcome.anomalies().isEmpty();

@@ -1,7 +1,6 @@
 package bench.explain.lines;
 
 import bench.explain.lines.Mutation.Kind;
-import bench.source.Mutants;
 import bench.trace.Place;
 import java.lang.classfile.Attributes;
 import java.lang.classfile.ClassModel;
@@ -11,6 +10,7 @@ import java.lang.classfile.CodeModel;
 import java.lang.classfile.Instruction;
 import java.lang.classfile.MethodModel;
 import java.lang.classfile.attribute.LocalVariableInfo;
+import java.lang.classfile.instruction.FieldInstruction;
 import java.lang.classfile.instruction.InvokeInstruction;
 import java.lang.classfile.instruction.LineNumber;
 import java.util.ArrayList;
@@ -65,9 +65,21 @@ final class Site {
         return sites;
     }
 
-    Mutants.Edit edit() {
-        var replacements = mutations.stream().map(Mutation::replacement).toList();
-        return new Mutants.Edit(method, index, replacements);
+    boolean isInInitialiser() {
+        return method.methodName().stringValue().startsWith("<");
+    }
+
+    /** Whether {@code other} assigns a field that this instruction reads, or is in a method that it calls. */
+    boolean dependsOn(Site other) {
+        if (instruction instanceof InvokeInstruction call) {
+            return call.name().equals(other.method.methodName())
+                    && call.owner().equals(other.method.parent().orElseThrow().thisClass());
+        }
+        return instruction instanceof FieldInstruction read
+                && other.instruction instanceof FieldInstruction write
+                && read.opcode().name().startsWith("GET")
+                && write.opcode().name().startsWith("PUT")
+                && read.field().equals(write.field());
     }
 
     /** Returns the instruction {@code distance} places later (earlier if negative), within the method's bounds. */
@@ -91,7 +103,7 @@ final class Site {
     /** Adds a mutation if the statement contains a match of the regular expression {@code subject}. */
     void offer(String subject, Kind kind, String change, Consumer<CodeBuilder> replacement) {
         Kind actual = isTiming(instruction) || isTiming(neighbour(1)) ? Kind.TIMING : kind;
-        locate(subject).ifPresent(line -> mutations.add(new Mutation(line, actual, change, replacement)));
+        locate(subject).ifPresent(line -> mutations.add(new Mutation(this, line, actual, change, replacement)));
     }
 
     private static boolean isTiming(Instruction instruction) {

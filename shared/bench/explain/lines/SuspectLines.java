@@ -1,34 +1,29 @@
 package bench.explain.lines;
 
 import bench.explain.graph.FailedRun;
+import bench.explain.lines.RepairSearch.Cure;
 import bench.run.Failure;
 import bench.run.Judge;
 import bench.source.NodeSource;
 import bench.source.SourceProblem;
 import bench.trace.Place;
-import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 
 /**
- * The source lines to look at after a simulated run has failed. They come from mutants that make the failure go away,
- * from the analysis of the event graph, and from a slice of the lines that ran.
+ * The source lines to look at after a simulated run has failed.
  *
- * @param lines most suspect first
+ * @param quotes most suspect first
  * @param repair a sentence about a small change with which the run passes. It need not be the right fix.
+ * @param isSlip whether any small change makes the run pass, even one that only switches a feature off
  */
-public record SuspectLines(List<Place> lines, Optional<String> repair) {
-    private static final double PROMISING_WEIGHT = 1;
-    private static final double ANALYSIS_WEIGHT = 1;
-    private static final double RELEVANT_WEIGHT = 0.5;
-    private static final double SLICE_WEIGHT = 0.3;
-    private static final int RANK_DAMPING = 5;
+public record SuspectLines(List<Quote> quotes, Optional<String> repair, boolean isSlip) {
+    private static final int MAX_QUOTES = 5;
 
-    /** Puts the line of a confirmed cause above all votes. Only a repair ranks higher. */
-    private static final double CAUSE_SCORE = 1;
+    /** A line of the node's source. */
+    public record Quote(Place place, String text) {}
 
     /**
      * @param shrunk the small form of {@code original}, or {@code original} itself if it only exceeded a limit
@@ -40,41 +35,29 @@ public record SuspectLines(List<Place> lines, Optional<String> repair) {
     /** @param isStopped ends the search for a repair when it turns true, which any thread may cause */
     public static SuspectLines find(NodeSource source, Clues clues, BooleanSupplier isStopped) throws SourceProblem {
         Program program = new Program(source);
-        Map<Place, Double> scores = new LinkedHashMap<>();
-        vote(scores, clues.lines(), ANALYSIS_WEIGHT);
-        vote(scores, LineSlice.of(clues.run(), program, clues.hasCause()), SLICE_WEIGHT);
-        if (clues.hasCause()) {
-            clues.lines().stream().limit(1).forEach(line -> scores.merge(line, CAUSE_SCORE, Double::sum));
+        Ranking ranking = new Ranking(program, clues);
+        Optional<Cure> cure = runner(source, program, clues, isStopped)
+                .flatMap(runner -> new RepairSearch(runner, clues).search(ranking, isStopped));
+        Optional<Mutation> repair = cure.filter(Cure::isRepair).map(Cure::mutation);
+        List<Quote> quotes = Stream.concat(repair.map(Mutation::place).stream(), ranking.lines().stream())
+                .distinct()
+                .limit(MAX_QUOTES)
+                .map(place -> new Quote(place, program.lines.getOrDefault(place, "")))
+                .toList();
+        return new SuspectLines(quotes, repair.map(mutation -> sentence(mutation, source)), cure.isPresent());
+    }
+
+    private static Optional<MutantRunner> runner(NodeSource source, Program program, Clues clues, BooleanSupplier stop)
+            throws SourceProblem {
+        if (program.usesUnsafeMember || Judge.wasOverfull(clues.shrunk().outcome())) {
+            return Optional.empty();
         }
-        if (!program.isSafeToMutate() || Judge.wasOverfull(clues.shrunk().outcome())) {
-            return new SuspectLines(ranked(scores), Optional.empty());
-        }
-        RepairSearch search;
         try {
-            search = new RepairSearch(new MutantRunner(source, program, isStopped), clues);
+            return Optional.of(new MutantRunner(source, program, stop));
         } catch (IllegalArgumentException | VerifyError e) {
             // With all its mutants, a method can exceed the JVM's limit of 64 KB.
-            return new SuspectLines(ranked(scores), Optional.empty());
+            return Optional.empty();
         }
-        Optional<Mutation> repair = search.search(program.sites, ranked(scores), isStopped);
-        vote(scores, search.relevant, RELEVANT_WEIGHT);
-        vote(scores, search.promising, PROMISING_WEIGHT);
-        repair.ifPresent(mutation -> scores.put(mutation.place(), Double.POSITIVE_INFINITY));
-        return new SuspectLines(ranked(scores), repair.map(mutation -> sentence(mutation, source)));
-    }
-
-    /** Reciprocal rank fusion: a line that several lists name rises. */
-    private static void vote(Map<Place, Double> scores, List<Place> lines, double weight) {
-        List<Place> distinct = lines.stream().distinct().toList();
-        for (int rank = 0; rank < distinct.size(); rank++) {
-            scores.merge(distinct.get(rank), weight / (RANK_DAMPING + rank), Double::sum);
-        }
-    }
-
-    private static List<Place> ranked(Map<Place, Double> scores) {
-        return scores.keySet().stream()
-                .sorted(Comparator.comparingDouble(line -> -scores.get(line)))
-                .toList();
     }
 
     private static String sentence(Mutation repair, NodeSource source) {

@@ -2,12 +2,10 @@ package bench.explain.lines;
 
 import bench.explain.lines.Mutation.Kind;
 import java.lang.classfile.CodeBuilder;
-import java.lang.classfile.FieldModel;
 import java.lang.classfile.Opcode;
 import java.lang.classfile.TypeKind;
 import java.lang.classfile.attribute.LocalVariableInfo;
 import java.lang.classfile.instruction.ConstantInstruction;
-import java.lang.classfile.instruction.FieldInstruction;
 import java.lang.classfile.instruction.InvokeDynamicInstruction;
 import java.lang.classfile.instruction.InvokeInstruction;
 import java.lang.classfile.instruction.LoadInstruction;
@@ -18,7 +16,7 @@ import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.regex.Pattern;
 
-/** Mutates the values that code uses: literals, variables, fields and the results of calls. */
+/** Mutates the values that code uses: literals, variables and the results of calls. */
 final class ValueOperators {
     /** A string that could be a key or a name. Longer ones are messages for people. */
     private static final Pattern KEY = Pattern.compile("[ -~&&[^;\"\\\\]]{1,24}");
@@ -32,18 +30,9 @@ final class ValueOperators {
             when call.name().equalsString("makeConcatWithConstants") -> changeConcatenation(site, call);
             case LoadInstruction load
             when !isCapturedByLambda(site) ->
-                site.variable(load.slot())
-                        .ifPresent(local -> changeValue(site, local.name().toString(), local.typeSymbol()));
-            case FieldInstruction field
-            when field.opcode() == Opcode.GETFIELD -> {
-                changeValue(site, field.name().toString(), field.typeSymbol());
-                readOtherField(site, field);
-            }
+                site.variable(load.slot()).ifPresent(local -> changeVariable(site, local));
             case InvokeInstruction call ->
-                changeValue(site, call.name() + "()", call.typeSymbol().returnType());
-            case OperatorInstruction operator
-            when operator.opcode().name().matches(".(ADD|SUB)") ->
-                swapPlusAndMinus(site, operator.opcode().name());
+                makeOffByOne(site, call.name() + "()", call.typeSymbol().returnType());
             default -> {}
         }
     }
@@ -59,8 +48,12 @@ final class ValueOperators {
                 && distance <= lambda.typeSymbol().parameterCount();
     }
 
-    /** Makes a value off by one, and replaces it with each variable of its type. */
-    private static void changeValue(Site site, String name, ClassDesc type) {
+    private static void changeVariable(Site site, LocalVariableInfo local) {
+        makeOffByOne(site, local.name().toString(), local.typeSymbol());
+        useOtherVariable(site, local.name().toString(), local.typeSymbol());
+    }
+
+    private static void makeOffByOne(Site site, String name, ClassDesc type) {
         String subject = Site.word(name.replace("()", ""));
         TypeKind kind = TypeKind.from(type);
         // A wrong result of the node's own method is better repaired inside that method.
@@ -70,52 +63,18 @@ final class ValueOperators {
             String change = (delta < 0 ? "1 subtracted from " : "1 added to ") + name;
             site.offer(subject, isFromLibrary ? Kind.LIKELY : Kind.UNLIKELY, change, code -> {
                 code.with(site.instruction);
-                if (kind == TypeKind.LONG) {
-                    code.loadConstant((long) delta).ladd();
-                } else {
-                    code.loadConstant(delta).iadd();
-                }
+                code.loadConstant(delta).conversion(TypeKind.INT, kind);
+                code.with(OperatorInstruction.of(kind == TypeKind.LONG ? Opcode.LADD : Opcode.IADD));
             });
-        }
-        if (!(site.instruction instanceof InvokeInstruction call)) {
-            useOtherVariable(site, name, type, site.instruction instanceof FieldInstruction);
-        } else if (call.typeSymbol().parameterCount() == 0) {
-            useOtherVariable(site, name, type, call.opcode() != Opcode.INVOKESTATIC);
         }
     }
 
-    private static void useOtherVariable(Site site, String name, ClassDesc type, boolean hasReceiver) {
+    private static void useOtherVariable(Site site, String name, ClassDesc type) {
         for (LocalVariableInfo other : site.variables()) {
             if (other.typeSymbol().equals(type) && !other.name().equalsString(name)) {
                 String change = other.name() + " in place of " + name;
-                site.offer(Site.word(name.replace("()", "")), Kind.UNLIKELY, change, code -> {
-                    if (hasReceiver) {
-                        code.pop();
-                    }
-                    code.loadLocal(TypeKind.from(type), other.slot());
-                });
-            }
-        }
-    }
-
-    private static void swapPlusAndMinus(Site site, String opcode) {
-        boolean adds = opcode.endsWith("ADD");
-        var other = OperatorInstruction.of(Opcode.valueOf(opcode.charAt(0) + (adds ? "SUB" : "ADD")));
-        String subject = adds ? "(?<!\\+)\\+(?!\\+)" : "(?<!-)-(?![->])";
-        site.offer(subject, Kind.UNLIKELY, adds ? "- in place of +" : "+ in place of -", code -> code.with(other));
-    }
-
-    private static void readOtherField(Site site, FieldInstruction field) {
-        ClassDesc owner = field.owner().asSymbol();
-        if (!site.program.classes.containsKey(owner)) {
-            return;
-        }
-        for (FieldModel other : site.program.classes.get(owner).fields()) {
-            String name = other.fieldName().stringValue();
-            if (other.fieldType().equals(field.type()) && !field.name().equalsString(name)) {
-                site.offer(Site.word(field.name()), Kind.UNLIKELY, name + " in place of " + field.name(), code -> {
-                    code.getfield(owner, name, field.typeSymbol());
-                });
+                TypeKind kind = TypeKind.from(type);
+                site.offer(Site.word(name), Kind.UNLIKELY, change, code -> code.loadLocal(kind, other.slot()));
             }
         }
     }
@@ -146,7 +105,7 @@ final class ValueOperators {
         if (isForVarargs || mayBeImplicit || Math.abs((double) value) > Integer.MAX_VALUE / 10.0) {
             return;
         }
-        useOtherVariable(site, Long.toString(value), type, false);
+        useOtherVariable(site, Long.toString(value), type);
         boolean isSmall = Math.abs(value) < 10;
         for (long other : isSmall ? List.of(value - 1, value + 1) : List.of(value / 10, value / 2, value * 10)) {
             Kind kind = isSmall ? Kind.LIKELY : Kind.TIMING;
