@@ -49,19 +49,18 @@ class EventGraphTest {
     @Test
     void aRequestHappensBeforeItsReply() {
         assertEquals(List.of(reply), request.replies());
-        assertTrue(graph.past(reply.sent()).get(request.sent()));
         assertTrue(graph.future(request.sent()).get(reply.sent()));
     }
 
     @Test
     void aLaterSendIsConcurrentWithTheReply() {
-        assertTrue(graph.past(dropped.sent()).get(request.sent()));
-        assertFalse(graph.past(reply.sent()).get(dropped.sent()));
+        assertTrue(graph.future(request.sent()).get(dropped.sent()));
+        assertFalse(graph.future(dropped.sent()).get(reply.sent()));
     }
 
     @Test
     void aDroppedMessageOrdersNothingAtItsDestination() {
         assertEquals(LOSS, dropped.drop().orElseThrow());
-        assertFalse(graph.past(unrelated.sent()).get(dropped.sent()));
+        assertFalse(graph.future(dropped.sent()).get(unrelated.sent()));
     }
 }

@@ -51,7 +51,7 @@ public final class DataFlow {
             case Witness.Collision both -> wrong.explainCollision(both.what(), new BackwardSlice(memory, both.other()));
             case Witness.Miscomputed miscomputed -> wrong.explainComputation(miscomputed.observation());
             case Witness.WrongSum(var reply) -> {
-                if (!new CounterAudit(memory, read, facts).explain()) {
+                if (!new CounterAudit(memory, read, facts).explain() && !wrong.reportRace(read)) {
                     wrong.explainComputation(Words.reply(reply));
                 }
             }

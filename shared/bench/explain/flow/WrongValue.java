@@ -106,7 +106,7 @@ record WrongValue(Memory memory, BackwardSlice read, Facts facts) {
     }
 
     /** Reports an input that was out of date: a stale read, or a cell that changed during an await. */
-    private boolean reportRace(BackwardSlice slice) {
+    boolean reportRace(BackwardSlice slice) {
         Optional<StoreRead> stale =
                 slice.storeReads().stream().filter(StoreRead::isStale).findFirst();
         if (stale.isPresent()) {

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,13 +29,11 @@ import java.util.stream.Stream;
  * message that it delivers or drops.
  */
 public final class EventGraph {
-    private static final int NONE = -1;
-
     /** Identifies a request, so that its replies can find it. */
     private record RequestId(String src, String dest, Long msgId) {}
 
     /** An event with its links. {@code endpoint}, {@code task} and {@code message} are null where it has none. */
-    private record Vertex(Event event, String endpoint, TracedTask task, TracedMessage message, int previous) {}
+    private record Vertex(Event event, String endpoint, TracedTask task, TracedMessage message) {}
 
     private final History<?> history;
     private final Trace trace;
@@ -46,7 +45,6 @@ public final class EventGraph {
     private final Map<Integer, Operation<?>> historyByInvocation = new HashMap<>();
     private final Map<String, TracedOperation> openByClient = new HashMap<>();
     private final Map<RequestId, TracedMessage> requests = new HashMap<>();
-    private final Map<String, Integer> lastByEndpoint = new HashMap<>();
     private long startNanos;
 
     private EventGraph(History<?> history, Trace trace) {
@@ -190,32 +188,20 @@ public final class EventGraph {
                 .findFirst();
     }
 
-    /** Returns an event and all events that happen before it. */
-    public BitSet past(int id) {
-        var past = new BitSet();
-        past.set(id);
-        for (int each = id; each >= 0; each = past.previousSetBit(each - 1)) {
-            predecessors(each).forEach(past::set);
-        }
-        return past;
-    }
-
     /** Returns an event and all events that happen after it. */
     public BitSet future(int id) {
         var future = new BitSet();
-        future.set(id);
-        for (int each = id + 1; each < size(); each++) {
-            if (predecessors(each).anyMatch(future::get)) {
+        var reached = new HashSet<String>();
+        for (int each = id; each < size(); each++) {
+            boolean followsSend = messageOf(each)
+                    .filter(message -> future.get(message.sent()))
+                    .isPresent();
+            if (each == id || followsSend || reached.contains(vertices.get(each).endpoint())) {
                 future.set(each);
+                endpointOf(each).ifPresent(reached::add);
             }
         }
         return future;
-    }
-
-    private IntStream predecessors(int id) {
-        var vertex = vertices.get(id);
-        int send = vertex.message() == null ? NONE : vertex.message().sent();
-        return IntStream.of(vertex.previous(), send).filter(other -> other != NONE && other != id);
     }
 
     private void add(Event event) {
@@ -286,11 +272,10 @@ public final class EventGraph {
             var id = new RequestId(content.dest(), content.src(), content.inReplyTo());
             message.request = Optional.ofNullable(requests.get(id));
             message.request.ifPresent(request -> request.replies.add(message));
-            message.operation = message.request.flatMap(TracedMessage::operation);
         } else if (message.expectsReply()) {
             requests.put(new RequestId(content.src(), content.dest(), content.msgId()), message);
-            message.operation = Optional.ofNullable(openByClient.get(content.src()));
-            message.operation.ifPresent(operation -> operation.requests.add(message));
+            Optional.ofNullable(openByClient.get(content.src()))
+                    .ifPresent(operation -> operation.requests.add(message));
         }
         link(sent, content.src(), sender.orElse(null), message);
     }
@@ -308,14 +293,9 @@ public final class EventGraph {
     }
 
     private void link(Event event, String endpoint, TracedTask task, TracedMessage message) {
-        int id = size();
-        int previous = lastByEndpoint.getOrDefault(endpoint, NONE);
-        if (endpoint != null) {
-            lastByEndpoint.put(endpoint, id);
-        }
         if (task != null) {
-            task.events.add(id);
+            task.events.add(size());
         }
-        vertices.add(new Vertex(event, endpoint, task, message, previous));
+        vertices.add(new Vertex(event, endpoint, task, message));
     }
 }

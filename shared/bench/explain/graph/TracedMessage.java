@@ -20,7 +20,6 @@ public final class TracedMessage {
     final List<TracedTask> deliveries = new ArrayList<>();
     final List<TracedMessage> replies = new ArrayList<>();
     Optional<TracedMessage> request = Optional.empty();
-    Optional<TracedOperation> operation = Optional.empty();
     Optional<Act> drop = Optional.empty();
     Optional<Act> fault = Optional.empty();
 
@@ -95,11 +94,6 @@ public final class TracedMessage {
     /** Returns the replies that were sent, whether or not they arrived. */
     public List<TracedMessage> replies() {
         return Collections.unmodifiableList(replies);
-    }
-
-    /** Returns the client operation of which this is a request or a reply. */
-    public Optional<TracedOperation> operation() {
-        return operation;
     }
 
     public boolean isReply() {

@@ -26,6 +26,8 @@ import java.util.stream.Stream;
  * threw. This class finds the request or event that the anomaly is about, and {@link RequestChain} follows it.
  */
 public final class FailedRequests {
+    private static final Set<String> SETUP = Set.of("init", "topology");
+
     private final FailedRun run;
     private final EventGraph graph;
     private final Facts facts;
@@ -101,8 +103,7 @@ public final class FailedRequests {
     /** Follows an {@code init} or {@code topology} request that failed. */
     private void failedSetup() {
         graph.messages().stream()
-                .filter(each ->
-                        Endpoints.isClient(each.src()) && each.operation().isEmpty())
+                .filter(each -> Endpoints.isClient(each.src()) && SETUP.contains(each.type()))
                 .map(request -> new Call(request, graph.size()))
                 .filter(call -> call.handler().isPresent() && call.failed())
                 .findFirst()
