@@ -112,6 +112,7 @@ class ColdStartTest {
         }
     }
 
+    @Tag("long")
     @Test
     void twoNodesShareOneBuildAndRecoverFromATruncatedJar() throws Exception {
         assertEquals(1, compilationsToStart(2, Command.FILE_AS_PROGRAM));

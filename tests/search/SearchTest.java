@@ -53,6 +53,7 @@ final class SearchTest {
     }
 
     /** Most operations of a log are about different keys, and then it does not matter that each node has a log of its own. */
+    @Tag("long")
     @Test
     void findsWhatTakesTwoSendsToOneKey() {
         Check.run("check", "tests/gallery/nodes/5b-own-logs.java", "--search", "--no-story")
