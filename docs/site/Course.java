@@ -166,6 +166,7 @@ public final class Course {
                             page("teaching", "Teaching a class"),
                             page("commands", "Commands"),
                             page("broker", "The broker"),
+                            page("judging-the-broker", "Judging the broker"),
                             page("results", "Result formats"),
                             page("measured/scores", "Scores"),
                             page("measured/three-judges", "Simulator and Maelstrom"),
