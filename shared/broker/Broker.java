@@ -5,6 +5,7 @@ import broker.api.FatalException;
 import broker.core.RaftBroker;
 import broker.http.HttpServer;
 import broker.membership.Membership;
+import broker.testhook.TestHook;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.BindException;
@@ -42,6 +43,7 @@ public final class Broker {
             Thread.ofPlatform().name("stdin-watcher").daemon().start(Broker::exitWhenStdinCloses);
         }
         try {
+            TestHook.installIfRequested(options.nodeId);
             start(options, decorate);
         } catch (IOException e) {
             fail(e);

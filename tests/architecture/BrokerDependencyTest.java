@@ -21,6 +21,7 @@ class BrokerDependencyTest {
     /** A package of the broker, and what it may use beyond {@link #COMMON}. */
     enum Part {
         API("broker.api"),
+        TEST_HOOK("broker.testhook", "org.apache.ratis.."),
         STORAGE("broker.storage", "org.apache.ratis.."),
         METADATA("broker.metadata", "broker.storage"),
         RAFT("broker.raft", "broker.storage", "broker.metadata", "org.apache.ratis.."),
@@ -44,8 +45,13 @@ class BrokerDependencyTest {
         }
     }
 
-    private static final List<String> COMMON =
-            List.of("broker.api", "java..", "org.slf4j", "tools.jackson..", "com.fasterxml.jackson.annotation");
+    private static final List<String> COMMON = List.of(
+            "broker.api",
+            "broker.testhook",
+            "java..",
+            "org.slf4j",
+            "tools.jackson..",
+            "com.fasterxml.jackson.annotation");
 
     private static final JavaClasses SHARED = new ClassFileImporter()
             .importPackages("broker", "bench")

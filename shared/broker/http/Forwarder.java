@@ -6,6 +6,7 @@ import broker.http.Messages.AppendReply;
 import broker.http.Messages.AppendRequest;
 import broker.http.Messages.ReadReply;
 import broker.membership.Membership;
+import broker.testhook.TestHook;
 import io.javalin.http.Context;
 import java.net.ConnectException;
 import java.net.URI;
@@ -79,7 +80,7 @@ final class Forwarder {
         String url = membership
                 .urlOf(leader)
                 .orElseThrow(() -> Problem.unavailable("The address of the leader, " + leader + ", is not known yet."));
-        return HttpRequest.newBuilder(URI.create(url + path)).header(HEADER, "true");
+        return HttpRequest.newBuilder(URI.create(TestHook.route(url) + path)).header(HEADER, "true");
     }
 
     private <T> T send(String leader, HttpRequest request, Duration timeout, Class<T> replyType) {

@@ -1,5 +1,6 @@
 package broker.membership;
 
+import broker.testhook.TestHook;
 import io.scalecube.cluster.transport.api.Message;
 import io.scalecube.cluster.transport.api.Transport;
 import java.io.IOException;
@@ -86,7 +87,7 @@ final class UdpTransport implements Transport {
 
     private int sendNow(String to, Message message) throws IOException {
         byte[] bytes = JsonCodec.encode(message);
-        var target = new InetSocketAddress(Transport.parseHost(to), Transport.parsePort(to));
+        var target = new InetSocketAddress(Transport.parseHost(to), TestHook.route(Transport.parsePort(to)));
         socket.send(new DatagramPacket(bytes, bytes.length, target));
         return bytes.length;
     }

@@ -2,6 +2,7 @@ package broker.raft;
 
 import broker.storage.Checkpoint;
 import broker.storage.Disk;
+import broker.testhook.TestHook;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -57,6 +58,13 @@ public abstract class CheckpointedStateMachine<S> extends BaseStateMachine {
     protected CheckpointedStateMachine(Class<S> stateType, Listener listener) {
         this.stateType = stateType;
         this.listener = listener;
+    }
+
+    /** Ratis calls this on the log's writer thread, just before it writes and forces the log. */
+    @Override
+    public CompletableFuture<Void> flush(long logIndex) {
+        TestHook.awaitDisk();
+        return CompletableFuture.completedFuture(null);
     }
 
     /** Replaces the state with that of a checkpoint, or with the initial state. */
