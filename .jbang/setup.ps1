@@ -153,7 +153,7 @@ trap { Fail "$_" }
 
 $aliases = (Get-Content "$PSScriptRoot\..\jbang-catalog.json" -Raw | ConvertFrom-Json).aliases.PSObject.Properties
 # JBang's own `catalog list` names other catalogs only.
-if ("$env:ASKED".Trim() -in '', 'catalog list', '-h', '--help') {
+if ("$env:ASKED".Trim() -in '', 'catalog list', '-h', '--help', '--all') {
     $aliases | ForEach-Object { 'LINE={0,-12} {1}' -f $_.Name, $_.Value.description }
     if ("$env:ASKED" -like '-*') { "LINE=jbang check --help explains a verb. Any other command line is JBang's own." }
     'READY=listed'

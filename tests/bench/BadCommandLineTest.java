@@ -42,7 +42,7 @@ final class BadCommandLineTest {
     void aMistypedVerbOrStage(String word, String near) {
         Check.run(word, "--seeds", "3")
                 .isRefusedWith(
-                        "there is no verb or stage \"" + word + "\". Did you mean " + near + "?", "Run ./jbang to see");
+                        "there is no verb or stage \"" + word + "\". Did you mean " + near + "?", "Run ./jbang --all to see");
     }
 
     @Test
@@ -62,7 +62,7 @@ final class BadCommandLineTest {
     @Test
     void noVerb() {
         var check = Check.run();
-        check.isRefusedWith("a verb is missing", "Choose one of start, ", "Run ./jbang to see");
+        check.isRefusedWith("a verb is missing", "Choose one of start, ", "Run ./jbang --all to see");
         assertFalse(check.err().contains("generate-completion"), check.err());
     }
 

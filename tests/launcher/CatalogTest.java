@@ -1,5 +1,6 @@
 package launcher;
 
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -95,10 +96,30 @@ class CatalogTest {
                 .forEach((name, alias) ->
                         expected.put(name, alias.get("description").asString()));
         assertEquals(expected, listed);
-        assertEquals(lines, clone.jbang().out().lines().toList());
-        var help = clone.jbang("--help").out().lines().toList();
-        assertEquals(lines, help.subList(0, lines.size()));
-        assertTrue(help.getLast().startsWith("./jbang check --help explains a verb."), help.getLast());
+    }
+
+    @Test
+    void helpGroupsTheLearnersVerbsAndPutsTheStagesOnOneLine() throws Exception {
+        var clone = new Clone(folder);
+        String help = clone.jbang().out();
+        assertTrue(help.contains("\nSolve the exercises\n  start "), help);
+        assertTrue(help.contains("\n  " + String.join(" ", STAGES) + " 7\n"), help);
+        assertFalse(help.contains("bench-") || help.contains("test-long"), help);
+        assertTrue(help.lines().allMatch(line -> line.length() <= 80), help);
+        assertEquals(help, clone.jbang("--help").out());
+    }
+
+    @Test
+    void allListsEveryVerbUnderItsOneHeading() throws Exception {
+        List<String> sections = List.of(new Clone(folder).jbang("--all").out().split("\n\n"));
+        Map<String, JsonNode> verbs = aliases();
+        verbs.keySet().removeIf(name -> Character.isDigit(name.charAt(0)));
+        verbs.forEach((name, verb) -> {
+            String heading = verb.path("group").asString("") + "\n";
+            List<String> matches = sections.stream().filter(section -> section.startsWith(heading)).toList();
+            assertEquals(1, matches.size(), name + " needs a group, and a place beside that group's other verbs");
+            assertTrue(matches.getFirst().contains("\n  " + name + " "), name);
+        });
     }
 
     @Test

@@ -188,7 +188,7 @@ public final class Bench {
                 arguments.length == 0
                         ? "a verb is missing."
                         : "there is no verb or stage \"" + arguments[0] + "\"." + Spelling.hint(arguments[0], known));
-        err.println("Choose one of " + String.join(", ", known) + ". Run ./jbang to see what each does.");
+        err.println("Choose one of " + String.join(", ", known) + ". Run ./jbang --all to see what each does.");
         return USAGE;
     }
 }
