@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -61,5 +62,39 @@ final class JepsenModelsTest {
         var file = history("0 invoke add -1; 0 ok add -1");
         Check.judge("counter", file).isRefusedForItsInputWith("line 1: ", "pn-counter");
         Check.judge("counter", file, "--availability", "total").isRefusedWith("--availability", "g-counter");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        cas-register | write | 9               | read nil         | read 9
+        cas-register | write | [1 9]           | read [1 nil]     | read [1 9]
+        counter      | add   | 9               | read nil         | read 9
+        list-append  | txn   | [[:append 1 9]] | txn [[:r 1 nil]] | txn [[:r 1 [9]]]
+        """)
+    void theInvocationSaysWhatAnInfoOrAFailAttempted(String model, String f, String value, String read, String result)
+            throws IOException {
+        String events = "0 invoke %s %s; 0 %s %s %s; 1 invoke %s; 1 ok %s";
+        for (String junk : List.of(":timed-out", "nil", "4", "{:cause \"reset\"}")) {
+            Check.judge(model, history(events.formatted(f, value, "info", f, junk, read, result)))
+                    .passes();
+            Check.judge(model, history(events.formatted(f, value, "fail", f, junk, read, result)))
+                    .failsWith("fail");
+        }
+    }
+
+    @Test
+    void anInfoMustStillNameTheOperationThatWasInvoked() throws IOException {
+        Check.judge("cas-register", history("0 invoke write 1; 0 info read nil"))
+                .isRefusedForItsInputWith("line 2: ", "a different operation");
+    }
+
+    @Test
+    void withoutProcessesAnInfoMustFitOnlyOneInvocation() throws IOException {
+        Check.judge(
+                        "cas-register",
+                        history("nil invoke write 1; nil invoke read nil; nil info write :lost; nil ok read 1"))
+                .passes();
+        Check.judge("cas-register", history("nil invoke write 1; nil invoke write 2; nil info write :lost"))
+                .isRefusedForItsInputWith("line 3: ", "add :process");
     }
 }

@@ -154,7 +154,7 @@ final class HistoryBuilder<A> {
     private void complete(Event event, Op.Type type) {
         int process = hasProcesses() ? process(event) : onlyMatchingProcess(event, type);
         var invocation = pendingByProcess.remove(process);
-        var action = action(event, type, invocation);
+        var action = completedAction(event, type, invocation);
         var completion = append(event, process, type, action);
         var earlier = lastCompletionByProcess.put(process, event.position());
         if (invocation == null) {
@@ -169,14 +169,7 @@ final class HistoryBuilder<A> {
 
     /** Guessing between two invocations could turn a correct history into a violation, so that is refused. */
     private int onlyMatchingProcess(Event event, Op.Type type) {
-        var onlyPending = pendingByProcess.size() == 1
-                ? pendingByProcess.values().iterator().next()
-                : null;
-        var action = action(event, type, onlyPending);
-        var candidates = pendingByProcess.values().stream()
-                .filter(invocation -> matches(invocation, action))
-                .limit(2)
-                .toList();
+        List<Op<A>> candidates = candidates(event, type);
         if (candidates.isEmpty()) {
             throw event.invalid("this event completes an operation that was never invoked");
         }
@@ -186,6 +179,47 @@ final class HistoryBuilder<A> {
                     + candidates.getLast().position() + "; add :process to every event");
         }
         return candidates.getFirst().process();
+    }
+
+    /** Returns the pending invocations that an event without a process could complete. */
+    private List<Op<A>> candidates(Event event, Op.Type type) {
+        List<Op<A>> pending = List.copyOf(pendingByProcess.values());
+        Op<A> onlyPending = pending.size() == 1 ? pending.getFirst() : null;
+        if (type == Op.Type.OK) {
+            A action = action(event, type, onlyPending);
+            return pending.stream()
+                    .filter(invocation -> matches(invocation, action))
+                    .toList();
+        }
+        String name = name(event, onlyPending);
+        List<Op<A>> sameName = pending.stream()
+                .filter(invocation -> invocation.f().equals(name))
+                .toList();
+        List<Op<A>> sameValue = sameName.stream()
+                .filter(invocation -> matchingAction(event, type, invocation).isPresent())
+                .toList();
+        return sameValue.isEmpty() ? sameName : sameValue;
+    }
+
+    /**
+     * Only an {@code :ok} must have a meaningful value. Jepsen's clients put anything in an {@code :info} or a
+     * {@code :fail}, such as {@code :timed-out}, and then the invocation says what was attempted.
+     */
+    private A completedAction(Event event, Op.Type type, Op<A> invocation) {
+        if (type == Op.Type.OK || invocation == null || !name(event, invocation).equals(invocation.f())) {
+            return action(event, type, invocation);
+        }
+        return matchingAction(event, type, invocation).orElse(invocation.action());
+    }
+
+    /** Returns the event's action, if its value is well formed and fits the invocation. */
+    private Optional<A> matchingAction(Event event, Op.Type type, Op<A> invocation) {
+        try {
+            A action = notation.read(type, invocation.f(), event.get("value"), event.fields());
+            return matches(invocation, action) ? Optional.of(action) : Optional.empty();
+        } catch (IllegalArgumentException e) {
+            return Optional.empty();
+        }
     }
 
     private boolean matches(Op<A> invocation, A completed) {
