@@ -32,12 +32,11 @@ class OrdinaryJavaTest {
         }
         """;
 
-    @TempDir
+    @TempDir(factory = InsideTheClone.class)
     private Path folder;
 
     private static String solution() throws IOException {
-        return Files.readString(Path.of("challenges/1.java"))
-                .replace("../shared", Path.of("shared").toAbsolutePath().toString());
+        return Files.readString(Path.of("challenges/1.java")).replace("../shared", "../../shared");
     }
 
     private void assertPassesStrictly(String text) throws IOException {

@@ -12,12 +12,12 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What {@code jbang run} would refuse is judged all the same, and told beside the verdict. */
 final class StockJBangTest {
-    private static final String KERNEL = "//SOURCES " + Path.of("shared/node").toAbsolutePath() + "/*.java";
+    private static final String KERNEL = "//SOURCES ../../shared/node/*.java";
 
-    @TempDir
+    @TempDir(factory = InsideTheClone.class)
     private Path folder;
 
-    /** A whole program: stage 1's answer, for any folder. */
+    /** A whole program: stage 1's answer, for the temporary folder. */
     private static String echo() throws IOException {
         return Files.readString(Path.of("challenges/1.java")).replace("//SOURCES ../shared/node/*.java", KERNEL);
     }

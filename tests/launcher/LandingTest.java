@@ -18,7 +18,8 @@ import process.Script;
 /** What {@code .ci/run} makes of verdicts, the gallery and tests. */
 @DisabledOnOs(OS.WINDOWS)
 class LandingTest {
-    private static final Path TOOLS = Clone.link("bash cp date dirname grep head mktemp rm sed sh tail tee timeout wc");
+    private static final Path TOOLS =
+            Clone.link("bash cp date dirname grep head mktemp rm sed sh tail tee timeout wc mkdir tar");
 
     private static final String STAGES = """
         {
@@ -35,6 +36,7 @@ class LandingTest {
         [ "$1" != test-book ] || { command -v chromium >/dev/null || exit 69; echo '5 passed, 0 failed'; exit; }
         [ "$1" != test-long ] || { echo '1 passed, 0 failed'; exit; }
         [ "$1" != gallery ] || { echo '1 wrong node, 1 anomaly, 1 of 1 caught; 1 of 1 look-alikes clean'; exit; }
+        [ "$1" != test ] || echo "testing in ${PWD##*/}"
         [ "$1" = check ] || { echo '%s'; exit %d; }
         for verdict in %s; do printf '{"verdict": "%%s"}' "$verdict"; done >"$5"
         exit %d
@@ -81,6 +83,15 @@ class LandingTest {
     @Test
     void allStagesAndTestsPass() throws Exception {
         runWithChromium("pass pass", 0, "7 passed, 0 failed, 1 skipped", 0).is(0, "19 passed, 0 failed, 1 skipped");
+    }
+
+    @Test
+    void theQuickTestsRunInAPathWithASpaceAndAnAccent() throws Exception {
+        List<String> lines =
+                runWithChromium("pass pass", 0, "7 passed, 0 failed", 0).lines();
+        assertEquals(
+                List.of("testing in my café"),
+                lines.stream().filter(line -> line.startsWith("testing in ")).toList());
     }
 
     @ParameterizedTest

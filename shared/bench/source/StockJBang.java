@@ -43,8 +43,7 @@ final class StockJBang {
         for (var part : List.of("node", "kv"))
             if (models.stream().anyMatch(type -> uses(type, part))
                     && sources.stream().noneMatch(each -> names(each, part)))
-                refusals.add(source.file() + " needs the line //SOURCES " + way(source.file(), shared.resolve(part))
-                        + "/*.java");
+                refusals.add(missingSources(source.file(), shared.resolve(part)));
         try {
             source.mainClass(classes);
             if (models.stream().noneMatch(StockJBang::serves))
@@ -83,6 +82,17 @@ final class StockJBang {
                 .filter(pattern -> pattern.matches("(.*/)?shared/" + part + "/\\*+\\.java"))
                 .map(pattern -> pattern.substring(0, pattern.lastIndexOf('/')))
                 .anyMatch(folder -> Files.isDirectory(source.file().resolveSibling(folder)));
+    }
+
+    /** JBang splits a directive at spaces, commas and semicolons, so it cannot name a path that has one. */
+    static String missingSources(Path file, Path folder) {
+        String path = way(file, folder);
+        if (path.matches(".*[\\s,;].*")) {
+            return file + " needs the line //SOURCES shared/" + folder.getFileName() + "/*.java, and beside it a link"
+                    + " to \"" + folder.toAbsolutePath().normalize().getParent()
+                    + "\", because a //SOURCES path cannot contain a space, comma or semicolon";
+        }
+        return file + " needs the line //SOURCES " + path + "/*.java";
     }
 
     /** From one to the other where they are in the same clone, and else the whole path. */
