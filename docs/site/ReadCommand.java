@@ -1,5 +1,6 @@
 package site;
 
+import bench.support.Colour;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -30,7 +31,7 @@ final class ReadCommand implements Callable<Integer> {
             sheet = press.print(root, page.source());
         }
         if (!sheet.problems().isEmpty()) throw new BrokenBook(sheet.problems());
-        boolean isStyled = Terminal.isThere() && System.getenv("NO_COLOR") == null;
+        boolean isStyled = Terminal.isThere() && Colour.isAllowed();
         var text = TerminalPage.of(sheet.body(), Terminal.width(spec), isStyled);
         if (!Terminal.isThere() || !page(text)) spec.commandLine().getOut().print(text);
         spec.commandLine().getOut().flush();

@@ -174,6 +174,7 @@ class DependencyTest {
                 "node"),
         REPORT(
                 "bench.report",
+                "class bench.support.Colour",
                 "bench.search",
                 "bench.explain..",
                 "bench.run",

@@ -7,12 +7,14 @@ import bench.explain.ExplanationText;
 import bench.report.StageResult.Latencies;
 import bench.report.StageResult.Messages;
 import bench.run.Judge;
+import bench.support.Colour;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Locale;
 import me.tongfei.progressbar.ConsoleProgressBarConsumer;
 import me.tongfei.progressbar.ProgressBar;
 import me.tongfei.progressbar.ProgressBarBuilder;
+import me.tongfei.progressbar.ProgressBarStyle;
 
 /** The results for a person: a line a stage, and what is wrong below it. */
 public final class Table {
@@ -74,6 +76,7 @@ public final class Table {
         return new Progress(new ProgressBarBuilder()
                 .setTaskName(stage)
                 .setInitialMax(runs)
+                .setStyle(Colour.isAllowed() ? ProgressBarStyle.COLORFUL_UNICODE_BLOCK : ProgressBarStyle.ASCII)
                 .setConsumer(new ConsoleProgressBarConsumer(System.err, WIDTH))
                 .clearDisplayOnFinish()
                 .build());

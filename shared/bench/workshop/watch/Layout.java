@@ -7,6 +7,7 @@ import static org.jline.utils.AttributedStyle.GREEN;
 import static org.jline.utils.AttributedStyle.RED;
 import static org.jline.utils.AttributedStyle.YELLOW;
 
+import bench.support.Colour;
 import bench.workshop.judge.Step;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,10 +25,10 @@ final class Layout {
     /** JLine would send the thin line in the VT100 character set, which some terminals show as letters. */
     private static final String RULE = "━";
 
-    private static final AttributedStyle SUCCESS = BOLD.foreground(GREEN);
-    private static final AttributedStyle FAILURE = BOLD.foreground(RED);
-    private static final AttributedStyle ATTENTION = BOLD.foreground(YELLOW);
-    private static final AttributedStyle KEY = BOLD.foreground(CYAN);
+    private static final AttributedStyle SUCCESS = boldIn(GREEN);
+    private static final AttributedStyle FAILURE = boldIn(RED);
+    private static final AttributedStyle ATTENTION = boldIn(YELLOW);
+    private static final AttributedStyle KEY = boldIn(CYAN);
     private static final AttributedStyle FAINT = DEFAULT.faint();
 
     private final int columns;
@@ -160,6 +161,10 @@ final class Layout {
         }
         keyRows.add(row.toAttributedString());
         return keyRows;
+    }
+
+    private static AttributedStyle boldIn(int colour) {
+        return Colour.isAllowed() ? BOLD.foreground(colour) : BOLD;
     }
 
     private static AttributedStyle style(Line.Style style) {
