@@ -42,7 +42,8 @@ final class BadCommandLineTest {
     void aMistypedVerbOrStage(String word, String near) {
         Check.run(word, "--seeds", "3")
                 .isRefusedWith(
-                        "there is no verb or stage \"" + word + "\". Did you mean " + near + "?", "Run ./jbang --all to see");
+                        "there is no verb or stage \"" + word + "\". Did you mean " + near + "?",
+                        "Run ./jbang --all to see");
     }
 
     @Test

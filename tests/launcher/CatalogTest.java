@@ -1,7 +1,7 @@
 package launcher;
 
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -116,7 +116,9 @@ class CatalogTest {
         verbs.keySet().removeIf(name -> Character.isDigit(name.charAt(0)));
         verbs.forEach((name, verb) -> {
             String heading = verb.path("group").asString("") + "\n";
-            List<String> matches = sections.stream().filter(section -> section.startsWith(heading)).toList();
+            List<String> matches = sections.stream()
+                    .filter(section -> section.startsWith(heading))
+                    .toList();
             assertEquals(1, matches.size(), name + " needs a group, and a place beside that group's other verbs");
             assertTrue(matches.getFirst().contains("\n  " + name + " "), name);
         });

@@ -62,6 +62,8 @@ class OfflineArchiveTest {
 
         learner = new Clone(folder).set("JAVA_HOME", System.getProperty("java.home"));
         learner.borrow("dirname");
+        learner.borrow("locale");
+        learner.set("LANG", "xx_YY.UTF-8"); // not installed, as is common over ssh
         Path place = Files.createDirectory(folder.resolve("my ünpacked course")).toRealPath();
         packed = unpack(place);
         course = place.resolve("gossip-glomers");
@@ -221,7 +223,10 @@ class OfflineArchiveTest {
 
     @Test
     void itSaysWhatItLacks() throws Exception {
-        List<String> listed = succeeds().lines().map(line -> line.split(" ")[0]).toList();
+        List<String> listed = succeeds("catalog", "list")
+                .lines()
+                .map(line -> line.split(" ")[0])
+                .toList();
         assertTrue(
                 listed.containsAll(List.of("check", "judge", "start", "watch", "progress", "maelstrom", "1", "6c")),
                 listed.toString());

@@ -37,11 +37,21 @@ final class WatchProcess implements AutoCloseable {
 
     /** Runs a shell command on a pseudo-terminal of 80 by 24, whose screen is emulated. */
     static WatchProcess onTerminal(String shellCommand) throws IOException {
+        var screen = new ScreenTerminal(80, 24);
+        return new WatchProcess(pseudoTerminal(shellCommand), screen::write, screen::toString);
+    }
+
+    /** Like {@link #onTerminal}, but the view is all output so far, with its escape sequences. */
+    static WatchProcess onRawTerminal(String shellCommand) throws IOException {
+        var output = new StringBuffer();
+        return new WatchProcess(pseudoTerminal(shellCommand), output::append, output::toString);
+    }
+
+    private static ProcessBuilder pseudoTerminal(String shellCommand) {
         var builder = new ProcessBuilder("script", "-qec", "stty cols 80 rows 24; " + shellCommand, "/dev/null");
         builder.environment().put("TERM", "xterm");
         builder.environment().put("SHELL", "/bin/sh");
-        var screen = new ScreenTerminal(80, 24);
-        return new WatchProcess(builder, screen::write, screen::toString);
+        return builder;
     }
 
     static WatchProcess onPipes(String... arguments) throws IOException {

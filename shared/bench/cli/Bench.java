@@ -1,5 +1,6 @@
 package bench.cli;
 
+import bench.process.TrialStart;
 import bench.run.Judge;
 import bench.source.Guard;
 import bench.source.Guard.NodeEnded;
@@ -147,6 +148,7 @@ public final class Bench {
         int exitCode = switch (problem) {
             case SourceProblem atFault -> FAIL;
             case UserError mistake -> mistake.exitCode();
+            case TrialStart.Failure _ -> UNAVAILABLE;
             default -> SOFTWARE;
         };
         if (exitCode == SOFTWARE) return tellDefect(problem, err);

@@ -12,10 +12,13 @@ import java.util.concurrent.CompletableFuture;
 
 /** Verifies files with the judge that {@code watch} uses. Its worker process starts with the first file. */
 final class StepwiseVerifier implements Verifier, AutoCloseable {
-    private final WarmJudge judge = new WarmJudge();
+    private WarmJudge judge; // null until the first file
 
     @Override
     public Verdict judge(Exercise exercise, NodeSource source) {
+        if (judge == null) {
+            judge = new WarmJudge();
+        }
         var result = new CompletableFuture<Judgement>();
         judge.submit(Submission.of(exercise, source), false, event -> {
             if (event instanceof JudgeEvent.Judged(var judgement)) {
@@ -31,6 +34,8 @@ final class StepwiseVerifier implements Verifier, AutoCloseable {
 
     @Override
     public void close() {
-        judge.close();
+        if (judge != null) {
+            judge.close();
+        }
     }
 }

@@ -1,6 +1,7 @@
 package bench.launch;
 
 import bench.process.Children;
+import bench.process.TrialStart;
 import bench.source.Compilation;
 import bench.source.NodeSource;
 import bench.source.SourceProblem;
@@ -19,6 +20,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * A node's source file as a program: a script that becomes java, on one jar with all that the node needs and a cache of loaded
@@ -84,6 +86,7 @@ public record Executable(Path script, Path jar, Optional<String> whyNoCache) {
      */
     public static Executable make(Path file, Path script) throws SourceProblem, IOException {
         var source = NodeSource.read(file);
+        TrialStart.require(Stream.concat(FLAGS.stream(), Stream.of("-version")).toList());
         var parts = Files.createDirectories(script.toAbsolutePath().normalize().resolveSibling("parts"));
         synchronized (Executable.class) { // the lock below is the whole JVM's
             var name = script.getFileName().toString();

@@ -110,6 +110,7 @@ public final class WarmJudge implements AutoCloseable {
     }
 
     public WarmJudge() {
+        WorkerProcess.requireStartable();
         inspector.scheduleWithFixedDelay(this::inspect, 0, INSPECTION_INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
     }
 

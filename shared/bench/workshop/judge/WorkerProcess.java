@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import bench.process.Children;
 import bench.process.JvmCommand;
+import bench.process.TrialStart;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -37,6 +38,12 @@ final class WorkerProcess {
         var worker = new WorkerProcess(Children.start(new ProcessBuilder(command()).redirectErrorStream(true)));
         Thread.ofPlatform().daemon().name("judge-replies").start(() -> worker.readReplies(listener));
         return worker;
+    }
+
+    /** @throws TrialStart.Failure if a worker cannot start in the user's environment */
+    static void requireStartable() {
+        List<String> command = command();
+        TrialStart.require(command.subList(1, command.size()));
     }
 
     private static List<String> command() {
