@@ -26,7 +26,7 @@ final class ReadmePictures {
     private static final int HEIGHT = 660;
     private static final double SHARPNESS = 1.5; // pixels of the picture a pixel of the page
 
-    private static final List<String> COMMAND = List.of("check", "3c", "tests/gallery/nodes/3c-no-retry.java");
+    private static final List<String> COMMAND = List.of("check", "3c", "challenges/exercises/3c-broadcast.java");
 
     private static final String TERMINAL = """
         <!DOCTYPE html><meta charset="utf-8">

@@ -165,6 +165,11 @@ public final class Course {
                     List.of(
                             page("teaching", "Teaching a class"),
                             page("commands", "Commands"),
+                            page("options", "Options"),
+                            page("workspace", "The workspace"),
+                            page("runs", "Seeds, faults and search"),
+                            page("histories", "Judging a history"),
+                            page("launcher", "The launcher"),
                             page("broker", "The broker"),
                             page("judging-the-broker", "Judging the broker"),
                             page("results", "Result formats"),

@@ -174,9 +174,9 @@ public final class Measurement {
     }
 
     private void writeNumbers() throws IOException {
-        for (Course.Entry page : Course.written(root)) {
-            Path file = root.resolve(page.source());
-            Files.writeString(file, Numbers.written(Files.readString(file), Numbers.of(root, page.source())));
+        for (Path page : Numbers.pages(root)) {
+            Path file = root.resolve(page);
+            Files.writeString(file, Numbers.written(Files.readString(file), Numbers.of(root, page)));
         }
     }
 

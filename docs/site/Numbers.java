@@ -51,6 +51,14 @@ public final class Numbers {
 
     private Numbers() {}
 
+    /** Returns the files that can quote numbers, relative to the repository: the book's pages and the README. */
+    public static List<Path> pages(Path root) {
+        Stream<Path> book = Course.written(root).stream().map(Course.Entry::source);
+        return Stream.concat(book, Stream.of(Path.of("README.adoc")))
+                .filter(page -> Files.exists(root.resolve(page)))
+                .toList();
+    }
+
     /**
      * Returns the values of the numbers that a page refers to, by attribute name.
      *

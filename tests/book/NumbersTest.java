@@ -11,7 +11,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import site.Course;
 import site.Numbers;
 
 /** The numbers in a page come from the scores and from the code. */
@@ -84,15 +83,15 @@ class NumbersTest {
         assertEquals(Map.of("speed", "1,200"), Numbers.of(root, CHAPTER));
     }
 
-    static List<Course.Entry> pages() {
-        return Course.written(Path.of(""));
+    static List<Path> pages() {
+        return Numbers.pages(Path.of(""));
     }
 
     /** A forge reads the numbers from there. */
     @ParameterizedTest(name = "{0}")
     @MethodSource("pages")
-    void aPageHasItsCurrentNumbersInItsHeader(Course.Entry page) throws IOException {
-        String text = Files.readString(page.source());
-        assertEquals(Numbers.written(text, Numbers.of(Path.of(""), page.source())), text, "run ./jbang book --redraw");
+    void aPageHasItsCurrentNumbersInItsHeader(Path page) throws IOException {
+        String text = Files.readString(page);
+        assertEquals(Numbers.written(text, Numbers.of(Path.of(""), page)), text, "run ./jbang book --redraw");
     }
 }

@@ -51,6 +51,7 @@ import picocli.CommandLine.TypeConversionException;
             ScoreCommand.class,
             DistCommand.class,
             CompileNodeCommand.class,
+            GenerateReferenceCommand.class,
             AutoComplete.GenerateCompletion.class
         },
         mixinStandardHelpOptions = true,
