@@ -8,12 +8,14 @@ import bench.workshop.Setup;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Verbs on a terminal, under the user's environment variables. */
+@Tag("long")
 @EnabledOnOs(OS.LINUX)
 class UserEnvironmentTest {
     private static final Pattern COLOUR = Pattern.compile("\033\\[(\\d+;)*[349][0-8](;\\d+)*m");
