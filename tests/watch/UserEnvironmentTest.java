@@ -40,7 +40,7 @@ class UserEnvironmentTest {
 
     @Test
     void watchHonoursNoColorUnlessItIsEmpty() throws Exception {
-        assertFalse(printsColour("NO_COLOR=1", "quit", "watch", workspace.toString()));
+        assertFalse(printsColour("NO_COLOR=1", "mismatch", "watch", workspace.toString()));
         assertTrue(printsColour("NO_COLOR=", "quit", "watch", workspace.toString()));
     }
 

@@ -25,10 +25,10 @@ final class Layout {
     /** JLine would send the thin line in the VT100 character set, which some terminals show as letters. */
     private static final String RULE = "━";
 
-    private static final AttributedStyle SUCCESS = boldIn(GREEN);
-    private static final AttributedStyle FAILURE = boldIn(RED);
-    private static final AttributedStyle ATTENTION = boldIn(YELLOW);
-    private static final AttributedStyle KEY = boldIn(CYAN);
+    private static final AttributedStyle SUCCESS = coloured(BOLD, GREEN);
+    private static final AttributedStyle FAILURE = coloured(BOLD, RED);
+    private static final AttributedStyle ATTENTION = coloured(BOLD, YELLOW);
+    private static final AttributedStyle KEY = coloured(BOLD, CYAN);
     private static final AttributedStyle FAINT = DEFAULT.faint();
 
     private final int columns;
@@ -163,8 +163,8 @@ final class Layout {
         return keyRows;
     }
 
-    private static AttributedStyle boldIn(int colour) {
-        return Colour.isAllowed() ? BOLD.foreground(colour) : BOLD;
+    private static AttributedStyle coloured(AttributedStyle style, int colour) {
+        return Colour.isAllowed() ? style.foreground(colour) : style;
     }
 
     private static AttributedStyle style(Line.Style style) {
@@ -173,7 +173,7 @@ final class Layout {
             case HEADING -> BOLD;
             case SUCCESS -> SUCCESS;
             case FAILURE -> FAILURE;
-            case ASIDE -> DEFAULT.foreground(CYAN);
+            case ASIDE -> coloured(DEFAULT, CYAN);
         };
     }
 }
