@@ -1,8 +1,8 @@
 ///usr/bin/env true; exec "$(dirname "$0")/../jbang" run "$0" "$@"
 //JAVA 25+
-//DEPS org.apache.ratis:ratis-server:3.2.2
-//DEPS org.apache.ratis:ratis-grpc:3.2.2
-//DEPS org.apache.ratis:ratis-metrics-default:3.2.2
+//DEPS org.apache.ratis:ratis-server:3.3.0
+//DEPS org.apache.ratis:ratis-grpc:3.3.0
+//DEPS org.apache.ratis:ratis-metrics-default:3.3.0
 //DEPS io.scalecube:scalecube-cluster:2.7.10
 //DEPS io.projectreactor:reactor-core:3.7.8
 //DEPS io.javalin:javalin:7.3.0

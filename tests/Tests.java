@@ -9,9 +9,9 @@
 //DEPS info.picocli:picocli:4.7.7
 //DEPS tools.jackson.core:jackson-databind:3.3.0
 //DEPS tools.jackson.dataformat:jackson-dataformat-toml:3.3.0
-//DEPS org.apache.ratis:ratis-server:3.2.2
-//DEPS org.apache.ratis:ratis-grpc:3.2.2
-//DEPS org.apache.ratis:ratis-metrics-default:3.2.2
+//DEPS org.apache.ratis:ratis-server:3.3.0
+//DEPS org.apache.ratis:ratis-grpc:3.3.0
+//DEPS org.apache.ratis:ratis-metrics-default:3.3.0
 //DEPS io.scalecube:scalecube-cluster:2.7.10
 //DEPS io.projectreactor:reactor-core:3.7.8
 //DEPS io.javalin:javalin:7.3.0

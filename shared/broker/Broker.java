@@ -1,17 +1,25 @@
 package broker;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import broker.api.BrokerCore;
 import broker.api.FatalException;
+import broker.core.Export;
 import broker.core.RaftBroker;
 import broker.http.HttpServer;
 import broker.membership.Membership;
 import broker.testhook.TestHook;
+import java.io.BufferedWriter;
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.io.OutputStreamWriter;
 import java.net.BindException;
 import java.net.DatagramSocket;
 import java.net.InetSocketAddress;
 import java.nio.channels.ServerSocketChannel;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,6 +47,10 @@ public final class Broker {
     public static void run(String[] args, UnaryOperator<BrokerCore> decorate) {
         Options options = Options.parseOrExit(args);
         Logging.configure(options.verbose);
+        if (options.export != null) {
+            export(options.export);
+            return;
+        }
         if (options.exitWithStdin) {
             Thread.ofPlatform().name("stdin-watcher").daemon().start(Broker::exitWhenStdinCloses);
         }
@@ -53,6 +65,19 @@ public final class Broker {
             Runtime.getRuntime().halt(EXIT_FAILED);
         }
         System.out.println(options.nodeId + " is ready at " + options.url());
+    }
+
+    private static void export(Path dataDirectory) {
+        // System.out would hide a failed write, and use the locale's encoding.
+        var stdout = new OutputStreamWriter(new FileOutputStream(FileDescriptor.out), UTF_8);
+        try {
+            Export.write(dataDirectory, new BufferedWriter(stdout));
+        } catch (FatalException e) {
+            fail(e);
+        } catch (IOException e) {
+            fail(new FatalException("The export of " + dataDirectory + " broke off (" + e
+                    + "). Check that the directory can be read and the output can be written."));
+        }
     }
 
     private static void start(Options options, UnaryOperator<BrokerCore> decorate) throws IOException {

@@ -66,6 +66,12 @@ final class Options {
     @Option(names = "--exit-with-stdin", description = "Stop when standard input closes.")
     boolean exitWithStdin;
 
+    @Option(
+            names = "--export",
+            paramLabel = "DIR",
+            description = "Do not start. Print the records in a stopped broker's data directory as JSON lines.")
+    Path export;
+
     @Option(names = "--verbose", description = "Also log what the libraries report.")
     boolean verbose;
 

@@ -6,9 +6,9 @@
 //DEPS com.palantir.javaformat:palantir-java-format:2.103.0
 //DEPS me.tongfei:progressbar:0.10.2
 //DEPS org.apache.commons:commons-compress:1.28.0
-//DEPS org.apache.ratis:ratis-server:3.2.2
-//DEPS org.apache.ratis:ratis-grpc:3.2.2
-//DEPS org.apache.ratis:ratis-metrics-default:3.2.2
+//DEPS org.apache.ratis:ratis-server:3.3.0
+//DEPS org.apache.ratis:ratis-grpc:3.3.0
+//DEPS org.apache.ratis:ratis-metrics-default:3.3.0
 //DEPS io.scalecube:scalecube-cluster:2.7.10
 //DEPS io.projectreactor:reactor-core:3.7.8
 //DEPS io.javalin:javalin:7.3.0

@@ -1,6 +1,7 @@
 package broker;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import broker.api.BrokerConfig;
@@ -28,6 +29,8 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 
 /** Broker cores in this JVM, with real Raft ports and disks, but without HTTP and with a perfect failure detector. */
@@ -72,12 +75,16 @@ final class CoreCluster implements AutoCloseable {
                 nodeId, "127.0.0.1", port, directory, hasSeeds, Duration.ofSeconds(1), Duration.ofSeconds(1));
     }
 
+    void setPort(String nodeId, int port) {
+        ports.put(nodeId, port);
+    }
+
     int port(String nodeId) {
         return ports.computeIfAbsent(nodeId, _ -> freePort());
     }
 
     /** Chooses below the range of outgoing connections, so that the port stays free while its broker is down. */
-    private static int freePort() {
+    static int freePort() {
         IOException failure = null;
         for (int attempt = 0; attempt < 100; attempt++) {
             int port = ThreadLocalRandom.current().nextInt(10_000, 20_000);
@@ -149,6 +156,26 @@ final class CoreCluster implements AutoCloseable {
         return broker(nodeId).status().partitions().stream()
                 .filter(status -> status.id().equals(partition))
                 .findAny();
+    }
+
+    /** Waits until {@code observer} knows a running leader. */
+    String leaderOf(PartitionId partition, String observer) {
+        var leader = new AtomicReference<String>();
+        await(partition + " has a leader", () -> {
+            statusOf(partition, observer)
+                    .flatMap(BrokerStatus.Partition::leader)
+                    .filter(running::containsKey)
+                    .ifPresent(leader::set);
+            return leader.get() != null;
+        });
+        return leader.get();
+    }
+
+    /** Waits until a broker reports that it cannot go on, and returns its message. */
+    String awaitFatalError() throws InterruptedException {
+        FatalException error = fatalErrors.poll(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+        assertNotNull(error, "no broker has stopped");
+        return error.getMessage();
     }
 
     void await(String description, BooleanSupplier condition) {

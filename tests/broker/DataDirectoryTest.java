@@ -111,6 +111,13 @@ class DataDirectoryTest {
     }
 
     @Test
+    void aMissingLogFileBetweenTwoOthersIsDamage() throws IOException {
+        Files.write(group.resolve("current/log_0-1"), raftLog(2));
+        Files.write(group.resolve("current/log_inprogress_4"), raftLog(2));
+        assertRefused("has lost the Raft entries 2 to 3", "n0", ADDRESS);
+    }
+
+    @Test
     void anInterruptedSnapshotOrDeletionIsCleanedUp() throws IOException {
         Files.createDirectories(group.resolve("sm.tmp20260101/old"));
         Files.createDirectories(group.resolve("tmp/snapshot-1"));

@@ -155,41 +155,80 @@ class HttpContractTest {
     }
 
     @Test
-    void tooManyRequestsAreRefusedUntilTheOthersFinish() throws Exception {
+    void longPollsHaveTheirOwnLimitAndLeaveRoomForAppends() throws Exception {
         broker.put("/topics/busy", "{}");
+        String path = "/topics/busy/partitions/0/records?wait=30000";
         var polls = new ArrayList<CompletableFuture<Reply>>();
-        for (int i = 0; i < 255; i++) {
-            polls.add(broker.send(broker.request("/topics/busy/partitions/0/records?wait=30000")));
+        for (int i = 0; i < 256; i++) {
+            polls.add(broker.send(broker.request(path)));
         }
-        awaitRequestsInFlight(255);
+        awaitRequestsInFlight(256);
+        Reply oneMore = broker.get(path);
+        assertFalse(polls.getFirst().isDone());
 
-        // The last slot goes to an append whose body is still on its way.
-        try (var slow = broker.startSlowPost("/topics/busy/records", HELLO)) {
-            awaitRequestsInFlight(256);
-            broker.post("/topics/busy/records", HELLO).assertRefused(429, "too-many-requests", "256");
-            assertEquals(200, broker.get("/health").status());
-            assertFalse(polls.getFirst().isDone());
-
-            slow.getOutputStream().write(HELLO.getBytes(StandardCharsets.UTF_8));
-            for (CompletableFuture<Reply> poll : polls) {
-                poll.join().assertIs("""
-                    {"records": [{"offset": 0, "key": "a", "value": "hello"}], "nextOffset": 1, "endOffset": 1}\
-                    """);
-            }
+        assertEquals(200, broker.post("/topics/busy/records", HELLO).status());
+        oneMore.assertRefused(429, "too-many-requests", "256 long polls");
+        for (CompletableFuture<Reply> poll : polls) {
+            poll.join().assertIs("""
+                {"records": [{"offset": 0, "key": "a", "value": "hello"}], "nextOffset": 1, "endOffset": 1}\
+                """);
         }
         awaitRequestsInFlight(0);
     }
 
     @Test
-    void tooManyLargeBodiesAreRefusedUntilTheirClientsDisconnect() throws Exception {
+    void aLongPollEndsWhenItsClientHasGone() throws Exception {
+        broker.put("/topics/abandoned", "{}");
+        String path = "/topics/abandoned/partitions/0/records?wait=30000";
+        CompletableFuture<Reply> earlier = broker.send(broker.request(path));
+        awaitRequestsInFlight(1);
+        try (var client = new Socket(TestBroker.LOOPBACK, broker.port)) {
+            String request = "GET " + path + " HTTP/1.1\r\nHost: localhost\r\n\r\n";
+            client.getOutputStream().write(request.getBytes(StandardCharsets.UTF_8));
+            awaitRequestsInFlight(2);
+        }
+        awaitRequestsInFlight(1);
+        broker.post("/topics/abandoned/records", HELLO);
+        assertEquals(1, earlier.join().json().get("records").size(), "the earlier poll was still waiting");
+    }
+
+    @Test
+    void aReadEndsWithTheRecordThatTakesItPastTheLimit() {
+        for (int i = 0; i < 2; i++) {
+            assertEquals(
+                    200,
+                    broker.post("/topics/wide/records", append(10, "x".repeat(100_000)))
+                            .status());
+        }
+        assertEquals(
+                11,
+                broker.get("/topics/wide/partitions/0/records")
+                        .json()
+                        .get("nextOffset")
+                        .intValue());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"empty, 200", "unknown, 404"})
+    void headHasTheStatusOfGet(String topic, int status) {
+        Reply reply = broker.send(broker.request("/topics/" + topic + "/partitions/0/records")
+                        .HEAD())
+                .join();
+        assertEquals(status, reply.status());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"256, 2, 256 requests", "32, 1048576, 33554432 bytes"})
+    void aFullBrokerRefusesRequestsUntilItsClientsDisconnect(int count, int bodyBytes, String limit) throws Exception {
         var clients = new ArrayList<Socket>();
         try {
-            for (int i = 0; i < 32; i++) {
-                clients.add(broker.startSlowPost("/topics/large/records", " ".repeat(1 << 20)));
+            for (int i = 0; i < count; i++) {
+                clients.add(broker.startSlowPost("/topics/large/records", " ".repeat(bodyBytes)));
             }
-            awaitRequestsInFlight(32);
+            awaitRequestsInFlight(count);
             broker.await("429", () -> broker.put("/topics/empty", "{}").status() != 200);
-            broker.post("/topics/large/records", HELLO).assertRefused(429, "too-many-requests", "33554432 bytes");
+            broker.post("/topics/large/records", HELLO).assertRefused(429, "too-many-requests", limit);
+            assertEquals(200, broker.get("/health").status());
         } finally {
             for (Socket client : clients) {
                 client.close();

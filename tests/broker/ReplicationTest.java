@@ -2,14 +2,12 @@ package broker;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import broker.api.BrokerException;
 import broker.api.BrokerException.Kind;
 import broker.api.BrokerStatus;
-import broker.api.FatalException;
 import broker.api.LogRecord;
 import broker.api.PartitionId;
 import broker.api.TopicSettings;
@@ -21,7 +19,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -52,13 +49,13 @@ class ReplicationTest {
             }
 
             var remaining = new ArrayList<>(List.of("n0", "n1", "n2"));
-            String first = leaderOf(cluster, "n0");
+            String first = cluster.leaderOf(EVENTS, "n0");
             cluster.stop(first);
             remaining.remove(first);
             assertEquals(0, cluster.append(EVENTS, "p", 1, "a"), "the new leader recognizes the retry");
             assertEquals(1, cluster.append(EVENTS, "p", 2, "b"));
 
-            String last = leaderOf(cluster, remaining.getFirst());
+            String last = cluster.leaderOf(EVENTS, remaining.getFirst());
             remaining.remove(last);
             cluster.stop(remaining.getFirst());
             List<LogRecord> unconfirmed = List.of(new LogRecord(null, "c"));
@@ -161,7 +158,7 @@ class ReplicationTest {
             assertEquals(0, cluster.append(EVENTS, "early", 1, "first"), "the snapshot includes the producers");
             var deleted = assertThrows(BrokerException.class, () -> cluster.valuesFrom(EVENTS, 0));
             assertEquals(Kind.OFFSET_OUT_OF_RANGE, deleted.kind());
-            BrokerStatus.Replica replica = cluster.statusOf(EVENTS, leaderOf(cluster, "n1"))
+            BrokerStatus.Replica replica = cluster.statusOf(EVENTS, cluster.leaderOf(EVENTS, "n1"))
                     .orElseThrow()
                     .local()
                     .orElseThrow();
@@ -220,9 +217,8 @@ class ReplicationTest {
         try (var cluster = new CoreCluster(root)) {
             cluster.start("n0", "n1");
             cluster.launch("twin", CoreCluster.config("n1", cluster.port("twin"), cluster.directory("twin")));
-            FatalException refusal = cluster.fatalErrors.poll(90, TimeUnit.SECONDS);
-            assertNotNull(refusal);
-            assertTrue(refusal.getMessage().contains("already has a broker with the node id n1"), refusal::getMessage);
+            String refusal = cluster.awaitFatalError();
+            assertTrue(refusal.contains("already has a broker with the node id n1"), refusal);
             assertFalse(cluster.broker("twin").status().ready());
             assertEquals(List.of("n0", "n1"), cluster.broker("n0").status().brokers());
         }
@@ -230,16 +226,6 @@ class ReplicationTest {
 
     private static String valueAt(long offset) {
         return offset + "x".repeat(100_000);
-    }
-
-    private static String leaderOf(CoreCluster cluster, String observer) {
-        cluster.await(
-                "there is a leader",
-                () -> cluster.statusOf(EVENTS, observer)
-                        .flatMap(BrokerStatus.Partition::leader)
-                        .filter(leader -> cluster.broker(leader) != null)
-                        .isPresent());
-        return cluster.statusOf(EVENTS, observer).orElseThrow().leader().orElseThrow();
     }
 
     private static void awaitEndOffset(CoreCluster cluster, String nodeId, long endOffset) {

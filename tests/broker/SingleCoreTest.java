@@ -14,6 +14,7 @@ import broker.api.FatalException;
 import broker.api.LogRecord;
 import broker.api.PartitionId;
 import broker.api.TopicSettings;
+import broker.storage.Disk;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -22,6 +23,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -86,8 +88,16 @@ class SingleCoreTest {
             String sealed = "s".repeat(20_000);
             cluster.append(EVENTS, "p", 1, sealed);
             cluster.append(EVENTS, "p", 2, "acknowledged");
+            // A crash in the middle of a write comes before the high-water mark is raised.
+            var marks = new HashMap<Path, byte[]>();
+            for (Path mark : Disk.list(cluster.directory("n0").resolve("marks"))) {
+                marks.put(mark, Files.readAllBytes(mark));
+            }
             broker.append(EVENTS, List.of(new LogRecord(null, "half written")), Optional.empty());
             cluster.stop("n0");
+            for (Map.Entry<Path, byte[]> mark : marks.entrySet()) {
+                Files.write(mark.getKey(), mark.getValue());
+            }
 
             Path raftLog = files("log_inprogress_.*").stream()
                     .filter(file -> read(file).contains("half written"))

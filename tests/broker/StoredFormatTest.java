@@ -15,6 +15,7 @@ import broker.storage.AppendEntry.Append;
 import broker.storage.Batch;
 import broker.storage.Checkpoint;
 import broker.storage.Disk;
+import broker.storage.HighWaterMark;
 import broker.storage.PartitionLog;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -59,6 +60,16 @@ class StoredFormatTest {
         assertEquals(
                 "0000001f" + "019e3eb6" + "0000000000000000" + BATCH_HEX,
                 HexFormat.of().formatHex(stored));
+    }
+
+    @Test
+    void aHighWaterMark() throws IOException {
+        try (var mark = new HighWaterMark(directory.resolve("groups/g"))) {
+            mark.raiseTo(7);
+        }
+        byte[] stored = Files.readAllBytes(directory.resolve("marks/g"));
+        assertEquals(
+                "00000001" + "0000000000000007" + "0b9407fe", HexFormat.of().formatHex(stored));
     }
 
     @Test

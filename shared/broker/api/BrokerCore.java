@@ -25,7 +25,10 @@ public interface BrokerCore extends AutoCloseable {
     long append(PartitionId partition, List<LogRecord> records, Optional<ProducerSequence> sequence)
             throws BrokerException;
 
-    /** Reads up to {@code maxRecords} records from {@code offset}, waiting up to {@code wait} for the first one. */
+    /**
+     * Reads up to {@code maxRecords} records from {@code offset}, waiting up to {@code wait} for the first one. The
+     * read sees every append that was acknowledged before the call.
+     */
     ReadResult read(PartitionId partition, long offset, int maxRecords, Duration wait) throws BrokerException;
 
     /** Commits a consumer group's offsets, all or none. A committed offset never moves backwards. */

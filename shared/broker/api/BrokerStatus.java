@@ -19,6 +19,21 @@ public record BrokerStatus(
         List<Partition> partitions) {
 
     /**
+     * Returns the partitions without a leader. Where this broker has no replica, it knows only the last leader that
+     * reported itself, and relies on the failure detector.
+     */
+    public List<PartitionId> leaderless(LiveMembers members) {
+        List<String> live =
+                members.get().stream().map(LiveMembers.Member::nodeId).toList();
+        return partitions.stream()
+                .filter(partition -> partition.leader().isEmpty()
+                        || (partition.local().isEmpty()
+                                && !live.contains(partition.leader().get())))
+                .map(Partition::id)
+                .toList();
+    }
+
+    /**
      * One partition of the cluster.
      *
      * @param replicas node ids, the preferred leader first

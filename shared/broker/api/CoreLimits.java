@@ -14,7 +14,7 @@ public final class CoreLimits {
     /** The encoded size of one append: keys and values in UTF-8, plus 8 bytes per record. */
     public static final int MAX_APPEND_BYTES = 2 << 20;
 
-    /** A read stops at the first batch that takes it past this size. */
+    /** A read stops at the first record that takes it past this encoded size. */
     public static final int MAX_READ_BYTES = 1 << 20;
 
     /** Producers that a partition remembers. It forgets the one that has been idle for longest. */

@@ -3,7 +3,7 @@ package broker.api;
 import java.io.IOException;
 
 /** The broker cannot start or cannot go on. The message tells the operator what happened, where, and what to do. */
-public final class FatalException extends IOException {
+public class FatalException extends IOException {
     private static final long serialVersionUID = 1;
 
     public FatalException(String message) {

@@ -7,10 +7,12 @@ import broker.api.LiveMembers;
 import broker.metadata.Command;
 import broker.metadata.Command.Outcome;
 import broker.metadata.Peer;
+import broker.raft.Deadline;
 import broker.raft.Group;
 import broker.raft.RaftNode;
 import broker.storage.DataDirectory;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -21,7 +23,7 @@ import org.slf4j.LoggerFactory;
  * How a broker becomes part of a cluster. There are three cases:
  *
  * <ul>
- *   <li>An empty data directory and no seeds: start a new cluster.
+ *   <li>An empty data directory and no seeds: start a new cluster, unless an existing one is calling this broker.
  *   <li>An empty data directory and seeds: wait, however long it takes, for a cluster to join. Giving up and starting
  *       one would split the brokers into two clusters whenever the seed is down.
  *   <li>A used data directory: resume. Raft knows the other brokers, so seeds and the order of restarts do not matter.
@@ -30,11 +32,15 @@ import org.slf4j.LoggerFactory;
 final class Bootstrap {
     private static final Logger LOG = LoggerFactory.getLogger(Bootstrap.class);
 
+    /** A broker calls its peers at least every two election timeouts, as a leader or as a candidate. */
+    private static final int TIMEOUTS_BEFORE_FOUNDING = 3;
+
     private final Cluster cluster;
     private final RaftNode raft;
     private final DataDirectory directory;
     private final LiveMembers members;
     private volatile boolean isRegistered;
+    private volatile String predecessorsPeer;
     private boolean hasReportedWaiting;
 
     Bootstrap(Cluster cluster, RaftNode raft, DataDirectory directory, LiveMembers members) {
@@ -44,7 +50,12 @@ final class Bootstrap {
         this.members = members;
     }
 
-    void startNewCluster() throws IOException {
+    /** Listens first: the founder of a cluster may have lost its directory, and been restarted with its usual flags. */
+    void startNewCluster(Duration electionTimeout) throws IOException {
+        Deadline.after(electionTimeout.multipliedBy(TIMEOUTS_BEFORE_FOUNDING)).poll(() -> predecessorsPeer != null);
+        if (predecessorsPeer != null) {
+            throw claimed("To rejoin it, start this broker with --seeds and another broker's cluster port.");
+        }
         UUID clusterId = UUID.randomUUID();
         cluster.setId(clusterId);
         raft.open(clusterId, List.of(cluster.self()));
@@ -55,6 +66,26 @@ final class Bootstrap {
             throw new IOException("the new metadata group has stopped");
         }
         directory.bindTo(clusterId);
+    }
+
+    /**
+     * Notes a call for an earlier data directory of this broker. That is normal for a broker that rejoins its cluster.
+     *
+     * @throws FatalException if this broker has founded a cluster of its own, while the old one was out of reach
+     */
+    void calledAsPredecessor(String caller) throws FatalException {
+        predecessorsPeer = caller;
+        List<Peer> voters = cluster.metadataGroup().map(Group::members).orElse(List.of());
+        if (voters.equals(List.of(cluster.self()))) {
+            throw claimed("This broker has started a second cluster there. Save any records with `./jbang 7 --export"
+                    + " DIR`, move the directory away, and start this broker with --seeds.");
+        }
+    }
+
+    private FatalException claimed(String advice) {
+        return new FatalException("Another cluster has " + cluster.self().nodeId() + " as a member: its broker "
+                + predecessorsPeer + " is calling " + cluster.self().raftAddress() + ", but " + directory.root()
+                + " does not hold that cluster's data. " + advice);
     }
 
     /** Returns whether the cluster has confirmed, since this broker started, that the broker belongs to it. */

@@ -57,11 +57,15 @@ final class Cluster {
     }
 
     /** Names a partition's group and directory. It is a hash, so no topic name reaches the file system. */
-    UUID groupId(PartitionId partition) {
+    static UUID groupId(UUID clusterId, PartitionId partition) {
         if (partition.equals(ClusterMetadata.METADATA)) {
-            return id;
+            return clusterId;
         }
-        return UUID.nameUUIDFromBytes((id + "/" + partition).getBytes(UTF_8));
+        return UUID.nameUUIDFromBytes((clusterId + "/" + partition).getBytes(UTF_8));
+    }
+
+    UUID groupId(PartitionId partition) {
+        return groupId(id, partition);
     }
 
     Optional<Group> group(PartitionId partition) {

@@ -5,6 +5,7 @@ import broker.api.FatalException;
 import broker.api.LiveMembers;
 import broker.metadata.Peer;
 import broker.raft.CheckpointedStateMachine;
+import broker.raft.DurableStateMachine;
 import broker.raft.RaftNode;
 import broker.storage.DataDirectory;
 import broker.storage.Disk;
@@ -13,7 +14,6 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
-import org.apache.ratis.statemachine.StateMachine;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
  * Starts the parts of the core in order, and stops them. After a failed write, a broker cannot know what its disk
  * holds, so it stops instead of retrying: the other replicas carry on, and a restart recovers from the Raft log.
  */
-final class Lifecycle implements CheckpointedStateMachine.Listener {
+final class Lifecycle implements DurableStateMachine.Listener {
     private static final Logger LOG = LoggerFactory.getLogger(Lifecycle.class);
 
     private final BrokerConfig config;
@@ -46,7 +46,7 @@ final class Lifecycle implements CheckpointedStateMachine.Listener {
         try {
             directory = DataDirectory.open(config.dataDirectory(), config.nodeId(), raftAddress);
             var self = new Peer(config.nodeId(), directory.directoryId(), raftAddress);
-            raft = new RaftNode(config, self, directory, this::newStateMachine);
+            raft = new RaftNode(config, self, directory, this::newStateMachine, this::calledAsPredecessor);
             cluster = new Cluster(self, raft, members);
             bootstrap = new Bootstrap(cluster, raft, directory, members);
             var reconciler = new Reconciler(cluster, raft);
@@ -54,7 +54,7 @@ final class Lifecycle implements CheckpointedStateMachine.Listener {
             directory.clusterId().ifPresent(cluster::setId);
             raft.start();
             if (cluster.id().isEmpty() && !config.hasSeeds()) {
-                bootstrap.startNewCluster();
+                bootstrap.startNewCluster(config.electionTimeout());
             }
             loop.start();
         } catch (IOException | RuntimeException e) {
@@ -63,10 +63,18 @@ final class Lifecycle implements CheckpointedStateMachine.Listener {
         }
     }
 
-    private StateMachine newStateMachine(UUID groupId) {
+    private CheckpointedStateMachine<?> newStateMachine(UUID groupId) {
         // Ratis asks for the stored groups while it is being built, before there is a Cluster.
         boolean isMetadata = directory.clusterId().or(() -> cluster.id()).equals(Optional.of(groupId));
         return isMetadata ? new MetadataStateMachine(this) : new PartitionStateMachine(this);
+    }
+
+    private void calledAsPredecessor(String caller) {
+        try {
+            bootstrap.calledAsPredecessor(caller);
+        } catch (FatalException e) {
+            failed(e);
+        }
     }
 
     Cluster cluster() {

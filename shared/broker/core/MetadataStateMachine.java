@@ -32,6 +32,10 @@ final class MetadataStateMachine extends CheckpointedStateMachine<ClusterMetadat
         return JSON.writeValueAsBytes(command);
     }
 
+    static Command decode(ByteBuffer entry) {
+        return JSON.readValue(UTF_8.decode(entry).toString(), Command.class);
+    }
+
     @Override
     protected void restore(Path directory, Optional<ClusterMetadata.State> state) {
         metadata = new ClusterMetadata(state.orElse(ClusterMetadata.State.EMPTY));
@@ -41,7 +45,7 @@ final class MetadataStateMachine extends CheckpointedStateMachine<ClusterMetadat
     /** Replies with the name of the outcome. */
     @Override
     protected byte[] apply(ByteBuffer entry) throws IOException {
-        Command command = JSON.readValue(UTF_8.decode(entry).toString(), Command.class);
+        Command command = decode(entry);
         Outcome outcome = metadata.apply(command);
         entriesSinceCheckpoint++;
         if (entriesSinceCheckpoint >= ENTRIES_PER_CHECKPOINT) {

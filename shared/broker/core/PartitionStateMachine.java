@@ -27,7 +27,9 @@ final class PartitionStateMachine extends CheckpointedStateMachine<PartitionStat
     /** Ratis keeps an index entry in memory for each entry that is not purged, however small the entry is. */
     private static final int MAX_ENTRIES_PER_SEGMENT = 10_000;
 
-    record State(List<PartitionLog.Segment> segments, List<ProducerTable.Producer> producers) {}
+    record State(List<PartitionLog.Segment> segments, List<ProducerTable.Producer> producers) {
+        static final State EMPTY = new State(List.of(), List.of());
+    }
 
     private volatile PartitionLog log;
     private ProducerTable producers;
@@ -39,7 +41,7 @@ final class PartitionStateMachine extends CheckpointedStateMachine<PartitionStat
 
     @Override
     protected void restore(Path directory, Optional<State> checkpointed) throws IOException {
-        State state = checkpointed.orElse(new State(List.of(), List.of()));
+        State state = checkpointed.orElse(State.EMPTY);
         if (log != null) {
             log.close();
         }
@@ -85,6 +87,15 @@ final class PartitionStateMachine extends CheckpointedStateMachine<PartitionStat
     @Override
     protected List<Path> filesOf(State state) {
         return state.segments().stream().map(log::pathOf).toList();
+    }
+
+    @Override
+    protected void verifyFileOf(State state, Path file) throws IOException {
+        for (PartitionLog.Segment segment : state.segments()) {
+            if (log.pathOf(segment).equals(file)) {
+                PartitionLog.readSealed(file.getParent(), segment, (_, _, _) -> {});
+            }
+        }
     }
 
     /** Waits for a record at {@code offset}, and reads. Returns nothing if this replica no longer leads by then. */

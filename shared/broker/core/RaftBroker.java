@@ -157,10 +157,23 @@ public final class RaftBroker implements BrokerCore {
         Deadline waitEnds = Deadline.after(wait);
         Optional<ReadResult> result = Optional.empty();
         while (result.isEmpty()) {
-            Group group = awaitLeadership(partition, Deadline.after(Cluster.REQUEST_TIMEOUT));
+            Group group = awaitConfirmedLeadership(partition);
             result = ((PartitionStateMachine) group.stateMachine()).read(offset, maxRecords, waitEnds);
         }
         return result.get();
+    }
+
+    /** A leader that has been replaced without knowing it would miss the appends that its successor acknowledged. */
+    private Group awaitConfirmedLeadership(PartitionId partition) throws BrokerException {
+        Deadline deadline = Deadline.after(Cluster.REQUEST_TIMEOUT);
+        while (true) {
+            Group group = awaitLeadership(partition, deadline);
+            boolean isConfirmed = group.confirmLeadership(deadline);
+            if (isConfirmed) {
+                return group;
+            }
+            deadline.pause();
+        }
     }
 
     /** Returns the group if this broker leads it, and throws if another does. During an election, it waits. */

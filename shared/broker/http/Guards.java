@@ -13,6 +13,7 @@ import java.util.concurrent.Semaphore;
 final class Guards {
     private final InetAddress address;
     private final Semaphore requests = new Semaphore(Limits.MAX_REQUESTS_IN_FLIGHT);
+    private final Semaphore longPolls = new Semaphore(Limits.MAX_LONG_POLLS);
     private final Semaphore bodyBytes = new Semaphore(Limits.MAX_BODY_BYTES_IN_FLIGHT);
 
     Guards(InetAddress address) {
@@ -50,8 +51,21 @@ final class Guards {
         };
     }
 
+    /** Long polls have a limit of their own, or they could lock out the appends that they are waiting for. */
+    Handler limitedAsLongPoll(Handler handler) {
+        return context -> {
+            acquire(longPolls, 1, Limits.MAX_LONG_POLLS + " long polls");
+            try {
+                handler.handle(context);
+            } finally {
+                longPolls.release();
+            }
+        };
+    }
+
     int requestsInFlight() {
-        return Limits.MAX_REQUESTS_IN_FLIGHT - requests.availablePermits();
+        int polls = Limits.MAX_LONG_POLLS - longPolls.availablePermits();
+        return polls + Limits.MAX_REQUESTS_IN_FLIGHT - requests.availablePermits();
     }
 
     /**

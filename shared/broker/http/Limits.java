@@ -12,6 +12,7 @@ public final class Limits {
     static final int MAX_RECORDS = 10_000;
     static final int MAX_WAIT_MILLIS = 30_000;
     static final int MAX_REQUESTS_IN_FLIGHT = 256;
+    static final int MAX_LONG_POLLS = 256;
     static final int MAX_BODY_BYTES_IN_FLIGHT = 32 << 20;
 
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,99}");

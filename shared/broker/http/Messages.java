@@ -31,7 +31,8 @@ final class Messages {
 
     record CommittedOffset(String topic, Integer partition, Long offset) {}
 
-    record Health(String status, String node) {}
+    @JsonInclude(Include.NON_EMPTY)
+    record Health(String status, String node, List<String> leaderless) {}
 
     record ClusterStatus(
             String node,

@@ -36,6 +36,10 @@ final class Metrics {
         gauge("broker.replicas", "Partitions that this broker has a replica of", () -> replicas(core.status()));
         gauge("broker.leaders", "Partitions that this broker leads", () -> leaders(core.status()));
         gauge(
+                "broker.leaderless.partitions",
+                "Partitions for which this broker knows no live leader",
+                () -> core.status().leaderless(membership).size());
+        gauge(
                 "broker.stored.bytes",
                 "The size of this broker's records",
                 () -> core.status().self().storedBytes());

@@ -25,6 +25,8 @@ import broker.http.Messages.TopicRequest;
 import broker.membership.Membership;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
+import io.javalin.http.Handler;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -54,15 +56,23 @@ final class Routes {
     void addTo(RoutesConfig routes, Guards guards) {
         routes.put("/topics/{topic}", guards.limited(this::createTopic));
         routes.post("/topics/{topic}/records", guards.limited(this::append));
-        routes.get("/topics/{topic}/partitions/{partition}/records", guards.limited(this::read));
         routes.put("/groups/{group}/offsets", guards.limited(this::commitOffsets));
-        routes.get("/groups/{group}/offsets", guards.limited(this::listOffsets));
+        getAndHead(routes, "/groups/{group}/offsets", guards.limited(this::listOffsets));
+        getAndHead(routes, "/topics/{topic}/partitions/{partition}/records", context -> {
+            Handler read = waitOf(context).isZero() ? guards.limited(this::read) : guards.limitedAsLongPoll(this::read);
+            read.handle(context);
+        });
 
         // An operator needs these most when the broker is overloaded, so they are not limited.
-        routes.get("/health", this::health);
-        routes.head("/health", this::health);
-        routes.get("/cluster/status", this::clusterStatus);
-        routes.get("/metrics", metrics::scrape);
+        getAndHead(routes, "/health", this::health);
+        getAndHead(routes, "/cluster/status", this::clusterStatus);
+        getAndHead(routes, "/metrics", metrics::scrape);
+    }
+
+    /** Javalin's own reply to HEAD is always 200. */
+    private static void getAndHead(RoutesConfig routes, String path, Handler handler) {
+        routes.get(path, handler);
+        routes.head(path, handler);
     }
 
     private void createTopic(Context context) throws BrokerException {
@@ -82,26 +92,35 @@ final class Routes {
         reply(context, appender.append(topic, request, Forwarder.wasForwarded(context)));
     }
 
-    private void read(Context context) {
+    private void read(Context context) throws IOException {
         int number = (int) integer("partition", context.pathParam("partition"), 0, Integer.MAX_VALUE);
         var partition = new PartitionId(name(context, "topic"), number);
         checkReadParameters(context);
         long offset = query(context, "offset", 0, 0, Long.MAX_VALUE);
         int max = (int) query(context, "max", DEFAULT_READ_RECORDS, 1, Limits.MAX_RECORDS);
-        Duration wait = Duration.ofMillis(query(context, "wait", 0, 0, Limits.MAX_WAIT_MILLIS));
+        reply(
+                context,
+                LongPoll.await(context, waitOf(context), wait -> readOnce(context, partition, offset, max, wait)));
+    }
+
+    private static Duration waitOf(Context context) {
+        return Duration.ofMillis(query(context, "wait", 0, 0, Limits.MAX_WAIT_MILLIS));
+    }
+
+    private ReadReply readOnce(Context context, PartitionId partition, long offset, int max, Duration wait) {
         try {
             ReadResult result = core.read(partition, offset, max, wait);
             var records = new ArrayList<StoredRecord>();
             for (LogRecord record : result.records()) {
                 records.add(new StoredRecord(offset + records.size(), record.key(), record.value()));
             }
-            reply(context, new ReadReply(records, offset + records.size(), result.endOffset()));
+            return new ReadReply(records, offset + records.size(), result.endOffset());
         } catch (BrokerException e) {
             if (e.kind() == Kind.OFFSET_OUT_OF_RANGE) {
                 throw expired(partition, e);
             }
             String leader = Forwarder.leaderToTry(e, Forwarder.wasForwarded(context));
-            reply(context, forwarder.read(leader, partition, offset, max, wait));
+            return forwarder.read(leader, partition, offset, max, wait);
         }
     }
 
@@ -148,7 +167,10 @@ final class Routes {
         if (!status.ready()) {
             throw Problem.unavailable(node + " has not joined a cluster yet, or its cluster has no leader.");
         }
-        reply(context, new Health("up", node));
+        List<String> leaderless = status.leaderless(membership).stream()
+                .map(PartitionId::toString)
+                .toList();
+        reply(context, new Health(leaderless.isEmpty() ? "up" : "degraded", node, leaderless));
     }
 
     private void clusterStatus(Context context) {

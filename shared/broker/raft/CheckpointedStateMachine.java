@@ -2,7 +2,6 @@ package broker.raft;
 
 import broker.storage.Checkpoint;
 import broker.storage.Disk;
-import broker.testhook.TestHook;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -24,7 +23,6 @@ import org.apache.ratis.server.storage.FileInfo;
 import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.statemachine.SnapshotInfo;
 import org.apache.ratis.statemachine.TransactionContext;
-import org.apache.ratis.statemachine.impl.BaseStateMachine;
 import org.apache.ratis.statemachine.impl.FileListSnapshotInfo;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.util.LifeCycle;
@@ -36,35 +34,19 @@ import org.apache.ratis.util.LifeCycle;
  *
  * @param <S> the state that a checkpoint stores
  */
-public abstract class CheckpointedStateMachine<S> extends BaseStateMachine {
-    /** How a state machine calls back into the broker. Neither method may block. */
-    public interface Listener {
-        /** The leader, the members or the assignments have changed. */
-        void changed();
-
-        /** The storage has failed, so the broker must stop. */
-        void failed(Throwable cause);
-    }
-
+public abstract class CheckpointedStateMachine<S> extends DurableStateMachine {
     private final Class<S> stateType;
-    private final Listener listener;
     private Path directory;
     private Group group;
     private TermIndex applying;
+    private Checkpoint<S> published;
     private long purgedUpTo = RaftLog.INVALID_LOG_INDEX;
     private volatile SnapshotInfo snapshot;
     private volatile LifeCycle.State lifeCycleState = LifeCycle.State.RUNNING;
 
     protected CheckpointedStateMachine(Class<S> stateType, Listener listener) {
+        super(listener);
         this.stateType = stateType;
-        this.listener = listener;
-    }
-
-    /** Ratis calls this on the log's writer thread, just before it writes and forces the log. */
-    @Override
-    public CompletableFuture<Void> flush(long logIndex) {
-        TestHook.awaitDisk();
-        return CompletableFuture.completedFuture(null);
     }
 
     /** Replaces the state with that of a checkpoint, or with the initial state. */
@@ -75,6 +57,9 @@ public abstract class CheckpointedStateMachine<S> extends BaseStateMachine {
 
     /** Returns the files that a checkpoint refers to. They must never change. */
     protected abstract List<Path> filesOf(S state);
+
+    /** Throws if one of {@link #filesOf} is damaged. */
+    protected void verifyFileOf(S state, Path file) throws IOException {}
 
     @Override
     public synchronized void initialize(RaftServer server, RaftGroupId id, RaftStorage storage) throws IOException {
@@ -90,6 +75,7 @@ public abstract class CheckpointedStateMachine<S> extends BaseStateMachine {
         if (checkpoint.isPresent()) {
             publish(checkpoint.get());
             setLastAppliedTermIndex(snapshot.getTermIndex());
+            raiseMark(snapshot.getIndex());
         }
     }
 
@@ -104,7 +90,7 @@ public abstract class CheckpointedStateMachine<S> extends BaseStateMachine {
             return CompletableFuture.completedFuture(Message.valueOf(ByteString.copyFrom(reply)));
         } catch (IOException | RuntimeException e) {
             // Throwing stops the group. A failed future would let Ratis skip the entry on this replica only.
-            listener.failed(e);
+            listener().failed(e);
             throw new UncheckedIOException(new IOException(e));
         }
     }
@@ -121,6 +107,16 @@ public abstract class CheckpointedStateMachine<S> extends BaseStateMachine {
         files.add(new FileInfo(checkpoint.pathIn(directory), null));
         filesOf(checkpoint.state()).forEach(file -> files.add(new FileInfo(file, null)));
         snapshot = new FileListSnapshotInfo(files, checkpoint.term(), checkpoint.index());
+        published = checkpoint;
+    }
+
+    /** Stops the broker if a file of the snapshot is damaged. A file that has since left the snapshot is ignored. */
+    final synchronized void verifySnapshotFile(Path file) {
+        if (file.equals(published.pathIn(directory))) {
+            stopOnFailure(() -> Checkpoint.read(file, stateType));
+        } else {
+            stopOnFailure(() -> verifyFileOf(published.state(), file));
+        }
     }
 
     @Override
@@ -142,40 +138,51 @@ public abstract class CheckpointedStateMachine<S> extends BaseStateMachine {
         return purgedUpTo;
     }
 
-    /** Called for each chunk of the leader's snapshot, which will replace our directory. Finish writing to it first. */
+    /** Stops the broker if there is no room for another chunk of the leader's snapshot. */
+    final void requireSpace() {
+        if (Disk.isFull(directory)) {
+            listener().failed(Disk.noSpaceLeft()); // Ratis would retry forever, and tell nobody.
+        }
+    }
+
+    /**
+     * The leader's snapshot has arrived in {@code tmp}. Ratis is about to replace our directory with it and to purge
+     * the log, but has not forced it to disk.
+     */
     @Override
     public void pause() {
-        if (Disk.isFull(directory)) {
-            listener.failed(Disk.noSpaceLeft()); // Ratis would retry forever, and tell nobody.
-        }
+        stopOnFailure(() -> Disk.forceRecursively(directory.resolveSibling("tmp")));
         Deadline.after(Duration.ofMinutes(1)).poll(group::hasAppliedAllCommitted);
         synchronized (this) {
             lifeCycleState = LifeCycle.State.PAUSED;
         }
     }
 
-    /** The leader's snapshot has arrived. Ratis has not forced it to disk, and has left a digest beside each file. */
+    /** Makes the replacement of our directory durable. Call this before acknowledging the leader's snapshot. */
+    final void forceInstalledSnapshot(long index) {
+        stopOnFailure(() -> Disk.force(directory.getParent()));
+        raiseMark(index);
+    }
+
+    /** The leader's snapshot has replaced our directory. Ratis has left a digest beside each file. */
     @Override
     public synchronized void reinitialize() throws IOException {
         try {
             for (Path file : Disk.list(directory)) {
                 if (file.toString().endsWith(".md5")) {
                     Disk.deleteRecursively(file);
-                } else {
-                    Disk.force(file);
                 }
             }
             Disk.deleteRecursively(directory.resolveSibling("tmp")); // transfers that broke off
-            Disk.force(directory);
             Disk.force(directory.getParent());
             load();
         } catch (IOException | RuntimeException e) {
-            listener.failed(e);
+            listener().failed(e);
             throw e;
         }
         lifeCycleState = LifeCycle.State.RUNNING;
         notifyAll();
-        listener.changed();
+        listener().changed();
     }
 
     @Override
@@ -184,24 +191,16 @@ public abstract class CheckpointedStateMachine<S> extends BaseStateMachine {
     }
 
     @Override
-    public void notifyLogFailed(Throwable cause, LogEntryProto entry) {
-        listener.failed(cause);
-    }
-
-    @Override
     public void notifyLeaderChanged(RaftGroupMemberId member, RaftPeerId leader) {
-        listener.changed();
+        listener().changed();
     }
 
     @Override
     public synchronized void close() throws IOException {
+        super.close();
         lifeCycleState = LifeCycle.State.CLOSED;
         notifyAll();
-        listener.changed();
-    }
-
-    protected final Listener listener() {
-        return listener;
+        listener().changed();
     }
 
     protected final Group group() {

@@ -36,14 +36,22 @@ public final class Group {
     private record Follower(Peer peer, long silentMillis, long matchIndex) {}
 
     private final RaftServer.Division division;
+    private final LeadershipCheck leadershipCheck;
 
     Group(RaftServer.Division division) {
         this.division = division;
+        this.leadershipCheck = new LeadershipCheck(division);
     }
 
     /** Returns whether this broker leads the group and has applied every entry of the earlier leaders. */
     public boolean isLeader() {
         return division.getInfo().isLeaderReady() && isOpen();
+    }
+
+    /** Returns true if this broker has applied every entry that any leader had acknowledged before this call. */
+    public boolean confirmLeadership(Deadline deadline) {
+        long term = term();
+        return isLeader() && leadershipCheck.confirm(term, deadline);
     }
 
     /** Ratis closes a member that finds it has been removed from the group. */
@@ -130,6 +138,18 @@ public final class Group {
                                 follower.silentMillis() < electionTimeoutMillis() && follower.matchIndex() >= required);
     }
 
+    /** Forces the high-water mark, and lets a group without a leader notice that a member is back. */
+    void maintain() throws IOException {
+        replicaOf(division).forceMark();
+        if (leader().isEmpty()) {
+            for (RaftPeer peer : division.getRaftConf().getAllPeers()) {
+                if (!peer.getId().equals(division.getId())) {
+                    PatchedGrpc.reconnect(division, peer.getId());
+                }
+            }
+        }
+    }
+
     boolean hasLiveFollowerBefore(long index) {
         long patience = TIMEOUTS_UNTIL_GIVEN_UP * electionTimeoutMillis();
         return followers().stream()
@@ -171,6 +191,10 @@ public final class Group {
         }
     }
 
+    static CheckpointedStateMachine<?> replicaOf(RaftServer.Division division) {
+        return (CheckpointedStateMachine<?>) division.getStateMachine();
+    }
+
     static List<RaftPeer> toRatis(List<Peer> peers) {
         return peers.stream().map(Group::toRatis).toList();
     }
@@ -181,8 +205,12 @@ public final class Group {
     }
 
     private static Peer fromRatis(RaftPeer peer) {
-        String id = peer.getId().toString();
-        int separator = id.lastIndexOf('_');
-        return new Peer(id.substring(0, separator), id.substring(separator + 1), peer.getAddress());
+        String nodeId = nodeIdOf(peer.getId());
+        return new Peer(nodeId, peer.getId().toString().substring(nodeId.length() + 1), peer.getAddress());
+    }
+
+    static String nodeIdOf(RaftPeerId peer) {
+        String id = peer.toString();
+        return id.substring(0, id.lastIndexOf('_'));
     }
 }

@@ -1,22 +1,32 @@
 package broker.raft;
 
+import java.io.Closeable;
 import java.io.IOException;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.grpc.GrpcFactory;
-import org.apache.ratis.grpc.server.GrpcLogAppender;
+import org.apache.ratis.grpc.server.GrpcServices;
+import org.apache.ratis.grpc.server.GrpcServicesImpl;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
+import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.rpc.RpcFactory;
 import org.apache.ratis.rpc.RpcType;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.server.leader.LogAppender;
-import org.apache.ratis.statemachine.SnapshotInfo;
+import org.apache.ratis.util.PeerProxyMap;
 
-/**
- * Ratis's gRPC transport, with workarounds for two bugs in 3.2.2 that leave a follower behind for as long as its leader
- * stays. Delete this class with the first release that fixes RATIS-2487 and RATIS-2499.
- */
+/** Ratis's gRPC transport, with our {@link LogSender} at the sending end and {@link PeerRequests} at the other. */
 public final class PatchedGrpc implements RpcType {
+    /** The key under which the server's parameters hold its {@link RaftNode.Listener}. */
+    static final String LISTENER = "broker.listener";
+
     /** Ratis creates the transport from this name, by reflection. */
     @Override
     public String name() {
@@ -28,40 +38,49 @@ public final class PatchedGrpc implements RpcType {
         return new GrpcFactory(parameters) {
             @Override
             public LogAppender newLogAppender(RaftServer.Division division, LeaderState leader, FollowerInfo follower) {
-                return new Sender(division, leader, follower);
+                return new LogSender(division, leader, follower);
+            }
+
+            @Override
+            public GrpcServices newRaftServerRpc(RaftServer server) {
+                var requests = new PeerRequests(server, parameters.get(LISTENER, RaftNode.Listener.class));
+                return super.newRaftServerRpc(intercept(server, requests));
             }
         };
     }
 
-    /** The leader's thread that sends the log to one follower. */
-    private static final class Sender extends GrpcLogAppender {
-        Sender(RaftServer.Division division, LeaderState leader, FollowerInfo follower) {
-            super(division, leader, follower);
-        }
-
-        /** RATIS-2487: sending an entry needs the term of the entry before it, which may be purged. */
-        @Override
-        public SnapshotInfo shouldInstallSnapshot() {
-            SnapshotInfo snapshot = getServer().getStateMachine().getLatestSnapshot();
-            long next = getFollower().getNextIndex();
-            boolean isPreviousPurged = next > 0 && next == getRaftLog().getStartIndex();
-            if (isPreviousPurged && snapshot != null && next <= snapshot.getIndex()) {
-                return snapshot;
-            }
-            return super.shouldInstallSnapshot();
-        }
-
-        /** RATIS-2499: nothing restarts this thread if it fails, as it can when a purge overtakes it. */
-        @Override
-        public void run() {
-            try {
-                super.run();
-            } catch (IOException | RuntimeException e) {
-                if (isRunning()) {
-                    LOG.warn("{} failed, and is replaced", this, e);
-                    getLeaderState().restart(this);
+    /** Returns the server as gRPC sees it: Raft's three requests go through {@code requests}. */
+    private static RaftServer intercept(RaftServer server, PeerRequests requests) {
+        InvocationHandler handler = (_, method, arguments) -> switch (method.getName()) {
+            case "requestVote" -> requests.requestVote((RequestVoteRequestProto) arguments[0]);
+            case "appendEntriesAsync" -> requests.appendEntries((AppendEntriesRequestProto) arguments[0]);
+            case "installSnapshot" -> requests.installSnapshot((InstallSnapshotRequestProto) arguments[0]);
+            default -> {
+                try {
+                    yield method.invoke(server, arguments);
+                } catch (InvocationTargetException e) {
+                    throw e.getCause();
                 }
             }
+        };
+        Class<?>[] interfaces = {RaftServer.class};
+        return (RaftServer) Proxy.newProxyInstance(RaftServer.class.getClassLoader(), interfaces, handler);
+    }
+
+    /**
+     * Tries at once to connect to a peer that has been unreachable. gRPC waits up to two minutes between attempts.
+     * Ratis cuts that short for a leader but not for a candidate, and the class that can do it is not public.
+     */
+    static void reconnect(RaftServer.Division division, RaftPeerId peer) throws IOException {
+        PeerProxyMap<?> connections =
+                ((GrpcServicesImpl) division.getRaftServer().getServerRpc()).getProxies();
+        Closeable connection = connections.getProxy(peer);
+        try {
+            Method reset = connection.getClass().getMethod("resetConnectBackoff");
+            reset.setAccessible(true);
+            reset.invoke(connection);
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException("This release of Ratis has no resetConnectBackoff", e);
         }
     }
 }

@@ -3,8 +3,8 @@ package broker.raft;
 import broker.api.BrokerConfig;
 import broker.api.FatalException;
 import broker.metadata.Peer;
+import broker.storage.CrashRecovery;
 import broker.storage.DataDirectory;
-import broker.storage.Disk;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -18,6 +18,8 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.apache.ratis.client.RaftClientRpc;
 import org.apache.ratis.conf.Parameters;
@@ -34,30 +36,54 @@ import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.rpc.CallId;
 import org.apache.ratis.server.RaftServer;
-import org.apache.ratis.statemachine.StateMachine;
 import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The broker's one Ratis server, which hosts all its Raft groups on one port. */
 public final class RaftNode implements Closeable {
+    /** How the server calls back into the broker. It must not block. */
+    @FunctionalInterface
+    public interface Listener {
+        /** Broker {@code caller} has addressed this broker by its node id, but expects another data directory. */
+        void calledAsPredecessor(String caller);
+    }
+
     /** Ratis drops a request as a duplicate if it has seen the same client id and call id. */
     static final ClientId CLIENT = ClientId.randomId();
 
+    private static final Logger LOG = LoggerFactory.getLogger(RaftNode.class);
+
+    /** After a power failure, a high-water mark lags by this much, plus the time that its fsync takes. */
+    private static final long MAINTENANCE_INTERVAL_MILLIS = 500;
+
+    private final ScheduledExecutorService timer;
     private final DataDirectory directory;
     private final RaftServer server;
     private final RaftClientRpc client;
     private final Map<UUID, Group> groups = new ConcurrentHashMap<>();
 
-    public RaftNode(BrokerConfig config, Peer self, DataDirectory directory, Function<UUID, StateMachine> stateMachines)
+    public RaftNode(
+            BrokerConfig config,
+            Peer self,
+            DataDirectory directory,
+            Function<UUID, CheckpointedStateMachine<?>> stateMachines,
+            Listener listener)
             throws IOException {
         requireFreePort(config);
         this.directory = directory;
         RaftProperties properties = RatisSettings.of(config, directory.groups());
+        var parameters = new Parameters();
+        parameters.put(PatchedGrpc.LISTENER, listener, Listener.class);
         server = RaftServer.newBuilder()
                 .setServerId(Group.toRatis(self).getId())
                 .setProperties(properties)
+                .setParameters(parameters)
                 .setStateMachineRegistry(id -> stateMachines.apply(id.getUuid()))
                 .build();
         client = new GrpcFactory(new Parameters()).newRaftClientRpc(CLIENT, properties);
+        timer = Executors.newSingleThreadScheduledExecutor(
+                Thread.ofPlatform().name(server.getId() + "-timer").daemon().factory());
     }
 
     /** Ratis exits the JVM without a usable message if it cannot bind, so try first. */
@@ -78,6 +104,17 @@ public final class RaftNode implements Closeable {
         for (RaftGroupId id : server.getGroupIds()) {
             groups.put(id.getUuid(), new Group(server.getDivision(id)));
         }
+        timer.scheduleAtFixedRate(this::maintainGroups, 0, MAINTENANCE_INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
+    }
+
+    private void maintainGroups() {
+        for (Group group : groups.values()) {
+            try {
+                group.maintain();
+            } catch (IOException | RuntimeException e) {
+                LOG.debug("Skipped a group that is closing, or whose failure has been reported", e);
+            }
+        }
     }
 
     public Optional<Group> group(UUID id) {
@@ -94,11 +131,10 @@ public final class RaftNode implements Closeable {
      */
     public void open(UUID id, List<Peer> founders) throws IOException {
         closeGroup(id);
+        CrashRecovery.recover(directory.group(id));
         RaftGroup group = RaftGroup.valueOf(RaftGroupId.valueOf(id), Group.toRatis(founders));
         boolean isNew = !Files.exists(directory.group(id));
         manage(GroupManagementRequest.newAdd(CLIENT, server.getId(), CallId.getAndIncrement(), group, isNew));
-        Disk.force(directory.group(id));
-        Disk.force(directory.groups());
         groups.put(id, new Group(server.getDivision(group.getGroupId())));
     }
 
@@ -153,6 +189,7 @@ public final class RaftNode implements Closeable {
 
     @Override
     public void close() throws IOException {
+        timer.close();
         // Ratis would close the groups after we have unlocked the data directory. Each takes up to a second.
         try (server;
                 client;

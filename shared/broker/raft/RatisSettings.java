@@ -48,6 +48,8 @@ final class RatisSettings {
         Log.Appender.setWaitTimeMin(properties, TimeDuration.ZERO);
         Log.setLogMetadataEnabled(properties, false);
         Log.Appender.setRetryPolicy(properties, "10ms,5, 500ms,1000000000");
+        // PeerRequests queues a follower's writes. Ratis's own queue can acknowledge entries that it has dropped.
+        Log.setAppendEntriesComposeEnabled(properties, false);
 
         // Only Group.requestCommitIndex reads through Ratis.
         RaftServerConfigKeys.Read.setOption(properties, RaftServerConfigKeys.Read.Option.LINEARIZABLE);

@@ -36,6 +36,12 @@ public record Batch(ByteBuffer bytes) {
         return new Batch(bytes.flip());
     }
 
+    /** Returns the bytes that a record takes up in a batch. */
+    static int sizeOf(LogRecord record) {
+        int keyBytes = record.key() == null ? 0 : record.key().getBytes(UTF_8).length;
+        return 2 * Integer.BYTES + keyBytes + record.value().getBytes(UTF_8).length;
+    }
+
     /** Returns a view with its own position, so that reading it does not change the batch. */
     @Override
     public ByteBuffer bytes() {

@@ -26,12 +26,16 @@ public record Checkpoint<S>(long term, long index, S state) {
         if (files.isEmpty()) {
             return Optional.empty();
         }
-        String[] lines = new String(Files.readAllBytes(files.getLast()), UTF_8).split("\n", 2);
+        return Optional.of(read(files.getLast(), stateType));
+    }
+
+    public static <S> Checkpoint<S> read(Path file, Class<S> stateType) throws IOException {
+        String[] lines = new String(Files.readAllBytes(file), UTF_8).split("\n", 2);
         if (lines.length < 2 || !lines[0].equals(checksum(lines[1]))) {
-            throw Disk.damaged(files.getLast(), "has a wrong checksum");
+            throw new DamageException(file, "has a wrong checksum");
         }
         JavaType type = JSON.getTypeFactory().constructParametricType(Checkpoint.class, stateType);
-        return Optional.of(JSON.readValue(lines[1], type));
+        return JSON.readValue(lines[1], type);
     }
 
     /** Writes this checkpoint, and then deletes the older ones. */

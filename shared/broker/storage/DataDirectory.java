@@ -9,10 +9,13 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.JsonNode;
@@ -26,11 +29,14 @@ import tools.jackson.databind.json.JsonMapper;
  * lock           locked by the running broker
  * joining        exists until the first start has completed
  * groups/UUID/   one Raft group: its log in current/, its checkpoint and segments in sm/
+ * marks/UUID     the group's {@link HighWaterMark}, which also records that the group exists
  * </pre>
  */
 public final class DataDirectory implements Closeable {
     private static final int FORMAT_VERSION = 1;
+    private static final String IDENTITY_FILE = "broker.json";
     private static final String DELETED = ".deleted";
+    private static final Pattern GROUP_NAME = Pattern.compile("[0-9a-f-]{36}");
     private static final JsonMapper JSON = JsonMapper.builder()
             .enable(DeserializationFeature.FAIL_ON_MISSING_CREATOR_PROPERTIES)
             .enable(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES)
@@ -56,16 +62,10 @@ public final class DataDirectory implements Closeable {
 
     /** Creates or opens the directory, checks that it belongs to this broker, and repairs what a crash has left. */
     public static DataDirectory open(Path path, String nodeId, String raftAddress) throws IOException {
-        if (!Files.isDirectory(path)) {
-            Files.createDirectories(path);
-        }
+        Disk.createDirectories(path);
         var directory = new DataDirectory(path.toRealPath(), nodeId, raftAddress);
-        boolean isFirstInProcess = OPEN_IN_THIS_PROCESS.add(directory.root);
-        if (!isFirstInProcess) {
-            throw directory.inUse();
-        }
+        directory.lock();
         try {
-            directory.lock();
             directory.load();
             return directory;
         } catch (IOException | RuntimeException e) {
@@ -74,10 +74,35 @@ public final class DataDirectory implements Closeable {
         }
     }
 
+    /** Opens the directory of a stopped broker as it is, without checking or repairing its groups. */
+    public static DataDirectory openForReading(Path path) throws IOException {
+        if (!Files.exists(path.resolve(IDENTITY_FILE))) {
+            throw new FatalException(path + " is not a data directory, because it has no " + IDENTITY_FILE
+                    + ". Name a broker's --data-dir, such as data/n0.");
+        }
+        Identity identity = readIdentity(path);
+        var directory = new DataDirectory(path.toRealPath(), identity.nodeId(), identity.raftAddress());
+        directory.directoryId = identity.directoryId();
+        directory.clusterId = identity.clusterId();
+        if (Files.isWritable(path.resolve("lock"))) { // A failing disk is often mounted read-only.
+            directory.lock();
+        }
+        return directory;
+    }
+
     private void lock() throws IOException {
-        lockFile = FileChannel.open(root.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-        if (lockFile.tryLock() == null) {
+        boolean isFirstInProcess = OPEN_IN_THIS_PROCESS.add(root);
+        if (!isFirstInProcess) {
             throw inUse();
+        }
+        try {
+            lockFile = FileChannel.open(root.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+            if (lockFile.tryLock() == null) {
+                throw inUse();
+            }
+        } catch (IOException | RuntimeException e) {
+            close();
+            throw e;
         }
     }
 
@@ -91,7 +116,7 @@ public final class DataDirectory implements Closeable {
             startEmpty();
             return;
         }
-        Identity identity = readIdentity();
+        Identity identity = readIdentity(root);
         if (!identity.nodeId().equals(nodeId)) {
             throw new FatalException("The data directory " + root + " belongs to broker " + identity.nodeId()
                     + ", not to " + nodeId + ". Use --node-id " + identity.nodeId() + ", or another --data-dir.");
@@ -105,30 +130,43 @@ public final class DataDirectory implements Closeable {
         clusterId = identity.clusterId();
         Path metadataGroup = group(clusterId).resolve("current");
         if (!Files.isDirectory(metadataGroup)) {
-            throw Disk.damaged(metadataGroup, "is missing");
+            throw new DamageException(metadataGroup, "is missing");
         }
         Files.deleteIfExists(joiningFile());
         for (Path group : Disk.list(groups())) {
             if (group.toString().endsWith(DELETED)) {
                 Disk.deleteRecursively(group);
-            } else {
-                CrashRecovery.recover(group);
             }
         }
+        for (Path group : storedGroups()) {
+            CrashRecovery.recover(group);
+        }
+    }
+
+    /** Returns the directory of each group that this broker holds, even if the directory has been lost. */
+    public List<Path> storedGroups() throws IOException {
+        return Stream.concat(Disk.list(groups()).stream(), Disk.list(marks()).stream())
+                .map(path -> path.getFileName().toString())
+                .filter(GROUP_NAME.asMatchPredicate())
+                .distinct()
+                .map(groups()::resolve)
+                .toList();
     }
 
     private void startEmpty() throws IOException {
         if (!Files.exists(joiningFile()) && !Disk.list(groups()).isEmpty()) {
-            throw Disk.damaged(identityFile(), "is missing");
+            throw new DamageException(identityFile(), "is missing");
         }
         Disk.writeAtomically(joiningFile(), new byte[0]);
+        Disk.deleteRecursively(marks());
         Disk.deleteRecursively(groups());
         Files.createDirectories(groups());
     }
 
-    private Identity readIdentity() throws IOException {
+    private static Identity readIdentity(Path root) throws IOException {
+        Path file = root.resolve(IDENTITY_FILE);
         try {
-            JsonNode json = JSON.readTree(Files.readAllBytes(identityFile()));
+            JsonNode json = JSON.readTree(Files.readAllBytes(file));
             int format = json.required("format").asInt();
             if (format != FORMAT_VERSION) {
                 throw new FatalException("The data directory " + root + " has format version " + format
@@ -137,7 +175,7 @@ public final class DataDirectory implements Closeable {
             }
             return JSON.treeToValue(json, Identity.class);
         } catch (JacksonException e) {
-            throw Disk.damaged(identityFile(), "is not the JSON that a broker writes");
+            throw new DamageException(file, "is not the JSON that a broker writes");
         }
     }
 
@@ -153,6 +191,7 @@ public final class DataDirectory implements Closeable {
     /** Deletes a closed group. It is renamed first, so that a crash cannot leave half a replica behind. */
     public void deleteGroup(UUID id) throws IOException {
         Path deleted = groups().resolve(id + DELETED);
+        HighWaterMark.delete(group(id));
         Disk.rename(group(id), deleted);
         Disk.deleteRecursively(deleted);
     }
@@ -179,8 +218,12 @@ public final class DataDirectory implements Closeable {
         return groups().resolve(id.toString());
     }
 
+    private Path marks() {
+        return root.resolve(HighWaterMark.DIRECTORY);
+    }
+
     private Path identityFile() {
-        return root.resolve("broker.json");
+        return root.resolve(IDENTITY_FILE);
     }
 
     private Path joiningFile() {

@@ -42,6 +42,15 @@ public final class Disk {
         rename(temporary, file);
     }
 
+    static void createDirectories(Path directory) throws IOException {
+        if (!Files.isDirectory(directory)) {
+            Path parent = directory.toAbsolutePath().getParent();
+            createDirectories(parent);
+            Files.createDirectories(directory);
+            force(parent);
+        }
+    }
+
     static void rename(Path from, Path to) throws IOException {
         Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
         force(to.getParent());
@@ -56,6 +65,13 @@ public final class Disk {
         try (var channel = FileChannel.open(path, isDirectory ? StandardOpenOption.READ : StandardOpenOption.WRITE)) {
             channel.force(true);
         }
+    }
+
+    public static void forceRecursively(Path path) throws IOException {
+        for (Path entry : list(path)) {
+            forceRecursively(entry);
+        }
+        force(path);
     }
 
     /** Returns the entries of a directory in the order of their names, or nothing if it does not exist. */
@@ -76,12 +92,6 @@ public final class Disk {
         var crc = new CRC32C();
         crc.update(bytes.duplicate());
         return (int) crc.getValue();
-    }
-
-    static FatalException damaged(Path file, String problem) {
-        return new FatalException("The data directory is damaged: " + file + " " + problem
-                + ". Move the directory away and start this broker with the same node id, address and ports, and with"
-                + " --seeds: it then copies the data from the other replicas. A single broker needs a backup.");
     }
 
     /** Turns any failure of the storage under {@code directory} into one message for the operator. */

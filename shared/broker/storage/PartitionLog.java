@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -60,9 +61,6 @@ public final class PartitionLog implements Closeable {
     public PartitionLog(Path directory, List<Segment> segments) throws IOException {
         this.directory = directory;
         for (Segment segment : segments) {
-            if (!Files.exists(pathOf(segment))) {
-                throw Disk.damaged(pathOf(segment), "is missing");
-            }
             scan(segment);
             sealed.put(segment.startOffset(), segment);
         }
@@ -70,7 +68,7 @@ public final class PartitionLog implements Closeable {
         active = new Segment(endOffset, endOffset, 0);
         for (Path file : segmentFiles()) {
             if (file.compareTo(pathOf(active)) > 0) {
-                throw Disk.damaged(file, "is newer than the last checkpoint, so a checkpoint is missing");
+                throw new DamageException(file, "is newer than the last checkpoint, so a checkpoint is missing");
             }
         }
         Files.deleteIfExists(pathOf(active));
@@ -144,9 +142,16 @@ public final class PartitionLog implements Closeable {
                     long from = next - frame.firstOffset();
                     long to = Math.min(frame.batch().count(), endOffset - frame.firstOffset());
                     if (from < to) {
-                        records.addAll(frame.batch().records().subList((int) from, (int) to));
-                        next += to - from;
-                        bytesRead += frame.batch().size();
+                        Iterator<LogRecord> unread = frame.batch()
+                                .records()
+                                .subList((int) from, (int) to)
+                                .iterator();
+                        while (unread.hasNext() && bytesRead < CoreLimits.MAX_READ_BYTES) {
+                            LogRecord record = unread.next();
+                            records.add(record);
+                            next++;
+                            bytesRead += Batch.sizeOf(record);
+                        }
                     }
                     position = frame.nextPosition();
                 }
@@ -170,20 +175,35 @@ public final class PartitionLog implements Closeable {
     /** Verifies every frame of a sealed segment, and returns its index. */
     private SparseIndex scan(Segment segment) throws IOException {
         var index = new SparseIndex();
-        try (var file = SegmentFile.openForReading(pathOf(segment))) {
+        readSealed(directory, segment, (offset, position, _) -> index.add(offset, position));
+        return index;
+    }
+
+    /** Receives a batch, the offset of its first record, and its position in the segment's file. */
+    @FunctionalInterface
+    public interface BatchVisitor {
+        void visit(long offset, long position, Batch batch) throws IOException;
+    }
+
+    /** Reads and verifies a sealed segment. The log need not be open. */
+    public static void readSealed(Path directory, Segment segment, BatchVisitor visitor) throws IOException {
+        Path path = pathOf(directory, segment);
+        if (!Files.exists(path)) {
+            throw new DamageException(path, "is missing");
+        }
+        try (var file = SegmentFile.openForReading(path)) {
             long position = 0;
             long offset = segment.startOffset();
             while (position < segment.bytes()) {
                 SegmentFile.Frame frame = file.read(position, segment.bytes());
                 if (frame.firstOffset() != offset) {
-                    throw Disk.damaged(pathOf(segment), "does not have offset " + offset + " at byte " + position);
+                    throw new DamageException(path, "does not have offset " + offset + " at byte " + position);
                 }
-                index.add(offset, position);
+                visitor.visit(offset, position, frame.batch());
                 offset += frame.batch().count();
                 position = frame.nextPosition();
             }
         }
-        return index;
     }
 
     public synchronized BrokerStatus.Replica status() {
@@ -208,6 +228,10 @@ public final class PartitionLog implements Closeable {
     }
 
     public Path pathOf(Segment segment) {
+        return pathOf(directory, segment);
+    }
+
+    private static Path pathOf(Path directory, Segment segment) {
         return directory.resolve(String.format(Locale.ROOT, "%020d%s", segment.startOffset(), SUFFIX));
     }
 

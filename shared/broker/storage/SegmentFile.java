@@ -54,11 +54,11 @@ final class SegmentFile implements Closeable {
         int length = header.getInt();
         long nextPosition = position + HEADER_BYTES + length;
         if (length < Long.BYTES || nextPosition > limit) {
-            throw Disk.damaged(path, "has an impossible length at byte " + position);
+            throw new DamageException(path, "has an impossible length at byte " + position);
         }
         ByteBuffer body = readFully(position + HEADER_BYTES, length);
         if (Disk.checksum(body) != header.getInt()) {
-            throw Disk.damaged(path, "has a wrong checksum at byte " + position);
+            throw new DamageException(path, "has a wrong checksum at byte " + position);
         }
         long firstOffset = body.getLong();
         return new Frame(firstOffset, new Batch(body.slice()), nextPosition);
@@ -69,7 +69,7 @@ final class SegmentFile implements Closeable {
         while (buffer.hasRemaining()) {
             int count = channel.read(buffer, position + buffer.position());
             if (count < 0) {
-                throw Disk.damaged(path, "ends too early");
+                throw new DamageException(path, "ends too early");
             }
         }
         return buffer.flip();

@@ -1,0 +1,156 @@
+package broker.core;
+
+import broker.api.FatalException;
+import broker.api.LogRecord;
+import broker.api.PartitionId;
+import broker.metadata.ClusterMetadata;
+import broker.metadata.Command;
+import broker.storage.AppendEntry;
+import broker.storage.Batch;
+import broker.storage.Checkpoint;
+import broker.storage.DamageException;
+import broker.storage.DataDirectory;
+import broker.storage.PartitionLog;
+import broker.storage.ProducerTable;
+import broker.storage.StoredLog;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import java.io.IOException;
+import java.io.Writer;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.function.Consumer;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.util.function.CheckedRunnable;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * Writes the records of a stopped broker as JSON lines. It needs no majority and changes nothing, so it is the way to
+ * the data of a partition that has lost too many replicas. Only a majority knows whether the last entry of a log was
+ * committed, so the output can end with records that were never acknowledged.
+ */
+public final class Export {
+    private static final JsonMapper JSON = new JsonMapper();
+
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    private record Line(String topic, int partition, long offset, String key, String value) {}
+
+    private final DataDirectory directory;
+    private final Writer output;
+    private final List<String> damage = new ArrayList<>();
+    private long nextOffset;
+
+    private Export(DataDirectory directory, Writer output) {
+        this.directory = directory;
+        this.output = output;
+    }
+
+    /** @throws FatalException if a file is damaged, but only after writing the records that could be read */
+    public static void write(Path dataDirectory, Writer output) throws IOException {
+        try (var directory = DataDirectory.openForReading(dataDirectory)) {
+            new Export(directory, output).writeAll();
+        }
+    }
+
+    private void writeAll() throws IOException {
+        for (Map.Entry<PartitionId, Path> replica : replicas().entrySet()) {
+            noteDamage(() -> writePartition(replica.getKey(), replica.getValue()));
+        }
+        output.flush();
+        if (!damage.isEmpty()) {
+            throw new FatalException("The export is incomplete: " + String.join("; ", damage)
+                    + ". Export another broker's directory for the missing records.");
+        }
+    }
+
+    /** Returns each replica's directory. If the metadata does not name its topic, the directory's name stands in. */
+    private SortedMap<PartitionId, Path> replicas() throws IOException {
+        UUID clusterId = directory.clusterId().orElseThrow();
+        Path metadataGroup = directory.group(clusterId);
+        var names = new HashMap<Path, PartitionId>();
+        noteDamage(() ->
+                readPartitionIds(metadataGroup, id -> names.put(directory.group(Cluster.groupId(clusterId, id)), id)));
+
+        var replicas = new TreeMap<PartitionId, Path>();
+        for (Path group : directory.storedGroups()) {
+            if (!group.equals(metadataGroup)) {
+                replicas.put(
+                        names.getOrDefault(
+                                group, new PartitionId(group.getFileName().toString(), 0)),
+                        group);
+            }
+        }
+        return replicas;
+    }
+
+    private static void readPartitionIds(Path metadataGroup, Consumer<PartitionId> found) throws IOException {
+        Checkpoint.readLatest(metadataGroup.resolve("sm"), ClusterMetadata.State.class)
+                .ifPresent(
+                        checkpoint -> checkpoint.state().partitions().keySet().forEach(found));
+        replayCommands(metadataGroup, entry -> {
+            if (MetadataStateMachine.decode(entry) instanceof Command.CreateTopic create) {
+                for (int i = 0; i < create.replicas().size(); i++) {
+                    found.accept(new PartitionId(create.name(), i));
+                }
+            }
+        });
+    }
+
+    private void writePartition(PartitionId partition, Path group) throws IOException {
+        Path segments = group.resolve("sm");
+        PartitionStateMachine.State state = Checkpoint.readLatest(segments, PartitionStateMachine.State.class)
+                .map(Checkpoint::state)
+                .orElse(PartitionStateMachine.State.EMPTY);
+        nextOffset = 0;
+        for (PartitionLog.Segment segment : state.segments()) {
+            nextOffset = segment.startOffset();
+            noteDamage(() -> PartitionLog.readSealed(segments, segment, (_, _, batch) -> writeBatch(partition, batch)));
+            nextOffset = segment.endOffset();
+        }
+        var producers = new ProducerTable(state.producers());
+        replayCommands(group, entry -> {
+            for (AppendEntry.Append append : AppendEntry.decode(entry).appends()) {
+                Batch batch = append.batch();
+                boolean isRetry = append.sequence()
+                        .filter(sequence -> producers.lookUp(sequence, batch).isPresent())
+                        .isPresent();
+                if (!isRetry) {
+                    append.sequence().ifPresent(sequence -> producers.remember(sequence, batch, nextOffset));
+                    writeBatch(partition, batch);
+                }
+            }
+        });
+    }
+
+    /** Visits what a state machine would apply, and skips Raft's own entries. */
+    private static void replayCommands(Path group, StoredLog.EntryVisitor visitor) throws IOException {
+        StoredLog.replay(group, bytes -> {
+            LogEntryProto entry = LogEntryProto.parseFrom(bytes);
+            if (entry.hasStateMachineLogEntry()) {
+                visitor.visit(entry.getStateMachineLogEntry().getLogData().asReadOnlyByteBuffer());
+            }
+        });
+    }
+
+    private void writeBatch(PartitionId partition, Batch batch) throws IOException {
+        for (LogRecord record : batch.records()) {
+            var line = new Line(partition.topic(), partition.partition(), nextOffset, record.key(), record.value());
+            output.write(JSON.writeValueAsString(line));
+            output.write('\n');
+            nextOffset++;
+        }
+    }
+
+    private void noteDamage(CheckedRunnable<IOException> step) throws IOException {
+        try {
+            step.run();
+        } catch (DamageException e) {
+            damage.add(e.finding());
+        }
+    }
+}

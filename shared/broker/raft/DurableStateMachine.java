@@ -1,0 +1,116 @@
+package broker.raft;
+
+import broker.storage.HighWaterMark;
+import broker.storage.RaftLogDirectory;
+import broker.testhook.TestHook;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.storage.RaftStorage;
+import org.apache.ratis.statemachine.impl.BaseStateMachine;
+import org.apache.ratis.util.function.CheckedRunnable;
+
+/**
+ * Uses the callbacks that Ratis gives a state machine to protect the group's Raft log: it forces the log's directory,
+ * and keeps the {@link HighWaterMark} in step with the log.
+ */
+public abstract class DurableStateMachine extends BaseStateMachine {
+    /** How a state machine calls back into the broker. Neither method may block. */
+    public interface Listener {
+        /** The leader, the members or the assignments have changed. */
+        void changed();
+
+        /** The storage has failed, so the broker must stop. */
+        void failed(Throwable cause);
+    }
+
+    private final Listener listener;
+    private volatile RaftLogDirectory logDirectory;
+    private volatile HighWaterMark mark;
+    private volatile boolean isClosed;
+
+    DurableStateMachine(Listener listener) {
+        this.listener = listener;
+    }
+
+    @Override
+    public void initialize(RaftServer server, RaftGroupId id, RaftStorage storage) throws IOException {
+        super.initialize(server, id, storage);
+        Path group = storage.getStorageDir().getRoot().toPath();
+        logDirectory = new RaftLogDirectory(group);
+        mark = new HighWaterMark(group);
+    }
+
+    /** Ratis calls this before it forces new entries to disk, and acknowledges none of them if it fails. */
+    @Override
+    public CompletableFuture<Void> flush(long index) {
+        TestHook.awaitDisk();
+        stopOnFailure(logDirectory::beforeFlush);
+        return CompletableFuture.completedFuture(null);
+    }
+
+    /** Ratis calls this before it removes the entries from {@code index} on. */
+    @Override
+    public CompletableFuture<Void> truncate(long index) {
+        stopOnFailure(() -> mark.lowerTo(index - 1));
+        return CompletableFuture.completedFuture(null);
+    }
+
+    /** A leader applies an entry before it acknowledges it. A follower's mark rises sooner, in {@link PeerRequests}. */
+    @Override
+    protected boolean updateLastAppliedTermIndex(TermIndex applied) {
+        raiseMark(applied.getIndex());
+        return super.updateLastAppliedTermIndex(applied);
+    }
+
+    final void raiseMark(long index) {
+        stopOnFailure(() -> mark.raiseTo(index));
+    }
+
+    final void forceMark() {
+        stopOnFailure(mark::force);
+    }
+
+    final void forceVote() {
+        stopOnFailure(logDirectory::force);
+    }
+
+    final void verifyLog() {
+        stopOnFailure(logDirectory::verify);
+    }
+
+    /** Runs a disk operation. A failure stops the broker, because Ratis would retry forever and tell nobody. */
+    final void stopOnFailure(CheckedRunnable<IOException> operation) {
+        try {
+            operation.run();
+        } catch (IOException e) {
+            // Ratis interrupts its threads when their role ends, which fails the I/O that they are doing.
+            if (!isClosed && !Thread.currentThread().isInterrupted()) {
+                listener.failed(e);
+            }
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    @Override
+    public void notifyLogFailed(Throwable cause, LogEntryProto entry) {
+        listener.failed(cause);
+    }
+
+    @Override
+    public void close() throws IOException {
+        isClosed = true;
+        if (mark != null) {
+            mark.close();
+        }
+    }
+
+    protected final Listener listener() {
+        return listener;
+    }
+}

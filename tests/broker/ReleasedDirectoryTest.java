@@ -1,0 +1,113 @@
+package broker;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import broker.api.FatalException;
+import broker.api.PartitionId;
+import broker.core.Export;
+import broker.storage.DataDirectory;
+import broker.storage.Disk;
+import java.io.IOException;
+import java.io.StringWriter;
+import java.io.Writer;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Opens and exports the data directories in format-1.zip. Three brokers of release a3be90c3 wrote them, and were then
+ * killed. They have sealed segments, checkpoints, a retried append, and entries that are only in the Raft logs.
+ */
+class ReleasedDirectoryTest {
+    private static final int FIRST_RAFT_PORT = 9741;
+    private static final PartitionId ORDERS = new PartitionId("orders", 0);
+    private static final List<String> VALUES = IntStream.range(0, 8)
+            .mapToObj(i -> String.valueOf(i).repeat(100_000))
+            .toList();
+
+    @TempDir
+    Path root;
+
+    @BeforeEach
+    void unpack() throws IOException {
+        try (var zip = FileSystems.newFileSystem(Path.of("tests/broker/format-1.zip"));
+                Stream<Path> entries = Files.walk(zip.getPath("/"))) {
+            for (Path entry : entries.skip(1).toList()) {
+                Files.copy(entry, root.resolve(entry.toString().substring(1)));
+            }
+        }
+    }
+
+    @Test
+    @Tag("long")
+    void itOpensWithItsRecordsProducersAndOffsets() throws Exception {
+        try (var cluster = new CoreCluster(root)) {
+            for (int i = 0; i < 3; i++) {
+                cluster.setPort("n" + i, FIRST_RAFT_PORT + i);
+            }
+            cluster.start("n0", "n1", "n2");
+            assertEquals(VALUES, cluster.valuesFrom(ORDERS, 0));
+            assertEquals(List.of("tea\n\"hot\""), cluster.valuesFrom(new PartitionId("orders", 1), 0));
+            assertEquals(List.of("cake"), cluster.valuesFrom(new PartitionId("late", 0), 0));
+            assertEquals(Map.of(ORDERS, 5L), cluster.retry(broker -> broker.committedOffsets("billing")));
+            assertEquals(4, cluster.append(ORDERS, "p", 4, VALUES.get(4)), "a retry");
+            assertEquals(8, cluster.append(ORDERS, "p", 8, "new"));
+            assertEquals(4, Disk.list(root.resolve("n0/marks")).size(), "each group has gained a mark");
+        }
+    }
+
+    @Test
+    void anExportHasEachRecordOnce() throws IOException {
+        var output = new StringWriter();
+        Export.write(root.resolve("n1"), output);
+        assertEquals(exportWith(IntStream.range(0, 8)), output.toString());
+    }
+
+    @Test
+    void anExportGoesOnAfterDamageAndReportsIt() throws IOException {
+        String segment = "00000000000000000003.segment";
+        for (Path group : Disk.list(root.resolve("n1/groups"))) {
+            Files.deleteIfExists(group.resolve("sm", segment));
+        }
+        var output = new StringWriter();
+        assertRefused(segment + " is missing", root.resolve("n1"), output);
+        assertEquals(exportWith(IntStream.of(0, 1, 2, 6, 7)), output.toString());
+    }
+
+    @Test
+    void anExportRefusesARunningBrokerAndAnyOtherFolder() throws IOException {
+        try (var running = DataDirectory.open(root.resolve("n0"), "n0", "127.0.0.1:" + FIRST_RAFT_PORT)) {
+            assertRefused("is locked by a running broker", running.root(), Writer.nullWriter());
+        }
+        assertRefused("is not a data directory", root, Writer.nullWriter());
+    }
+
+    private static void assertRefused(String expected, Path directory, Writer output) {
+        String message = assertThrows(FatalException.class, () -> Export.write(directory, output))
+                .getMessage();
+        assertTrue(message.contains(expected), message);
+    }
+
+    private static String exportWith(IntStream offsets) {
+        String order = """
+            {"topic":"orders","partition":0,"offset":%d,"value":"%s"}\
+            """;
+        String orders = offsets.mapToObj(i -> order.formatted(i, VALUES.get(i))).collect(Collectors.joining("\n"));
+        return """
+            {"topic":"late","partition":0,"offset":0,"value":"cake"}
+            %s
+            {"topic":"orders","partition":1,"offset":0,"key":"clé","value":"tea\\n\\"hot\\""}
+            """.formatted(orders);
+    }
+}
