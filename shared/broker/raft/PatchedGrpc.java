@@ -1,6 +1,5 @@
 package broker.raft;
 
-import java.io.Closeable;
 import java.io.IOException;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
@@ -26,6 +25,8 @@ import org.apache.ratis.util.PeerProxyMap;
 public final class PatchedGrpc implements RpcType {
     /** The key under which the server's parameters hold its {@link RaftNode.Listener}. */
     static final String LISTENER = "broker.listener";
+
+    private static final Method RESET_BACKOFF = findResetBackoff();
 
     /** Ratis creates the transport from this name, by reflection. */
     @Override
@@ -74,11 +75,19 @@ public final class PatchedGrpc implements RpcType {
     static void reconnect(RaftServer.Division division, RaftPeerId peer) throws IOException {
         PeerProxyMap<?> connections =
                 ((GrpcServicesImpl) division.getRaftServer().getServerRpc()).getProxies();
-        Closeable connection = connections.getProxy(peer);
         try {
-            Method reset = connection.getClass().getMethod("resetConnectBackoff");
-            reset.setAccessible(true);
-            reset.invoke(connection);
+            RESET_BACKOFF.invoke(connections.getProxy(peer));
+        } catch (ReflectiveOperationException e) {
+            throw new IOException(e);
+        }
+    }
+
+    private static Method findResetBackoff() {
+        try {
+            Method method = Class.forName("org.apache.ratis.grpc.server.GrpcServerProtocolClient")
+                    .getMethod("resetConnectBackoff");
+            method.setAccessible(true);
+            return method;
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException("This release of Ratis has no resetConnectBackoff", e);
         }
