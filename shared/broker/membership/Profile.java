@@ -6,13 +6,7 @@ import static java.time.Duration.ofSeconds;
 import java.time.Duration;
 import java.util.Locale;
 
-/**
- * How often the background timers fire.
- *
- * <p>Three timers of the tuning study do not exist in this broker. There is no <em>leader state</em> timer, because a
- * new leader records itself in the metadata group once. There is no <em>assignment fetch</em>, because Raft pushes
- * assignments to every broker. There is no <em>membership loop</em>, because ScaleCube reports each change as an event.
- */
+/** How often the background timers fire. Changes of leaders, assignments and members are events, and need none. */
 public enum Profile {
     // tag::timers[]
     CHATTY(
