@@ -21,8 +21,10 @@ import bench.process.Children;
 import bench.support.ExitCodes;
 import bench.support.Repository;
 import bench.support.UserError;
+import benchmark.Baseline;
 import benchmark.BrokerService;
 import benchmark.Comparison;
+import benchmark.Comparison.Contender;
 import benchmark.Load;
 import benchmark.Load.Throughput;
 import benchmark.LogService;
@@ -34,6 +36,9 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import org.apache.kafka.common.KafkaException;
 import picocli.CommandLine;
@@ -51,7 +56,7 @@ import picocli.CommandLine.Spec;
         description = {
             "Measures three of stage 7's brokers beside three of Apache Kafka: records per second and latency, for"
                     + " records of 100 bytes in batches of 100.",
-            "Takes about eleven minutes, and up to 12 GB in build/. Use an idle machine."
+            "Takes about eleven minutes per run, and up to 12 GB in build/. Use an idle machine."
         },
         exitCodeOnInvalidInput = ExitCodes.USAGE,
         sortOptions = false,
@@ -59,6 +64,7 @@ import picocli.CommandLine.Spec;
 public final class BenchBroker implements Callable<Integer> {
     private static final int MAX_SECONDS = 600;
     private static final int MAX_PRODUCERS = 192;
+    private static final int MAX_RUNS = 15;
 
     private interface Starter {
         LogService start(Path folder) throws IOException, InterruptedException;
@@ -76,8 +82,9 @@ public final class BenchBroker implements Callable<Integer> {
     @Option(
             names = "--warm-up",
             paramLabel = "SECONDS",
-            description = "How long each cluster runs before it is measured (default: 180, or 30 with --tuning).")
-    private Integer warmUp;
+            split = ",",
+            description = "How long each cluster runs before each measurement (default: 30,180, or 30 with --tuning).")
+    private List<Integer> warmUps;
 
     @Option(
             names = "--seconds",
@@ -90,6 +97,15 @@ public final class BenchBroker implements Callable<Integer> {
             paramLabel = "N",
             description = "The number of producers, each with one batch in flight (default: ${DEFAULT-VALUE}).")
     private int producers = 12;
+
+    @Option(
+            names = "--runs",
+            paramLabel = "N",
+            description = "How often to repeat the comparison, with new clusters (default: ${DEFAULT-VALUE}).")
+    private int runs = 1;
+
+    @Option(names = "--baseline", paramLabel = "COMMIT", description = "Also measure stage 7 as of this Git commit.")
+    private String baseline;
 
     @Option(names = "--adoc", paramLabel = "OUT", description = "Also write the results to this file as AsciiDoc.")
     private Path adoc;
@@ -132,10 +148,16 @@ public final class BenchBroker implements Callable<Integer> {
     }
 
     private Report study() throws IOException, InterruptedException {
-        if (spec.commandLine().getParseResult().hasMatchedOption("--producers")) {
-            throw new UserError("--tuning measures idle clusters. Leave out --producers.");
+        for (String option : List.of("--producers", "--runs", "--baseline")) {
+            if (spec.commandLine().getParseResult().hasMatchedOption(option)) {
+                throw new UserError("--tuning measures two idle clusters once. Leave out " + option + ".");
+            }
         }
-        var study = new TuningStudy(duration("--warm-up", warmUp, 30), duration("--seconds", seconds, 60));
+        List<Duration> warmUp = warmUpsOr(List.of(30));
+        if (warmUp.size() != 1) {
+            throw new UserError("--tuning measures once. Give --warm-up one number.");
+        }
+        var study = new TuningStudy(warmUp.getFirst(), measuredOr(60));
         TuningStudy.requireSupport();
         BrokerProgram program = BrokerProgram.build();
         try (var scratch = Scratch.in(scratchParent())) {
@@ -145,22 +167,42 @@ public final class BenchBroker implements Callable<Integer> {
 
     private Report compare() throws IOException, InterruptedException {
         UserError.unlessBetween("--producers", producers, LogService.PARTITIONS, MAX_PRODUCERS);
-        var load = new Load(producers, duration("--warm-up", warmUp, 180), duration("--seconds", seconds, 20));
-        BrokerProgram program = BrokerProgram.build();
-        Throughput ours = measure("Stage 7", load, folder -> BrokerService.start(program, folder));
-        Throughput kafka = measure("Kafka", load, folder -> KafkaService.start(folder, Flush.EACH_WRITE));
-        Throughput unflushed = measure("Kafka, no fsync", load, folder -> KafkaService.start(folder, Flush.DEFAULT));
-        return new Comparison(load, ours, KafkaService.version(), kafka, unflushed).report();
+        UserError.unlessBetween("--runs", runs, 1, MAX_RUNS);
+        var load = new Load(producers, warmUpsOr(List.of(30, 180)), measuredOr(20));
+        var comparison = new Comparison(load, KafkaService.version());
+        try (var checkout = Scratch.in(scratchParent().resolveSibling("bench-broker-baseline"))) {
+            Map<Contender, Starter> starters = starters(checkout.folder());
+            // The contenders take turns, so that a slow spell of the machine does not hit all runs of one.
+            for (int run = 1; run <= runs; run++) {
+                for (Map.Entry<Contender, Starter> each : starters.entrySet()) {
+                    comparison.add(each.getKey(), measure(each.getKey() + ", run " + run, load, each.getValue()));
+                }
+            }
+        }
+        return comparison.report();
     }
 
-    private Throughput measure(String name, Load load, Starter starter) throws IOException, InterruptedException {
-        progress(name + ": starting three brokers for "
-                + load.warmUp().plus(load.measured()).toSeconds() + " s of load");
+    private Map<Contender, Starter> starters(Path checkout) throws IOException, InterruptedException {
+        var starters = new EnumMap<Contender, Starter>(Contender.class);
+        if (baseline != null) {
+            BrokerProgram other = Baseline.build(baseline, checkout);
+            starters.put(Contender.BASELINE, folder -> BrokerService.start(other, folder));
+        }
+        BrokerProgram ours = BrokerProgram.build();
+        starters.put(Contender.OURS, folder -> BrokerService.start(ours, folder));
+        starters.put(Contender.KAFKA, folder -> KafkaService.start(folder, Flush.EACH_WRITE));
+        starters.put(Contender.KAFKA_WITHOUT_FSYNC, folder -> KafkaService.start(folder, Flush.DEFAULT));
+        return starters;
+    }
+
+    private List<Throughput> measure(String name, Load load, Starter starter) throws IOException, InterruptedException {
+        progress(name + ": starting three brokers for " + load.length().toSeconds() + " s of load");
         try (var scratch = Scratch.in(scratchParent());
                 LogService service = starter.start(scratch.folder())) {
-            Throughput throughput = load.run(service, System::nanoTime);
-            progress(name + ": the topic holds exactly the " + throughput.records() + " acknowledged records");
-            return throughput;
+            List<Throughput> results = load.run(service, System::nanoTime);
+            progress(
+                    name + ": the topic holds exactly the " + results.getFirst().records() + " acknowledged records");
+            return results;
         }
     }
 
@@ -169,8 +211,16 @@ public final class BenchBroker implements Callable<Integer> {
         return Repository.root().resolve("build").resolve("bench-broker");
     }
 
-    private static Duration duration(String option, Integer given, int defaultSeconds) {
-        int value = given == null ? defaultSeconds : given;
+    private List<Duration> warmUpsOr(List<Integer> defaultSeconds) {
+        List<Integer> chosen = warmUps == null || warmUps.isEmpty() ? defaultSeconds : warmUps;
+        return chosen.stream().map(value -> duration("--warm-up", value)).toList();
+    }
+
+    private Duration measuredOr(int defaultSeconds) {
+        return duration("--seconds", seconds == null ? defaultSeconds : seconds);
+    }
+
+    private static Duration duration(String option, int value) {
         UserError.unlessBetween(option, value, 1, MAX_SECONDS);
         return Duration.ofSeconds(value);
     }

@@ -2,43 +2,113 @@ package benchmark;
 
 import bench.score.Grid;
 import benchmark.Load.Throughput;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 
-/**
- * The throughput of our broker and of Apache Kafka under the same load.
- *
- * @param kafka with an fsync for each write, which is the like-for-like comparison
- * @param kafkaWithoutFsync with Kafka's default, which leaves flushing to the operating system
- */
-public record Comparison(
-        Load load, Throughput ours, String kafkaVersion, Throughput kafka, Throughput kafkaWithoutFsync) {
+/** The throughput of our broker and of Apache Kafka under the same load, over several runs. */
+public final class Comparison {
+    /** What is measured. */
+    public enum Contender {
+        OURS("Stage 7"),
+        /** Stage 7 at another commit. */
+        BASELINE("Baseline"),
+        /** With an fsync for each write, which is the like-for-like comparison. */
+        KAFKA("Kafka"),
+        /** With Kafka's default, which leaves flushing to the operating system. */
+        KAFKA_WITHOUT_FSYNC("Kafka, no fsync");
+
+        private final String label;
+
+        Contender(String label) {
+            this.label = label;
+        }
+
+        @Override
+        public String toString() {
+            return label;
+        }
+    }
+
+    private final Load load;
+    private final String kafkaVersion;
+    private final Map<Contender, List<List<Throughput>>> runs = new EnumMap<>(Contender.class);
+
+    public Comparison(Load load, String kafkaVersion) {
+        this.load = load;
+        this.kafkaVersion = kafkaVersion;
+    }
+
+    /** Adds one run, which has a result for each warm-up. */
+    public void add(Contender contender, List<Throughput> run) {
+        runs.computeIfAbsent(contender, _ -> new ArrayList<>()).add(run);
+    }
 
     public Report report() {
-        String title = "One run of " + load.measured().toSeconds() + " s after a warm-up of "
-                + load.warmUp().toSeconds() + " s, with " + load.producers() + " batches in flight. Kafka "
-                + kafkaVersion + ", " + Report.machine() + ".";
-        var table = new Grid(
-                title,
-                List.of("Brokers", "Records per second", "Ratio", "Median (ms)", "p99 (ms)"),
-                List.of(row("Stage 7", ours), row("Kafka", kafka), row("Kafka, no fsync", kafkaWithoutFsync)));
-        return new Report(
-                table,
-                Map.of(
-                        "throughput-percent", percentOf(kafka),
-                        "throughput-percent-no-fsync", percentOf(kafkaWithoutFsync)));
+        int count = runs.get(Contender.OURS).size();
+        String title = (count == 1 ? "One run" : "Medians of " + count + " runs") + ", measured for "
+                + load.measured().toSeconds() + " s after each warm-up, with " + load.producers()
+                + " batches in flight. Kafka " + kafkaVersion + ", " + Report.machine() + ".";
+        var rows = new ArrayList<List<String>>();
+        for (int warmUp = 0; warmUp < load.warmUps().size(); warmUp++) {
+            for (Contender contender : runs.keySet()) {
+                rows.add(row(contender, warmUp));
+            }
+        }
+        var header = List.of("Brokers", "Warm-up (s)", "Records/s", "Range", "Ratio", "p50 (ms)", "p99 (ms)");
+        return new Report(new Grid(title, header, rows), figures());
     }
 
-    private List<String> row(String name, Throughput measured) {
+    private List<String> row(Contender contender, int warmUp) {
+        List<Double> rates = sorted(contender, warmUp, Throughput::recordsPerSecond);
         return List.of(
-                name,
-                Report.format("%,.0f", measured.recordsPerSecond()),
-                Report.format("%.2f", measured.recordsPerSecond() / kafka.recordsPerSecond()),
-                Report.format("%.1f", measured.latency().p50()),
-                Report.format("%.1f", measured.latency().p99()));
+                contender.toString(),
+                String.valueOf(load.warmUps().get(warmUp).toSeconds()),
+                Report.format("%,.0f", median(rates)),
+                Report.format("%,.0f", rates.getFirst()) + " to " + Report.format("%,.0f", rates.getLast()),
+                Report.format("%.2f", ratio(contender, Contender.KAFKA, warmUp)),
+                Report.format(
+                        "%.1f",
+                        median(sorted(contender, warmUp, run -> run.latency().p50()))),
+                Report.format(
+                        "%.1f",
+                        median(sorted(contender, warmUp, run -> run.latency().p99()))));
     }
 
-    private String percentOf(Throughput other) {
-        return Report.format("%.0f", 100 * ours.recordsPerSecond() / other.recordsPerSecond());
+    private Map<String, String> figures() {
+        int shortest = load.warmUps().indexOf(Collections.min(load.warmUps()));
+        int longest = load.warmUps().indexOf(Collections.max(load.warmUps()));
+        var figures = new HashMap<String, String>();
+        figures.put("throughput-percent", percentOf(Contender.KAFKA, longest));
+        figures.put("throughput-percent-early", percentOf(Contender.KAFKA, shortest));
+        figures.put("throughput-percent-no-fsync", percentOf(Contender.KAFKA_WITHOUT_FSYNC, longest));
+        if (runs.containsKey(Contender.BASELINE)) {
+            figures.put("throughput-percent-of-baseline", percentOf(Contender.BASELINE, longest));
+        }
+        return figures;
+    }
+
+    private String percentOf(Contender other, int warmUp) {
+        return Report.format("%.0f", 100 * ratio(Contender.OURS, other, warmUp));
+    }
+
+    private double ratio(Contender contender, Contender other, int warmUp) {
+        return median(sorted(contender, warmUp, Throughput::recordsPerSecond))
+                / median(sorted(other, warmUp, Throughput::recordsPerSecond));
+    }
+
+    private List<Double> sorted(Contender contender, int warmUp, Function<Throughput, Double> figure) {
+        return runs.get(contender).stream()
+                .map(run -> figure.apply(run.get(warmUp)))
+                .sorted()
+                .toList();
+    }
+
+    private static double median(List<Double> sorted) {
+        return (sorted.get((sorted.size() - 1) / 2) + sorted.get(sorted.size() / 2)) / 2;
     }
 }

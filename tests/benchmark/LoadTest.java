@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import bench.checker.Quantiles;
+import benchmark.Comparison.Contender;
 import benchmark.Load.Throughput;
 import java.io.IOException;
 import java.time.Duration;
@@ -14,7 +15,7 @@ import org.junit.jupiter.api.Test;
 
 /** The benchmark counts what it says it counts. */
 class LoadTest {
-    private static final Load LOAD = new Load(1, Duration.ofSeconds(1), Duration.ofSeconds(2));
+    private static final Load LOAD = new Load(1, List.of(Duration.ZERO, Duration.ofSeconds(1)), Duration.ofSeconds(2));
 
     private final AtomicLong nanos = new AtomicLong();
 
@@ -44,10 +45,10 @@ class LoadTest {
     }
 
     @Test
-    void theWarmUpIsStoredButNotMeasured() throws Exception {
-        assertEquals(
-                new Throughput(10_000, new Quantiles(10, 10, 10, 10, 10), 21_000),
-                LOAD.run(new WarmingService(), nanos::get));
+    void eachWarmUpIsStoredButNotMeasured() throws Exception {
+        List<Throughput> results = LOAD.run(new WarmingService(), nanos::get);
+        assertEquals(5_500, results.getFirst().recordsPerSecond());
+        assertEquals(new Throughput(10_000, new Quantiles(10, 10, 10, 10, 10), 21_000), results.getLast());
     }
 
     @Test
@@ -75,14 +76,26 @@ class LoadTest {
     }
 
     @Test
-    void ratiosAreRelativeToKafkaWithFsync() {
+    void ratiosCompareMediansWithKafkaWithFsync() {
+        var comparison = new Comparison(LOAD, "4");
+        for (int ours : List.of(1900, 1400, 1500)) {
+            comparison.add(Contender.OURS, run(500, ours));
+            comparison.add(Contender.BASELINE, run(600, 1875));
+            comparison.add(Contender.KAFKA, run(1000, 2000));
+            comparison.add(Contender.KAFKA_WITHOUT_FSYNC, run(5000, 6000));
+        }
+        String text = comparison.report().toAsciiDoc();
+        assertTrue(text.startsWith("""
+            :throughput-percent: 75
+            :throughput-percent-early: 50
+            :throughput-percent-no-fsync: 25
+            :throughput-percent-of-baseline: 80
+            """), text);
+        assertTrue(text.contains("|Stage 7 |1 |1,500 |1,400 to 1,900 |0.75 |2.0 |4.0\n"), text);
+    }
+
+    private static List<Throughput> run(double earlyRate, double lateRate) {
         var latency = new Quantiles(1, 2, 3, 4, 5);
-        var ours = new Throughput(1500, latency, 0);
-        var kafka = new Throughput(2000, latency, 0);
-        var withoutFsync = new Throughput(6000, latency, 0);
-        String text =
-                new Comparison(LOAD, ours, "4", kafka, withoutFsync).report().toAsciiDoc();
-        assertTrue(text.startsWith(":throughput-percent: 75\n:throughput-percent-no-fsync: 25\n"), text);
-        assertTrue(text.contains("|Stage 7 |1,500 |0.75 |2.0 |4.0\n"), text);
+        return List.of(new Throughput(earlyRate, latency, 0), new Throughput(lateRate, latency, 0));
     }
 }
