@@ -70,7 +70,8 @@ public final class Compilation {
         var itsOwnTrouble = new StringWriter(); // a page of stack trace, should it fail
         if (!COMPILER.getTask(itsOwnTrouble, output, diagnostics, options, null, units)
                 .call())
-            throw new SourceProblem(errors(diagnostics.getDiagnostics(), itsOwnTrouble.toString(), sources.getFirst()));
+            throw new SourceProblem(missingSources(diagnostics.getDiagnostics(), sources)
+                    + errors(diagnostics.getDiagnostics(), itsOwnTrouble.toString(), sources.getFirst()));
         var classes = new TreeMap<String, byte[]>();
         output.classes.forEach((name, bytes) -> classes.put(name, bytes.toByteArray()));
         return Collections.unmodifiableMap(classes);
@@ -96,6 +97,20 @@ public final class Compilation {
                 .map(location -> Path.of(URI.create(location.toString())).toString()) // which may have spaces in it
                 .distinct()
                 .collect(Collectors.joining(File.pathSeparator));
+    }
+
+    /** Comes before the errors, which can fill a screen. */
+    private static String missingSources(
+            List<Diagnostic<? extends JavaFileObject>> diagnostics, List<NodeSource> sources) {
+        var names = new ArrayList<String>();
+        for (var diagnostic : diagnostics) {
+            if (diagnostic.getSource() instanceof Text text) {
+                MissingSources.unresolvedName(diagnostic, text.source).ifPresent(names::add);
+            }
+        }
+        return MissingSources.advice(names, sources).stream()
+                .map(paragraph -> paragraph + "\n\n")
+                .collect(Collectors.joining());
     }
 
     private static String errors(
