@@ -3,6 +3,7 @@ package node;
 import com.fasterxml.jackson.annotation.JsonFormat;
 import java.util.Collection;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.exc.MismatchedInputException;
 import tools.jackson.databind.node.ObjectNode;
@@ -32,6 +33,11 @@ final class Misfit {
                 .replaceFirst("^Missing required creator property '(.*?)'.*", "$1 is missing")
                 .replaceFirst("^Cannot construct instance of `[^`]*`, problem: ", "")
                 .replaceFirst(" \\((but might if|set) .*", "");
+    }
+
+    static boolean isNull(JacksonException misfit) {
+        return Stream.of("Cannot map `null`", "Invalid `null`", "Null value for creator")
+                .anyMatch(misfit.getOriginalMessage()::startsWith);
     }
 
     private static String place(JacksonException misfit) {

@@ -61,6 +61,7 @@ public abstract class Node {
     private final List<Runnable> whenInitialised = new ArrayList<>();
     private final Map<Long, Pending> pending = new HashMap<>();
     private final RoundTrips roundTrips = new RoundTrips();
+    private final MisfitReporter misfits = new MisfitReporter(this::log);
     private Driver driver;
     private String id;
     private List<String> nodes;
@@ -232,7 +233,10 @@ public abstract class Node {
         try {
             return read(body, type);
         } catch (JacksonException e) {
-            throw RpcError.malformedReply(dest, Misfit.tell(e) + " in " + body);
+            // Between nodes the author chooses the records. For a client, the protocol does.
+            boolean isBetweenNodes = nodes != null && nodes.contains(dest);
+            String problem = isBetweenNodes ? misfits.report(e) : Misfit.tell(e);
+            throw RpcError.malformedReply(dest, problem + " in " + body);
         }
     }
 
@@ -356,7 +360,7 @@ public abstract class Node {
         try {
             request = Json.read(message.body(), handler.type);
         } catch (JacksonException e) {
-            throw new RpcError(RpcError.MALFORMED_REQUEST, Misfit.tell(e) + " in " + Misfit.quoted(message.body()));
+            throw new RpcError(RpcError.MALFORMED_REQUEST, misfits.report(e) + " in " + Misfit.quoted(message.body()));
         }
         return handler.body.apply(request, message.src());
     }

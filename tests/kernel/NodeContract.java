@@ -225,7 +225,7 @@ abstract class NodeContract implements AwaitContract {
             c1 -> n0 {'type':'add','msg_id':2,'amount':3000000000}
             n0 -> c1 {'type':'error','in_reply_to':2,'code':12,'text':...}
             c1 -> n0 {'type':'add','msg_id':3,'amount':null}
-            n0 -> c1 {'type':'error','in_reply_to':3,'code':12,'text':'amount is null in {...}'}
+            n0 -> c1 {'type':'error','in_reply_to':3,'code':12,'text':'Add.amount is null (...<Integer>) in {...}'}
             c1 -> n0 {'type':'add','msg_id':4,'amount':1}
             n0 -> c1 {'type':'add_ok','in_reply_to':4,'total':1}
             """);

@@ -1,7 +1,9 @@
 package bench.source;
 
 import bench.source.Guard.NodeEnded;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.lang.classfile.ClassFile;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
@@ -369,6 +371,13 @@ public record NodeSource(Path file, String text) {
             } catch (ClassNotFoundException e) {
                 throw new IllegalStateException(e);
             }
+        }
+
+        /** The kernel reads a record's class file to cite its line. */
+        @Override
+        public InputStream getResourceAsStream(String name) {
+            var bytes = classes.get(name.replaceFirst("\\.class$", "").replace('/', '.'));
+            return bytes == null ? super.getResourceAsStream(name) : new ByteArrayInputStream(bytes);
         }
 
         @Override
