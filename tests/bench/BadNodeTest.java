@@ -186,11 +186,13 @@ final class BadNodeTest {
     }
 
     @Test
-    void dependsOnTheClock() throws IOException {
-        var check = check("return new EchoOk(\"\" + System.nanoTime());");
+    void dependsOnAnIdentityHash() throws IOException {
+        var check = check("return new EchoOk(\"\" + System.identityHashCode(m));");
         check.failsWith("not deterministic (1): the same seed gave two different histories: the likely cause is that"
                 + " 1-test.java:"
-                + Check.HANDLER_LINE + " reads the system clock; use now() instead\n");
+                + Check.HANDLER_LINE
+                + " uses an identity hash code, which differs between runs; hash a record, a string or a"
+                + " number instead\n");
         assertTrue(
                 !check.out().contains("Why:"), check.out()); // it would be told of another run than the one that failed
     }
@@ -232,7 +234,7 @@ final class BadNodeTest {
     @Test
     void isToldWhyItHasNoStory() throws IOException {
         check("while (true);").failsWith("    no explanation: shrinking would repeat this slow failure");
-        check("return new EchoOk(\"\" + System.nanoTime());")
+        check("return new EchoOk(\"\" + System.identityHashCode(m));")
                 .failsWith("    no explanation: the node is not deterministic");
     }
 

@@ -258,12 +258,15 @@ final class CheckTest {
 
     @Test
     void whatCouldGiveAnotherRunIsAWarning() throws IOException {
-        var node = Check.echoNode(folder, "long t = System.nanoTime(); Math.random(); return new EchoOk(m.echo());")
+        var node = Check.echoNode(folder, "System.identityHashCode(m); System.getenv(); return new EchoOk(m.echo());")
                 .toString();
         var told = "hazard (2): the source does something that is unsafe in a node:\n        1-test.java:"
                 + Check.HANDLER_LINE
-                + " reads the system clock; use now() instead\n        1-test.java:" + Check.HANDLER_LINE
-                + " uses randomness that the seed does not control; use random() instead\n";
+                + " uses an identity hash code, which differs between runs; hash a record, a string or a number"
+                + " instead\n"
+                + "        1-test.java:"
+                + Check.HANDLER_LINE
+                + " depends on the machine that it runs on; use a constant, or data from the node's messages\n";
         var lenient = Check.shortly(node);
         lenient.passes();
         assertTrue(lenient.out().contains("    warning: " + told), lenient.out());

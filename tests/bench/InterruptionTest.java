@@ -64,7 +64,8 @@ final class InterruptionTest {
         var node = Check.echoNode(folder, """
             if (new java.io.File("%s").length() > 0) {
                 new java.io.File("%s/it").mkdir();
-                for (long end = System.nanoTime() + 500_000_000; System.nanoTime() < end; )
+                var jvm = java.lang.management.ManagementFactory.getRuntimeMXBean();
+                for (long end = jvm.getUptime() + 500; jvm.getUptime() < end; )
                     java.math.BigInteger.TEN.pow(100_000);
             }
             return new EchoOk("wrong");

@@ -36,7 +36,7 @@ final class WarningsTest {
     @ValueSource(strings = {"--no-story", "--processes"})
     void aHazardFailsAnAnswerAndNoOtherFile(String option, @TempDir Path clone)
             throws IOException, InterruptedException {
-        var node = Check.echoNode(clone, "System.nanoTime(); return new EchoOk(m.echo());");
+        var node = Check.echoNode(clone, "System.getenv(); return new EchoOk(m.echo());");
         Check.shortly(node.toString()).passes();
         Files.move(node, Files.createDirectory(clone.resolve("challenges")).resolve("1.java"));
         var bench = new ProcessBuilder(
@@ -52,6 +52,6 @@ final class WarningsTest {
                 .start();
         var told = new String(bench.getInputStream().readAllBytes(), UTF_8);
         assertEquals(Bench.FAIL, bench.waitFor(), told);
-        assertTrue(told.contains("1.java:" + Check.HANDLER_LINE + " reads the system clock"), told);
+        assertTrue(told.contains("1.java:" + Check.HANDLER_LINE + " depends on the machine"), told);
     }
 }

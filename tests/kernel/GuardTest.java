@@ -41,13 +41,16 @@ import org.junit.jupiter.params.provider.ValueSource;
 class GuardTest {
     /** What an echo node does, by name; each ends only when the bench loses its patience. */
     private static final Map<String, String> ENDLESS = new TreeMap<>(Map.of(
-            "catches everything", "while (true) try { step(); } catch (Throwable e) { counter++; }",
-            "loops in a lambda", "Runnable loop = () -> { while (true) counter++; }; loop.run();",
+            "catches everything",
+            "while (true) try { step(); } catch (Throwable e) { counter++; }",
+            "loops in a lambda",
+            "Runnable loop = () -> { while (true) counter++; }; loop.run();",
             "sleeps and gives up",
-                    "synchronized (this) { try { wait(); } catch (InterruptedException e) { return null; } }",
+            "try { new java.util.concurrent.Exchanger<>().exchange(1); } catch (InterruptedException e) {"
+                    + " return null; }",
             "sleeps on its thread",
-                    "synchronized (this) { try { wait(1_000_000); } catch (InterruptedException e) { while"
-                            + " (true) counter++; } }"));
+            "try { Thread.currentThread().join(1_000_000); } catch (InterruptedException e) { while (true)"
+                    + " counter++; }"));
 
     @TempDir
     private static Path folder;

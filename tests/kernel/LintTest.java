@@ -57,16 +57,7 @@ class LintTest {
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "long t = System.nanoTime();",
-                "long t = System.currentTimeMillis();",
-                "var t = java.time.Instant.now();",
-                "var t = java.time.LocalDateTime.now(java.time.ZoneId.of(\"Z\"));",
-                "var t = java.time.Clock.systemUTC();",
-                "var t = new Date();",
-                "var t = Stream.generate(System::nanoTime).findFirst();"
-            })
+    @ValueSource(strings = {"var t = new Date() {};", "var t = Calendar.getInstance(Locale.FRANCE);"})
     void theMachinesClock(String statements) throws Exception {
         find("1-test.java:9", "reads the system clock; use now()", hazards("", statements));
     }
@@ -74,14 +65,9 @@ class LintTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "double x = Math.random();",
-                "var x = new Random();",
-                "var x = new SplittableRandom();",
-                "int x = ThreadLocalRandom.current().nextInt();",
-                "var x = UUID.randomUUID();",
-                "var x = new java.security.SecureRandom();",
-                "var x = Stream.generate(UUID::randomUUID).findFirst();",
-                "Collections.shuffle(new ArrayList<>(seen));"
+                "var x = new Random() {};",
+                "var x = java.security.SecureRandom.getSeed(8);",
+                "var x = Stream.of(\"Random\").map(java.util.random.RandomGenerator::of);"
             })
     void chanceThatNoSeedDecides(String statements) throws Exception {
         find("1-test.java:9", "randomness that the seed does not control; use random()", hazards("", statements));
@@ -275,7 +261,7 @@ class LintTest {
 
     @Test
     void eachLineIsToldInItsOrder() throws Exception {
-        var found = hazards("long made = System.nanoTime();", "Math.random();\nSystem.nanoTime();");
+        var found = hazards("Object made = System.getenv();", "System.identityHashCode(m);\nSystem.getenv();");
         assertEquals(
                 List.of("6", "9", "10"),
                 found.stream()

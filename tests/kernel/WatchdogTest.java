@@ -11,7 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Semaphore;
+import java.util.concurrent.Phaser;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -21,13 +21,13 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class WatchdogTest {
     private static final String DEAF = """
-        import java.util.concurrent.Semaphore;
+        import java.util.concurrent.Phaser;
         import java.util.function.Consumer;
         import node.Node;
 
-        final class DeafNode extends Node implements Consumer<Semaphore> {
-            public void accept(Semaphore gate) {
-                gate.acquireUninterruptibly();
+        final class DeafNode extends Node implements Consumer<Phaser> {
+            public void accept(Phaser gate) {
+                gate.arriveAndAwaitAdvance();
             }
         }
         """;
@@ -36,8 +36,8 @@ class WatchdogTest {
     void whoDoesNotComeBackIsLeftAlone(@TempDir Path folder) throws IOException, SourceProblem {
         var file = Files.writeString(folder.resolve("deaf.java"), DEAF);
         @SuppressWarnings("unchecked")
-        var node = (Consumer<Semaphore>) NodeSource.read(file).load().get();
-        var gate = new Semaphore(0);
+        var node = (Consumer<Phaser>) NodeSource.read(file).load().get();
+        var gate = new Phaser(2);
         var end = new CompletableFuture<String>();
         var loop = new VirtualTime(new SplittableRandom(1));
         loop.after(0, () -> {
@@ -46,12 +46,12 @@ class WatchdogTest {
         });
         var run = CompletableFuture.supplyAsync(
                 () -> assertThrows(NodeEnded.class, loop::run).getMessage());
-        while (!gate.hasQueuedThreads()) Thread.onSpinWait();
+        while (gate.getArrivedParties() == 0) Thread.onSpinWait();
 
         for (var seen = Seen.at(loop.turns()); seen != null; ) seen = Watchdog.look(loop, seen);
-        assertEquals("seems to be in an infinite loop and cannot be stopped: see deaf.java:7", run.join());
+        assertEquals(Hazard.WAITING + ": see deaf.java:7", run.join());
 
-        gate.release(); // should it come back after all, it ends at its next step
+        gate.arrive(); // should it come back after all, it ends at its next step
         assertEquals(
                 "blocked its thread, so none of its handlers could run; wait with sleep(), rpc() or promise() instead",
                 end.join());

@@ -117,14 +117,14 @@ final class UnfitNodesTest {
 
     @Test
     void aSearchLooksAtTheSourceToo() throws IOException {
-        check("read", "System.nanoTime();", "--search --time 0.1 --strict")
-                .failsWith("    hazard: ", "unfit.java:14 reads the system clock");
+        check("read", "System.getenv();", "--search --time 0.1 --strict")
+                .failsWith("    hazard: ", "unfit.java:14 depends on the machine");
     }
 
     /** At this rate only the search itself has operations. */
     @Test
     void theSameStepsMustLeadToTheSame() throws IOException {
-        check("broadcast", "if (Math.random() < 0.5) tell(m.message());", "--search --rate 0")
+        check("broadcast", "if (System.identityHashCode(m) % 2 == 0) tell(m.message());", "--search --rate 0")
                 .failsWith(
                         "not deterministic: the same seed gave two different continuations",
                         "the likely cause is that unfit.java:15");

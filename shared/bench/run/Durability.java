@@ -111,7 +111,7 @@ public enum Durability {
         }
 
         private void begin(List<String> ids) {
-            for (var id : ids) world.settle(id, nodes.get());
+            for (var id : ids) world.start(id, nodes);
             for (var id : ids) client.rpc(id, new Node.Init(id, world.nodeIds()), QUIET);
             ids.forEach(client::setUp);
             client.sleep(QUIET);

@@ -126,7 +126,7 @@ public final class Simulation {
     private static void settle(World world, String id, Supplier<? extends Node> nodes) {
         var printed = new NodeOutput.Lines(line -> world.log(id, line));
         try {
-            world.settle(id, NodeOutput.<Node, RuntimeException>into(printed, nodes::get));
+            world.start(id, () -> NodeOutput.<Node, RuntimeException>into(printed, nodes::get));
             printed.endBegun();
         } catch (NodeEnded e) { // as none did that was made before
             world.fail(id + " could not be constructed: " + e.getMessage());

@@ -45,7 +45,7 @@ import java.util.stream.Stream;
  * backward jump and every return first asks whether the node has been told to stop; ending the JVM ends the node instead, and so
  * does starting a process or a thread. What the code names counts, in calls and in method references; what it finds by reflection
  * does not: an exit of that kind is refused where the bench ends, but nothing can refuse a {@link Runtime#halt}. Sets and maps
- * that Java orders anew in each JVM get {@link OneOrder}.
+ * that Java orders anew in each JVM get {@link OneOrder}, and clocks, randomness and locks get {@link Substitutes}.
  */
 public final class Guard {
     static final ClassDesc SELF = ClassDesc.of(Guard.class.getName());
@@ -182,9 +182,10 @@ public final class Guard {
      */
     static byte[] guard(byte[] classFile, Map<String, byte[]> classes, boolean probed) {
         var file = classFileContext(classes);
-        var parsed = file.parse(classFile);
+        var parsed = file.parse(Substitutes.replaceClasses(classFile));
         var guards = new Guards(parsed, classes);
-        return file.transformClass(parsed, probed ? Probe.in(parsed).andThen(guards) : guards);
+        var guarded = file.transformClass(parsed, probed ? Probe.in(parsed).andThen(guards) : guards);
+        return MonitorRewrite.apply(file, guarded);
     }
 
     /** Returns a context that can compute stack maps for code that uses {@code classes}. */
@@ -272,6 +273,11 @@ public final class Guard {
                     OneOrder.emit(code, name, method.invocationType());
                     code.areturn();
                 });
+            var substitute = Substitutes.forReference(method);
+            if (substitute.isPresent()) {
+                var result = TypeKind.from(method.invocationType().returnType());
+                return Optional.of(substitute.get().andThen(code -> code.return_(result)));
+            }
             return refusal(method.owner(), name, method.lookupDescriptor()).map(refusal -> code -> {
                 refusal.emit(code);
                 code.aconst_null().athrow(); // which is never reached
@@ -314,7 +320,8 @@ public final class Guard {
                                     call.name().stringValue(),
                                     call.type().stringValue())
                             .ifPresent(refusal -> refusal.emit(code));
-                    code.with(element);
+                    Substitutes.forCall(call, guards.type)
+                            .ifPresentOrElse(substitute -> substitute.accept(code), () -> code.with(element));
                 }
                 case ReturnInstruction end -> { // after an interrupt that it may have taken for something else
                     code.invokestatic(SELF, "check", NOTHING);

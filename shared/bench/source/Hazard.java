@@ -6,26 +6,19 @@ import java.util.stream.Stream;
 
 /** What a node may do that makes the same seed give another run, or takes its messages away, and what there is instead. */
 public enum Hazard {
+    /** This and the next apply only to the calls that have no {@linkplain Substitutes substitute}. */
     CLOCK(
             "reads the system clock",
             "use now() instead",
-            "java/lang/System\\.(nanoTime|currentTimeMillis)\\(.*",
-            "java/time/\\w+\\.now\\((?!Ljava/time/Clock;).*",
-            "java/time/Clock\\.(system|tick).*",
-            "java/time/InstantSource\\.system\\(.*",
             "java/util/(Date|GregorianCalendar)\\.<init>\\(\\)V",
             "java/util/Calendar\\.getInstance\\(.*"),
     CHANCE(
             "uses randomness that the seed does not control",
             "use random() instead",
-            "java/lang/(Strict)?Math\\.random\\(.*",
-            "java/util/(Splittable)?Random\\.<init>\\(\\)V",
-            "java/util/concurrent/ThreadLocalRandom\\..*",
-            "java/security/SecureRandom\\.(<init>|getInstance).*",
-            "java/util/UUID\\.randomUUID\\(.*",
-            "java/util/random/RandomGenerator\\.(of|getDefault)\\(.*",
-            "java/util/random/RandomGeneratorFactory\\.create\\(\\).*",
-            "java/util/Collections\\.shuffle\\(Ljava/util/List;\\)V"),
+            "java/util/Random\\.<init>\\(\\)V",
+            "java/security/SecureRandom\\.(<init>|getInstance|getSeed).*",
+            "java/util/random/RandomGenerator\\.of\\(.*",
+            "java/util/random/RandomGeneratorFactory\\.create\\(\\).*"),
     THREADS(
             "starts its own threads",
             "use go() or every() instead",
@@ -38,7 +31,14 @@ public enum Hazard {
     BLOCKING(
             "blocks its thread",
             "use the node's sleep(), which lets other handlers run",
-            "java/(lang/Thread|util/concurrent/TimeUnit)\\.sleep\\(.*"),
+            "java/(lang/Thread|util/concurrent/TimeUnit)\\.sleep\\(.*",
+            "java/util/concurrent/locks/LockSupport\\.park(Nanos|Until)\\(.*"),
+    WAITING(
+            "blocks until another thread wakes it, so none of its handlers can run",
+            "use a node.Condition, a Mutex or a promise() instead",
+            ".*\\.wait\\((J|JI)?\\)V",
+            "java/util/concurrent/locks/Condition\\.await.*",
+            "java/util/concurrent/locks/LockSupport\\.park\\(.*"),
     PARALLEL(
             "uses a parallel stream",
             "use a sequential stream, whose order is deterministic",

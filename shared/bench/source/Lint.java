@@ -114,6 +114,7 @@ final class Lint {
 
     /** Goes through one method's code, and knows of each instruction what the one before it left on the stack. */
     private final class Body {
+        private final ClassModel caller;
         private final String file;
         private final boolean initialisesClass;
         private final String made; // the class of which it is a constructor; empty where it is none
@@ -124,6 +125,7 @@ final class Lint {
         private String leftType; // null where it is not known
 
         Body(String file, String owner, MethodModel method) {
+            this.caller = method.parent().orElseThrow();
             this.file = file;
             this.initialisesClass = method.methodName().equalsString("<clinit>");
             this.made = method.methodName().equalsString("<init>") ? owner : "";
@@ -163,7 +165,10 @@ final class Lint {
         private void call(InvokeInstruction call, List<Origin> taken) {
             var owner = call.owner().asInternalName();
             var method = owner + "." + call.name().stringValue() + call.type().stringValue();
-            Hazard.ofUsing(method).ifPresent(this::find);
+            boolean isSubstituted = Substitutes.appliesTo(call, caller);
+            if (!isSubstituted) {
+                Hazard.ofUsing(method).ifPresent(this::find);
+            }
             leftType = call.name().equalsString("<init>")
                     ? owner
                     : known(call.typeSymbol().returnType());
@@ -171,7 +176,9 @@ final class Lint {
                     ? wrappers.contains(owner)
                     : HOLDER.matcher(method).matches();
             boolean wraps = holds && taken.contains(Origin.MUTABLE);
-            leftMutable = wraps || MUTABLE.matcher(method).matches() || mutable.contains(leftType);
+            // A static `new Random()` holds no data of the node, and each node gets its own.
+            boolean createsState = !isSubstituted && MUTABLE.matcher(method).matches();
+            leftMutable = wraps || createsState || mutable.contains(leftType);
             if (leftMutable) operands.markMutable();
             if (IN_PLACE.matcher(method).matches()) storeInto(taken.getFirst());
             if (method.startsWith("java/lang/System.arraycopy(")) storeInto(taken.get(2));
@@ -197,6 +204,9 @@ final class Lint {
 
         /** A method reference calls what it names. */
         private void lambda(InvokeDynamicInstruction lambda) {
+            if (Substitutes.appliesTo(lambda, caller)) {
+                return;
+            }
             for (var argument : lambda.bootstrapArgs()) {
                 if (!(argument instanceof DirectMethodHandleDesc method)) continue;
                 var called = known(method.owner()) + "." + method.methodName() + method.lookupDescriptor();

@@ -23,6 +23,9 @@ enum Refusal {
     /** The simulation would wait in real time, and so would all other nodes. */
     BLOCKING(Hazard.BLOCKING.toString()),
 
+    /** The task that would wake it cannot run. */
+    WAITING(Hazard.WAITING.toString()),
+
     /** It has threads too. */
     PARALLEL(Hazard.PARALLEL.toString()),
 
@@ -63,6 +66,7 @@ enum Refusal {
         return switch (hazard) {
             case THREADS -> Optional.of(THREADS);
             case BLOCKING -> Optional.of(BLOCKING);
+            case WAITING -> Optional.of(WAITING);
             case PARALLEL -> Optional.of(PARALLEL);
             default -> Optional.empty();
         };

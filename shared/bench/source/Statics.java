@@ -2,15 +2,23 @@ package bench.source;
 
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassModel;
+import java.lang.classfile.CodeElement;
+import java.lang.classfile.CodeModel;
 import java.lang.classfile.FieldModel;
+import java.lang.classfile.MethodModel;
+import java.lang.classfile.instruction.InvokeDynamicInstruction;
+import java.lang.classfile.instruction.InvokeInstruction;
 import java.lang.constant.ClassDesc;
+import java.lang.constant.ConstantDescs;
 import java.lang.reflect.AccessFlag;
 import java.util.Collection;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Tells whether a node's classes have static fields that could hold state. As processes each node has such fields of its own. */
 final class Statics {
@@ -42,11 +50,41 @@ final class Statics {
     /** Whether there is one that is not certain to stay as it is: of an interface or an array that is not known. */
     static boolean mayHoldState(Collection<byte[]> classes) {
         var statics = new Statics(classes);
+        if (statics.mayInitialiseDifferently()) {
+            return true;
+        }
         return statics.models.values().stream()
                 .flatMap(model -> model.fields().stream())
                 .filter(field ->
                         has(field, AccessFlag.STATIC) && !has(field, AccessFlag.SYNTHETIC)) // javac's never change
                 .anyMatch(field -> !statics.stays(field, Set.of()));
+    }
+
+    /** Whether a static initialiser may read a clock or draw a random number. Then even a constant differs by node. */
+    private boolean mayInitialiseDifferently() {
+        List<MethodModel> methods = models.values().stream()
+                .flatMap(model -> model.methods().stream())
+                .toList();
+        return methods.stream().anyMatch(Statics::usesSubstitute)
+                && methods.stream()
+                        .filter(method -> method.methodName().equalsString(ConstantDescs.CLASS_INIT_NAME))
+                        .anyMatch(method ->
+                                usesSubstitute(method) || instructions(method).anyMatch(this::mayRunNodeCode));
+    }
+
+    private static boolean usesSubstitute(MethodModel method) {
+        ClassModel owner = method.parent().orElseThrow();
+        return instructions(method).anyMatch(instruction -> Substitutes.appliesTo(instruction, owner));
+    }
+
+    private boolean mayRunNodeCode(CodeElement instruction) {
+        return instruction instanceof InvokeDynamicInstruction
+                || instruction instanceof InvokeInstruction call
+                        && models.containsKey(call.owner().asSymbol().descriptorString());
+    }
+
+    private static Stream<CodeElement> instructions(MethodModel method) {
+        return method.code().stream().flatMap(CodeModel::elementStream);
     }
 
     private static boolean has(FieldModel field, AccessFlag flag) {

@@ -10,6 +10,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import jdk.management.VirtualThreadSchedulerMXBean;
 import node.Loop;
@@ -23,6 +24,12 @@ public final class Watchdog {
 
     /** Far more than any handler takes, and short enough to wait for. In looks, since the JVM itself may be stopped. */
     private static final int LEAST_LOOKS = 10;
+
+    /** A wait on one of the node's own collections or synchronizers cannot end, so it needs little patience. */
+    private static final int LOOKS_AT_A_DEADLOCK = 2;
+
+    private static final Pattern COLLECTION_OR_PARKING = Pattern.compile(
+            "java\\.util\\.(concurrent\\.|Collections|Hashtable|Vector).*|java\\.lang\\.(VirtualThread|System).*|jdk\\.internal\\.(misc|vm)\\..*");
 
     /** Far more than any handler uses. Of a loop it is the whole JVM's, which has a thread for each core and some more. */
     private static final Duration MOST_CPU = Duration.ofMillis(1_500);
@@ -139,9 +146,10 @@ public final class Watchdog {
     static Seen look(Loop loop, Seen before) {
         if (loop.turns() != before.turns) return Seen.at(loop.turns());
         var runner = loop.runner();
-        if (runner.isEmpty() || !isOverdue(before, runner.get())) return before.again();
+        State state = runner.map(Thread::getState).orElse(State.NEW);
+        if (runner.isEmpty() || !isOverdue(before, runner.get(), state)) return before.again();
         if (before.wasStopped) {
-            giveUp(loop, runner.get());
+            giveUp(loop, runner.get(), state);
             return null;
         }
         boolean isStopped = isInNode(runner.get());
@@ -149,12 +157,23 @@ public final class Watchdog {
         return new Seen(before.turns, 0, null, isStopped);
     }
 
-    private static boolean isOverdue(Seen seen, Thread thread) {
+    private static boolean isOverdue(Seen seen, Thread thread, State state) {
+        if (seen.looks >= LOOKS_AT_A_DEADLOCK && isWaiting(state) && isInCollection(thread)) {
+            return true;
+        }
         if (seen.looks < LEAST_LOOKS) return false;
-        if (isWaiting(thread.getState())) return true;
+        if (isWaiting(state)) return true;
         if (seen.looks >= LOOKS_AT_THE_SYSTEM && isInSystem(thread)) return true;
         var now = cpuOfAll();
         return now.isZero() || now.minus(seen.cpu).compareTo(MOST_CPU) > 0; // some systems do not tell
+    }
+
+    /** Whether the thread is in a collection or synchronizer that the node called directly. */
+    private static boolean isInCollection(Thread thread) {
+        return Stream.of(thread.getStackTrace())
+                .takeWhile(frame -> !Guard.LOADER.equals(frame.getClassLoaderName()))
+                .allMatch(frame ->
+                        COLLECTION_OR_PARKING.matcher(frame.getClassName()).matches());
     }
 
     /** Whether it is a node that keeps {@code thread}, and not other threads, which keep it from the processor. */
@@ -171,11 +190,17 @@ public final class Watchdog {
     }
 
     /** The node is in code that is not its own and does not come back. No thread can be ended from outside: it is left alone. */
-    private static void giveUp(Loop loop, Thread thread) {
+    private static void giveUp(Loop loop, Thread thread, State state) {
         var place = Guard.place(thread.getStackTrace())
                 .map(frame -> ": see " + frame.getFileName() + ":" + frame.getLineNumber());
-        loop.abandon(
-                Guard.NodeEnded.runaway("seems to be in an infinite loop and cannot be stopped" + place.orElse("")));
+        String what = switch (state) {
+            case BLOCKED ->
+                "blocks on a lock that is probably held across an await, as when the function given to"
+                        + " ConcurrentHashMap.compute() awaits; await outside that call, or use a Mutex";
+            case WAITING, TIMED_WAITING -> Hazard.WAITING.toString();
+            default -> "seems to be in an infinite loop and cannot be stopped";
+        };
+        loop.abandon(Guard.NodeEnded.runaway(what + place.orElse("")));
         var processors = ManagementFactory.getPlatformMXBean(VirtualThreadSchedulerMXBean.class);
         processors.setParallelism(processors.getParallelism() + 1); // it keeps one for itself
     }

@@ -2,6 +2,7 @@ package bench.world;
 
 import bench.source.Guard;
 import bench.source.Guard.NodeEnded;
+import bench.source.NodeEnvironment;
 import bench.source.NodeOutput;
 import bench.source.Thrashing;
 import bench.trace.Trace;
@@ -21,12 +22,10 @@ import node.RpcError;
 
 /** A {@link Node} that lives on the world's own loop: a node under test in the simulation, or a client. */
 final class NodeHost implements Driver, Inhabitant {
-    private static final Instant WORLD_BEGAN = Instant.parse("2026-01-01T00:00:00Z");
-
     private final World world;
     private final String id;
     private final Node node;
-    private final RandomGenerator random;
+    private final NodeEnvironment environment;
     private final Correspondence correspondence; // a client's; null for others
     private final NodeOutput.Lines printed = new NodeOutput.Lines(this::note);
     private final ArrayDeque<Runnable> held = new ArrayDeque<>(); // in the order they came, while slow or paused
@@ -35,11 +34,11 @@ final class NodeHost implements Driver, Inhabitant {
     private boolean willRunHeld;
     private boolean stopped;
 
-    NodeHost(World world, String id, Node node) {
+    NodeHost(World world, String id, Node node, NodeEnvironment environment) {
         this.world = world;
         this.id = id;
         this.node = node;
-        this.random = world.chanceOfLife(id);
+        this.environment = environment;
         this.correspondence = Envelope.isClient(id) ? new Correspondence() : null;
         if (correspondence != null && world.loop() instanceof RealTimeLoop) {
             node.start(this, 1); // as Maelstrom's clients do; only a process can see the numbers
@@ -140,7 +139,7 @@ final class NodeHost implements Driver, Inhabitant {
      */
     private void run(Runnable task) {
         try {
-            NodeOutput.into(printed, task);
+            NodeOutput.into(printed, () -> environment.run(task));
         } catch (Loop.Stopped e) {
             throw e;
         } catch (Throwable e) {
@@ -206,12 +205,12 @@ final class NodeHost implements Driver, Inhabitant {
 
     @Override
     public Instant now() {
-        return WORLD_BEGAN.plusNanos(world.loop().nanoTime() + world.clockOffsetNanos(id));
+        return environment.now();
     }
 
     @Override
     public RandomGenerator random() {
-        return random;
+        return environment.random();
     }
 
     @Override

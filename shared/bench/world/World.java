@@ -2,6 +2,7 @@ package bench.world;
 
 import bench.history.Installation;
 import bench.source.Guard.NodeEnded;
+import bench.source.NodeEnvironment;
 import bench.trace.Trace;
 import bench.workload.Options;
 import bench.world.faults.Act;
@@ -11,6 +12,8 @@ import bench.world.service.LinTsoService;
 import bench.world.service.LwwKvService;
 import bench.world.service.SeqKvService;
 import bench.world.service.Service;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -20,6 +23,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import node.Loop;
 import node.Message;
@@ -30,6 +34,7 @@ public final class World {
     /** The ids of the services. */
     public static final List<String> SERVICES = List.of("lin-kv", "seq-kv", "lww-kv", "lin-tso");
 
+    private static final Instant WORLD_BEGAN = Instant.parse("2026-01-01T00:00:00Z");
     private static final int LOG_LINES_KEPT = 200;
     private static final int INSTALLATIONS_KEPT = 1_000_000;
     private static final long MESSAGES_OF_A_NODE = 20_000;
@@ -149,9 +154,17 @@ public final class World {
 
     /** Puts {@code node} on the network: a node under test in a simulation, after a crash once more, or a client. */
     public void settle(String id, Node node) {
+        start(id, () -> node);
+    }
+
+    /** As {@link #settle}, but constructs the node too, so that its field initialisers see its clock and randomness. */
+    public void start(String id, Supplier<? extends Node> constructor) {
         countIncarnation(id);
+        InstantSource wallClock = () -> WORLD_BEGAN.plusNanos(loop.nanoTime() + clockOffsetNanos(id));
+        var environment = new NodeEnvironment(wallClock, loop::nanoTime, chanceOfLife(id));
+        Node node = environment.construct(constructor);
         if (trace != null && nodeIds.contains(id)) trace.watch(id, node);
-        var host = new NodeHost(this, id, node);
+        var host = new NodeHost(this, id, node, environment);
         hosts.put(id, host);
         network.attach(id, host);
     }

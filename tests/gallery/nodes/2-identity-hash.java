@@ -12,19 +12,17 @@
 import node.Node;
 import node.Request;
 
-/** Time is taken from the machine, which no seed decides, and not by now(): the same run never comes again. */
+/** The IDs are unique, but they contain an identity hash code, which no seed controls. No run can be replayed. */
 final class UniqueIdsNode extends Node {
     record Generate() implements Request<GenerateOk> {}
 
     record GenerateOk(String id) {}
 
-    private long last;
+    private final int incarnation = System.identityHashCode(this);
+    private long counter;
 
     UniqueIdsNode() {
-        on(Generate.class, m -> {
-            last = Math.max(last + 1, System.nanoTime());
-            return new GenerateOk(last + "-" + id());
-        });
+        on(Generate.class, request -> new GenerateOk(id() + "-" + incarnation + "-" + counter++));
     }
 
     void main() {

@@ -1,0 +1,121 @@
+package kernel;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import bench.run.Outcome;
+import bench.source.Nodes;
+import bench.source.SourceProblem;
+import bench.world.faults.Act;
+import bench.world.faults.Effect;
+import bench.world.faults.Fault;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Random;
+import java.util.Set;
+import node.Node;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** In the simulator, the JDK's clocks and randomness are the node's own. */
+class SubstitutesTest {
+    private static final String TWO_NODES = "--node-count 2";
+
+    private static List<String> logged(Nodes nodes, long seed) {
+        Outcome outcome = ScriptedNode.run(nodes, TWO_NODES, seed);
+        assertEquals(List.of(), outcome.anomalies(), outcome.log()::toString);
+        return outcome.log().stream()
+                .map(line -> line.substring("n0: ".length()))
+                .toList();
+    }
+
+    private static void assertSeeded(int drawsPerNode, String members) throws SourceProblem {
+        Nodes nodes = ScriptedNode.with(members + "void handle() {}");
+        List<String> draws = logged(nodes, 1);
+
+        assertEquals(List.of(), nodes.hazards());
+        assertEquals(2 * drawsPerNode, Set.copyOf(draws).size(), draws::toString);
+        assertEquals(draws, logged(nodes, 1));
+        assertTrue(Collections.disjoint(draws, logged(nodes, 2)));
+    }
+
+    @Test
+    void randomnessDependsOnlyOnTheSeedAndTheNode() throws SourceProblem {
+        assertSeeded(14, """
+            static final Random SHARED = new Random();
+            final UUID field = UUID.randomUUID();
+            final ThreadLocalRandom local = ThreadLocalRandom.current();
+            static <T> T call(Supplier<T> reference) { return reference.get(); }
+            {
+                whenInitialised(() -> {
+                    var letters = Arrays.asList("abcdefghijklmnop".split(""));
+                    Collections.shuffle(letters);
+                    List.of(field, letters, SHARED.nextLong(), local.nextLong(1L << 60), Math.random(),
+                            new SecureRandom().nextLong(), new SecureRandom(new byte[1]).nextLong(),
+                            new SplittableRandom().nextLong(), RandomGenerator.getDefault().nextLong(),
+                            call(UUID::randomUUID), call(Math::random), call(Random::new).nextLong(),
+                            call(ThreadLocalRandom::current).nextLong(), call(local::nextGaussian))
+                        .forEach(draw -> log("" + draw));
+                });
+            }
+            """);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"Math.random()", "draw()", "ThreadLocalRandom.current().nextDouble()"})
+    void eachNodeDrawsItsOwnConstant(String initialiser) throws SourceProblem {
+        assertSeeded(1, """
+            static final double CONSTANT = %s;
+            static double draw() { return Math.random(); }
+            { whenInitialised(() -> log("" + CONSTANT)); }
+            """.formatted(initialiser));
+    }
+
+    @Test
+    void uuidsAreVersion4AndAGivenSeedIsKept() throws SourceProblem {
+        Nodes nodes = ScriptedNode.with("""
+            void handle() {
+                UUID id = UUID.randomUUID();
+                log(id.version() + " " + id.variant() + " " + new Random(7).nextLong());
+            }
+            """);
+
+        assertEquals(Set.of("4 2 " + new Random(7).nextLong()), Set.copyOf(logged(nodes, 1)));
+    }
+
+    @Test
+    void wallClocksFeelAClockFaultAndNanoTimeDoesNot() throws SourceProblem {
+        Nodes nodes = ScriptedNode.with("""
+            final long began = System.nanoTime();
+            final Clock clock = Clock.systemUTC();
+            final Supplier<Instant> instant = Instant::now;
+            final Function<ZoneId, ZonedDateTime> zoned = ZonedDateTime::now;
+            void handle() {}
+            { whenInitialised(this::readClocksAtTwoSeconds); }
+            void readClocksAtTwoSeconds() {
+                after(Duration.ofSeconds(2).minusNanos(now().getNano()), () -> {
+                    log("" + new TreeSet<>(List.of(now(), Instant.now(), instant.get(), clock.instant(),
+                            Instant.ofEpochMilli(System.currentTimeMillis()), new Date().toInstant(),
+                            Calendar.getInstance().toInstant(), zoned.apply(ZoneOffset.ofHours(3)).toInstant(),
+                            LocalDateTime.now().atZone(ZoneId.systemDefault()).toInstant())));
+                    log("" + Duration.ofNanos(System.nanoTime() - began));
+                });
+            }
+            """);
+        var lab = new Lab("--node-count 1", 1);
+        lab.world.start("n0", nodes);
+        Lab.Member client = lab.settle("c0");
+
+        lab.run(() -> {
+            client.rpc("n0", new Node.Init("n0", List.of("n0")));
+            lab.world.begin(new Act(
+                    Fault.CLOCK, 0, new Effect.Clock("n0", Duration.ofHours(-1).toNanos())));
+            client.sleep(Duration.ofSeconds(3));
+        });
+
+        assertEquals(List.of(), nodes.hazards());
+        assertEquals(List.of("n0: [2025-12-31T23:00:02Z]", "n0: PT2S"), lab.world.log());
+    }
+}
