@@ -6,6 +6,7 @@ import java.util.List;
 public final class EchoNodes {
     public static final String CORRECT = doing("");
     public static final String WRONG = CORRECT.replace("new EchoOk(request.echo())", "new EchoOk(\"wrong\")");
+    public static final String WRONG_AND_LOGGING = doing("log(\"handling\");").replace("request.echo()", "\"wrong\"");
     public static final String BROKEN = CORRECT.replace("request.echo()", "request.eco()");
 
     private EchoNodes() {}

@@ -112,6 +112,17 @@ class StepwiseJudgeTest {
     }
 
     @Test
+    void explainedLogIsThatOfTheShrunkRunWithTimes() {
+        var judge = new StepwiseJudge(EchoNodes.submission(EchoNodes.WRONG_AND_LOGGING), _ -> {});
+        assertTrue(judge.judge().log().size() > 1);
+
+        judge.explain();
+
+        String log = String.join("\n", judge.explainedLog().orElseThrow());
+        assertTrue(log.matches(" +0\\.\\d ms  n0: handling"), log);
+    }
+
+    @Test
     void faultThatNeverStrikesIsNotAPass() {
         Judgement judgement = judge("1", EchoNodes.CORRECT, "--nemesis", "partition");
 

@@ -64,6 +64,20 @@ class WarmJudgeTest {
         return judged.judgement();
     }
 
+    /** The blocked thread cannot be ended, so this needs a JVM that can be thrown away. */
+    @Test
+    void awaitUnderALockInsideTheJdkIsNotCalledALoop() throws InterruptedException {
+        String node = EchoNodes.doing("""
+            var map = new java.util.concurrent.ConcurrentHashMap<Integer, Integer>();
+            go(() -> map.put(1, 2));
+            map.compute(1, (key, old) -> { sleep(java.time.Duration.ofSeconds(1)); return 1; });
+            """);
+
+        String summary = judgeToTheEnd(node).summary();
+
+        assertTrue(summary.contains("held across an await") && summary.endsWith("Stage1.java:13"), summary);
+    }
+
     @Test
     void ordinaryMistakesKeepTheWorkerWarm() throws InterruptedException {
         assertInstanceOf(Judgement.NotRunnable.class, judgeToTheEnd(EchoNodes.BROKEN));

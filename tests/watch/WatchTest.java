@@ -125,6 +125,20 @@ class WatchTest {
     }
 
     @Test
+    void logFollowsTheJudgeAndSavingAnotherExerciseIsReported() throws IOException, InterruptedException {
+        Workspace workspace = newWorkspace();
+        Files.writeString(workspace.file(exercise(workspace, "1")), EchoNodes.WRONG_AND_LOGGING);
+        try (var watch = WatchProcess.onPipes("watch", workspace.name())) {
+            watch.type("o\n");
+            watch.await("The log of the run that was explained", " ms  n0: handling");
+
+            Files.writeString(workspace.file(exercise(workspace, "2")), "// edited\n");
+
+            watch.await("You saved Stage2.java", "To open exercise 2, press l");
+        }
+    }
+
+    @Test
     void keepsWatchingWithoutInputAndLeavesNoChildWhenKilled()
             throws IOException, InterruptedException, ExecutionException, TimeoutException {
         Workspace workspace = newWorkspace();

@@ -2,6 +2,7 @@ package bench.workshop.judge;
 
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import java.util.List;
+import java.util.Optional;
 
 /** What the judge reports about a submission, in this order. */
 @JsonTypeInfo(use = JsonTypeInfo.Id.SIMPLE_NAME)
@@ -11,8 +12,12 @@ public sealed interface JudgeEvent {
 
     record Judged(Judgement judgement) implements JudgeEvent {}
 
-    /** Follows a failed run. Paragraphs are not wrapped. If there is no explanation, the lines say why. */
-    record Explained(List<String> lines) implements JudgeEvent {}
+    /**
+     * Follows a failed run. Paragraphs are not wrapped. If there is no explanation, the lines say why.
+     *
+     * @param log what the nodes logged in the run that was explained, with times; absent if no run was
+     */
+    record Explained(List<String> lines, Optional<List<String>> log) implements JudgeEvent {}
 
     /** Answers a request for the HTML report, with its absolute path. */
     record ReportWritten(String file) implements JudgeEvent {}

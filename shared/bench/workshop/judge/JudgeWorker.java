@@ -13,6 +13,7 @@ import java.io.InputStreamReader;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.TimeZone;
@@ -108,7 +109,8 @@ public final class JudgeWorker {
                 Judgement judgement = judge.judge();
                 report(new JudgeEvent.Judged(judgement));
                 if (request.explains() && judgement instanceof Judgement.Failed) {
-                    report(new JudgeEvent.Explained(judge.explain()));
+                    List<String> explanation = judge.explain();
+                    report(new JudgeEvent.Explained(explanation, judge.explainedLog()));
                 }
                 latest = Optional.of(new Judged(request.submission(), judge));
             }

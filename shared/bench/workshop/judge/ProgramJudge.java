@@ -85,7 +85,7 @@ public final class ProgramJudge implements AutoCloseable {
                     .map(problem -> "The logs of this run were not written completely: " + UserError.reason(problem))
                     .orElse("The logs and the history of this run are in " + latest + "."));
             lines.add("A replay of processes is not exact, so it may pass.");
-            listener.accept(new JudgeEvent.Explained(lines));
+            listener.accept(new JudgeEvent.Explained(lines, judge.explainedLog()));
         }
     }
 

@@ -11,6 +11,7 @@ import bench.explain.ExplanationText;
 import bench.explain.Investigation;
 import bench.explain.Investigation.Found;
 import bench.explain.Obstacles;
+import bench.explain.graph.EventGraph;
 import bench.report.Excerpt;
 import bench.report.html.HtmlReport;
 import bench.report.html.ReportedRun;
@@ -235,6 +236,11 @@ public final class StepwiseJudge {
         } catch (SourceProblem e) {
             return List.of(NO_EXPLANATION + e.getMessage());
         }
+    }
+
+    /** Returns the log of the run that {@link #explain} has explained, if it has. */
+    Optional<List<String>> explainedLog() {
+        return explained.map(found -> TimedLog.of(EventGraph.of(found.outcome().history(), found.trace())));
     }
 
     /** Writes the HTML report of the verdict, with the explanation if {@link #explain} has found one. */

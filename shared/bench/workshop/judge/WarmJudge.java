@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
@@ -100,7 +101,7 @@ public final class WarmJudge implements AutoCloseable {
                 report(new JudgeEvent.Judged(new Judgement.Aborted(reason)));
             }
             if (owesExplanation) {
-                report(new JudgeEvent.Explained(List.of("No explanation. " + reason)));
+                report(new JudgeEvent.Explained(List.of("No explanation. " + reason), Optional.empty()));
             }
             if (owesReport) {
                 report(new JudgeEvent.NoReport(reason));

@@ -3,6 +3,7 @@ package bench.workshop.watch;
 import bench.workshop.Pass;
 import bench.workshop.Workspace;
 import bench.workshop.exercise.Exercise;
+import bench.workshop.judge.JudgeEvent;
 import bench.workshop.judge.Judgement;
 import java.util.List;
 import java.util.Optional;
@@ -13,6 +14,7 @@ final class Attempt {
     private String fingerprint = "";
     private Optional<Judgement> judgement = Optional.empty();
     private List<Line> explanation = List.of();
+    private Optional<List<String>> explainedLog = Optional.empty();
 
     Attempt(Exercise exercise) {
         this.exercise = exercise;
@@ -37,8 +39,18 @@ final class Attempt {
         }
     }
 
-    void explain(List<String> lines) {
-        explanation = VerdictPage.explanation(failure().orElseThrow(), lines);
+    void explain(JudgeEvent.Explained explained) {
+        explanation = VerdictPage.explanation(failure().orElseThrow(), explained.lines());
+        explainedLog = explained.log();
+    }
+
+    /** Returns the log of the explained run or, while there is none, of the run that decided the verdict. */
+    List<Line> logPage() {
+        if (judgement.isEmpty()) {
+            return List.of(Line.plain("The judge is running your node. Its log will appear here."));
+        }
+        List<String> fullRun = judgement.get().log();
+        return explainedLog.map(log -> Pages.explainedLog(log, fullRun)).orElseGet(() -> Pages.log(fullRun));
     }
 
     Optional<Judgement> judgement() {

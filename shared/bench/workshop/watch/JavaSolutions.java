@@ -11,7 +11,12 @@ import bench.workshop.judge.Judgement;
 import bench.workshop.judge.Submission;
 import bench.workshop.judge.WarmJudge;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -19,6 +24,7 @@ import java.util.function.Consumer;
 public final class JavaSolutions implements Solutions {
     private final Workspace workspace;
     private final WarmJudge judge;
+    private final Map<Exercise, SaveWatcher> otherWatchers = new LinkedHashMap<>();
     private SaveWatcher watcher;
     private Optional<Submission> latest = Optional.empty();
 
@@ -40,6 +46,22 @@ public final class JavaSolutions implements Solutions {
     @Override
     public void watch(Exercise exercise) {
         watcher = new SaveWatcher(file(exercise));
+        for (Exercise other : workspace.catalog().exercises()) {
+            otherWatchers.put(other, new SaveWatcher(file(other)));
+        }
+        otherWatchers.remove(exercise);
+    }
+
+    @Override
+    public List<Exercise> pollOthers() {
+        var saved = new ArrayList<Exercise>();
+        otherWatchers.forEach((other, otherWatcher) -> {
+            boolean hasChanged = otherWatcher.poll();
+            if (hasChanged && Files.exists(file(other))) {
+                saved.add(other);
+            }
+        });
+        return saved;
     }
 
     @Override

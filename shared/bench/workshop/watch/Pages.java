@@ -47,12 +47,33 @@ final class Pages {
         if (log.isEmpty()) {
             return List.of(
                     Line.heading("The log is empty"),
-                    Line.plain("Call log(\"...\") or write to stderr, and the first lines of a run appear here."));
+                    Line.plain("Call log(\"...\") or write to stderr, and the lines appear here."));
         }
         var lines = new ArrayList<Line>();
-        lines.add(Line.heading("The first lines that the nodes logged in the run"));
+        lines.add(Line.heading("The first lines that the nodes logged in the full run"));
         log.forEach(entry -> lines.add(Line.plain(entry)));
         return lines;
+    }
+
+    /** Shrinking may have removed everything that logs. Then the page shows the log of the full run. */
+    static List<Line> explainedLog(List<String> log, List<String> ofFullRun) {
+        var lines = new ArrayList<Line>();
+        if (log.isEmpty()) {
+            lines.add(Line.aside("The nodes logged nothing in the run that was explained."));
+            lines.addAll(log(ofFullRun));
+        } else {
+            lines.add(Line.heading("The log of the run that was explained"));
+            log.forEach(entry -> lines.add(Line.plain(entry)));
+        }
+        return lines;
+    }
+
+    static List<Line> savedElsewhere(Path file, Exercise saved, Exercise open) {
+        return List.of(
+                Line.plain("You saved " + file.getFileName() + ", but only the open exercise, " + open.id()
+                        + ", is judged."),
+                Line.plain("To open exercise " + saved.id() + ", press " + Action.LIST.key() + " and choose it."),
+                Line.BLANK);
     }
 
     static List<Line> report(Path file) {

@@ -20,6 +20,11 @@ public interface Solutions {
     /** Call this once per {@link SaveWatcher#POLL_INTERVAL}. Returns whether a save has just finished. */
     boolean poll();
 
+    /** Call this as often as {@link #poll}. Returns the other exercises whose files have just been saved. */
+    default List<Exercise> pollOthers() {
+        return List.of();
+    }
+
     /** Returns remarks on the save that {@link #poll} reported last. */
     default List<String> describeSave() {
         return List.of();

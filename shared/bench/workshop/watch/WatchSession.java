@@ -30,9 +30,16 @@ public final class WatchSession {
     private Exercise exercise;
     private Attempt attempt;
     private Checklist checklist = Checklist.START;
-    private boolean areHintsInView;
-    private boolean isExplanationAwaited;
+    private LivePage livePage = LivePage.NONE;
     private boolean hasQuit;
+
+    /** The page in view, if a later key or event changes it. */
+    private enum LivePage {
+        NONE,
+        HINTS,
+        AWAITED_EXPLANATION,
+        LOG
+    }
 
     WatchSession(Workspace workspace, Solutions solutions, Screen screen) {
         this.workspace = workspace;
@@ -63,6 +70,7 @@ public final class WatchSession {
                 }
                 if (System.nanoTime() - nextPollNanos >= 0) {
                     perform(this::judgeIfSaved);
+                    perform(this::reportOtherSaves);
                     nextPollNanos = System.nanoTime() + SaveWatcher.POLL_INTERVAL.toNanos();
                 }
             }
@@ -124,9 +132,23 @@ public final class WatchSession {
         }
     }
 
+    private void reportOtherSaves() {
+        List<Line> notice = solutions.pollOthers().stream()
+                .flatMap(saved -> Pages.savedElsewhere(solutions.file(saved), saved, exercise).stream())
+                .toList();
+        if (notice.isEmpty()) {
+            return;
+        }
+        if (attempt.judgement().isEmpty()) {
+            screen.appendResult(notice); // After an editor's "save all", a page would hide the coming verdict.
+        } else {
+            livePage = LivePage.NONE;
+            screen.showPage(notice, 0);
+        }
+    }
+
     private void judgeFile(List<Line> introduction) {
-        areHintsInView = false;
-        isExplanationAwaited = false;
+        livePage = LivePage.NONE;
         showChecklist(Checklist.START);
         screen.beginResult(introduction);
         var submitted = new Attempt(exercise);
@@ -141,7 +163,7 @@ public final class WatchSession {
         switch (event) {
             case JudgeEvent.Progressed progress -> showChecklist(checklist.after(progress));
             case JudgeEvent.Judged(Judgement judgement) -> onJudgement(judgement);
-            case JudgeEvent.Explained(List<String> lines) -> onExplanation(lines);
+            case JudgeEvent.Explained explained -> onExplanation(explained);
             case JudgeEvent.ReportWritten _, JudgeEvent.NoReport _, JudgeEvent.Finished _ -> {
                 // The verdict and the explanation have said everything.
             }
@@ -162,6 +184,9 @@ public final class WatchSession {
             screen.appendResult(List.of(Line.success(whatComesNext())));
         }
         showHeader();
+        if (livePage == LivePage.LOG) {
+            showLog();
+        }
     }
 
     private String whatComesNext() {
@@ -171,13 +196,15 @@ public final class WatchSession {
                 .orElse("You have passed every exercise. Well done!");
     }
 
-    private void onExplanation(List<String> lines) {
-        attempt.explain(lines);
+    private void onExplanation(JudgeEvent.Explained explained) {
+        attempt.explain(explained);
         screen.appendResult(List.of(Line.BLANK));
         screen.appendResult(exercise.isFindTheBug() ? Pages.spoilerWarning() : attempt.explanation());
         showChecklist(checklist.with(Checklist.State.FAILED));
-        if (isExplanationAwaited) {
+        if (livePage == LivePage.AWAITED_EXPLANATION) {
             showExplanation();
+        } else if (livePage == LivePage.LOG && explained.log().isPresent()) {
+            showLog();
         }
     }
 
@@ -190,7 +217,7 @@ public final class WatchSession {
         if (!attempt.explanation().isEmpty()) {
             screen.showPage(attempt.explanation(), 0);
         } else if (attempt.failure().isPresent()) {
-            isExplanationAwaited = true;
+            livePage = LivePage.AWAITED_EXPLANATION;
             showNotice("The judge is shrinking the failed run. Its explanation will appear here.");
         } else {
             showNotice("There is no failed run to explain.");
@@ -215,10 +242,8 @@ public final class WatchSession {
     }
 
     private void showLog() {
-        attempt.judgement()
-                .ifPresentOrElse(
-                        judgement -> screen.showPage(Pages.log(judgement.log()), 0),
-                        () -> showNotice("The log is not ready until the verdict is."));
+        screen.showPage(attempt.logPage(), 0);
+        livePage = LivePage.LOG;
     }
 
     /** Coming back to the hints reveals no new one. Asking again while they are in view does. */
@@ -240,7 +265,7 @@ public final class WatchSession {
         }
         lines.add(Pages.afterHints(exercise, shown));
         screen.showPage(lines, wereInView ? newest : 0);
-        areHintsInView = true;
+        livePage = LivePage.HINTS;
     }
 
     private void offerSolution() {
@@ -285,9 +310,8 @@ public final class WatchSession {
     private final class Input implements Screen.Listener {
         @Override
         public void onAction(Action action) {
-            boolean wereHintsInView = areHintsInView;
-            areHintsInView = false;
-            isExplanationAwaited = false;
+            boolean wereHintsInView = livePage == LivePage.HINTS;
+            livePage = LivePage.NONE;
             switch (action) {
                 case RESULT -> screen.showResult();
                 case TASK -> screen.showPage(Pages.task(exercise, solutions.instruction(exercise)), 0);
