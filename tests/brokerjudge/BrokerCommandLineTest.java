@@ -20,7 +20,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class BrokerCommandLineTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        check 7 --faults all                    | --faults does not apply to stage 7
+        check 7 --faults kill,clock             | stage 7 has no fault 'clock'. Use all, or
+        check 7 --faults=                       | stage 7 has no fault ''
+        check 7 --nemesis partition             | --nemesis does not apply to stage 7
         check 7 --node-count 5                  | --node-count does not apply to stage 7
         check 7 -w echo                         | --workload does not apply to stage 7
         check 7 --search                        | --search does not apply to stage 7

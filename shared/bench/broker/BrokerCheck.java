@@ -3,10 +3,13 @@ package bench.broker;
 import bench.check.NodeCheck;
 import bench.check.Target;
 import bench.run.Limits;
+import bench.run.Outcome;
 import bench.run.Stage;
 import bench.run.Trial;
 import bench.support.ExitCodes;
 import bench.support.UserError;
+import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -15,8 +18,13 @@ import java.util.function.Supplier;
 public final class BrokerCheck {
     public static final String STAGE = "7";
 
-    private static final String RUN =
-            "-w kafka --node-count 3 --concurrency 4n --time-limit 40 --rate 200 --nemesis-interval 3 --key-count 4";
+    private static final String RUN = "-w kafka --node-count 3 --concurrency 4n --rate 200 --key-count 4";
+    private static final String PLAIN_TIMING = " --time-limit 40 --nemesis-interval 3";
+
+    /** About as long as one round of all faults takes. */
+    private static final String FAULTS_TIMING = " --time-limit 60 --nemesis-interval 2";
+
+    private static final String FAULTS = "--faults";
 
     /** The other options of {@code check} control the simulator, or choose another node or workload. */
     private static final List<String> OPTIONS = List.of(
@@ -26,6 +34,7 @@ public final class BrokerCheck {
             "--rate",
             "--concurrency",
             "--nemesis-interval",
+            FAULTS,
             "--strict",
             "--verbose",
             "--no-story",
@@ -56,8 +65,8 @@ public final class BrokerCheck {
         }
         for (var option : options) {
             if (!OPTIONS.contains(option)) {
-                throw new UserError(option + " does not apply to stage 7, which runs three real brokers with its own"
-                        + " faults. It takes " + String.join(", ", OPTIONS) + ".");
+                throw new UserError(option + " does not apply to stage 7, which runs three real brokers." + " It takes "
+                        + String.join(", ", OPTIONS) + ".");
             }
         }
         if (BrokerProgram.IS_WINDOWS) {
@@ -71,19 +80,39 @@ public final class BrokerCheck {
      * Returns the check of a broker.
      *
      * @param program called once, and only if the options are valid
-     * @param given Maelstrom's options from the command line
+     * @param given the options of the run from the command line, each name followed by its value
      */
     public static NodeCheck of(Supplier<BrokerProgram> program, List<String> given, boolean isStrict) {
-        var options = target(RUN).trials(given).getFirst().options();
+        var faults = EnumSet.noneOf(BrokerFault.class);
+        var workloadOptions = new ArrayList<String>();
+        for (int name = 0; name < given.size(); name += 2) {
+            if (given.get(name).equals(FAULTS)) {
+                faults.addAll(BrokerFault.parse(given.get(name + 1)));
+            } else {
+                workloadOptions.addAll(given.subList(name, name + 2));
+            }
+        }
+        var run = RUN + (faults.isEmpty() ? PLAIN_TIMING : FAULTS_TIMING);
+        var options = target(run).trials(workloadOptions).getFirst().options();
         double expectedSends = options.rate() * options.timeLimit().toSeconds() / 2;
         int writesPerKey = Math.max(MIN_WRITES_PER_KEY, (int) (expectedSends / KEY_CHANGES));
-        var target = target(RUN + " --max-writes-per-key " + writesPerKey);
-        Trial official = target.trials(given).getFirst();
+        var target = target(run + " --max-writes-per-key " + writesPerKey);
+        Trial official = target.trials(workloadOptions).getFirst();
         var built = program.get().withJvmOptions(FAST_COMPILER_ONLY);
         return NodeCheck.realTime(
                 target,
                 List.of(isStrict ? official.strict() : official),
-                (workload, trial, seed, _) -> new BrokerRun(built, workload, trial, seed).run());
+                (workload, trial, seed, _) -> new BrokerRun(built, faults, workload, trial, seed).run());
+    }
+
+    /** Returns the remarks that the table leaves out. It shows those of one seed, but each seed has other faults. */
+    public static List<String> furtherRemarks(List<Outcome> outcomes, List<String> shown) {
+        return outcomes.stream()
+                .flatMap(outcome ->
+                        outcome.opinion().remarks().stream().map(remark -> "in seed " + outcome.seed() + ", " + remark))
+                .filter(remark -> !shown.contains(remark))
+                .map(remark -> "    " + remark)
+                .toList();
     }
 
     private static Target target(String run) {

@@ -18,6 +18,7 @@ import java.util.Optional;
  */
 public final class BrokerProcess {
     private static final int LOG_TAIL_BYTES = 4096;
+    private static final int REFUSAL_EXIT_CODE = 1;
     private static final int SIGNAL_EXIT_CODES = 128; // plus the number of the signal
 
     private final String id;
@@ -28,6 +29,8 @@ public final class BrokerProcess {
     private final BrokerClient client;
     private Process process; // null before the first start, and after a kill
     private boolean isPaused;
+    private long logStart; // where the output of the current incarnation begins
+    private String allowedRefusal; // null if every exit is a failure
 
     BrokerProcess(String id, Ports ports, BrokerProgram program, Path clusterDirectory) {
         this.id = id;
@@ -76,6 +79,7 @@ public final class BrokerProcess {
         if (process != null) {
             throw new IllegalStateException(id + " is already running");
         }
+        logStart = log.toFile().length();
         var flags = flags(seeds);
         flags.add("--exit-with-stdin");
         var builder = program.builder(flags).redirectErrorStream(true).redirectOutput(Redirect.appendTo(log.toFile()));
@@ -102,11 +106,38 @@ public final class BrokerProcess {
 
     /** Sends SIGKILL, and waits until the process is gone. Does nothing if the broker was already killed. */
     public synchronized void kill() {
-        if (process != null) {
-            Children.kill(List.of(process));
+        killTogether(List.of(this));
+    }
+
+    /** Sends SIGKILL to all the brokers, and only then waits until they are gone. */
+    static void killTogether(List<BrokerProcess> brokers) {
+        var processes = new ArrayList<Process>();
+        brokers.forEach(broker -> broker.endIncarnation().ifPresent(processes::add));
+        if (!processes.isEmpty()) {
+            Children.kill(processes);
         }
+    }
+
+    private synchronized Optional<Process> endIncarnation() {
+        var ending = Optional.ofNullable(process);
         process = null;
         isPaused = false;
+        allowedRefusal = null;
+        return ending;
+    }
+
+    /** Until the next kill, the broker may exit with code 1 and a line that starts with {@code message}. */
+    synchronized void allowRefusal(String message) {
+        allowedRefusal = message;
+    }
+
+    /** Whether the broker has exited in the way that {@link #allowRefusal} permits. */
+    synchronized boolean hasRefused() {
+        return allowedRefusal != null
+                && process != null
+                && !process.isAlive()
+                && process.exitValue() == REFUSAL_EXIT_CODE
+                && lastLogLine().startsWith(allowedRefusal);
     }
 
     /** Sends SIGSTOP. The broker's sockets stay open, as in a long garbage collection. */
@@ -137,9 +168,9 @@ public final class BrokerProcess {
         return isPaused;
     }
 
-    /** Describes the broker's exit, if it exited without having been killed by {@link #kill}. */
+    /** Describes the broker's exit, unless {@link #kill} caused it or {@link #allowRefusal} permits it. */
     public synchronized Optional<String> unexpectedExit() {
-        if (process == null || process.isAlive()) {
+        if (process == null || process.isAlive() || hasRefused()) {
             return Optional.empty();
         }
         int code = process.exitValue();
@@ -149,13 +180,14 @@ public final class BrokerProcess {
         return Optional.of(id + " exited with code " + code + ": " + lastLogLine());
     }
 
+    /** Prefers the error message, because other threads can still log while the broker exits. */
     private String lastLogLine() {
         try (var in = Files.newInputStream(log)) {
-            in.skipNBytes(Math.max(0, Files.size(log) - LOG_TAIL_BYTES));
+            in.skipNBytes(Math.max(logStart, Files.size(log) - LOG_TAIL_BYTES));
             return new String(in.readAllBytes(), UTF_8)
                     .lines()
                     .filter(line -> !line.isBlank() && !Character.isWhitespace(line.charAt(0))) // not a stack frame
-                    .reduce((earlier, later) -> later)
+                    .reduce((earlier, later) -> earlier.startsWith("error: ") ? earlier : later)
                     .orElse("its log is empty");
         } catch (IOException e) {
             return "its log cannot be read";

@@ -8,7 +8,9 @@ import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /**
@@ -17,8 +19,10 @@ import java.util.stream.Stream;
  * @param command a program that replaces itself with the broker's JVM, so that signals reach the broker
  * @param flags added to the flags that give a broker its name, ports and data directory
  * @param jvmOptions options for the JVM, none of which may contain a space
+ * @param environment added to the environment of this process
  */
-public record BrokerProgram(List<String> command, List<String> flags, List<String> jvmOptions) {
+public record BrokerProgram(
+        List<String> command, List<String> flags, List<String> jvmOptions, Map<String, String> environment) {
     public static final int HEAP_MEGABYTES = 512;
 
     static final boolean IS_WINDOWS = System.getProperty("os.name").startsWith("Windows");
@@ -52,22 +56,29 @@ public record BrokerProgram(List<String> command, List<String> flags, List<Strin
     /** Runs {@code command} with the standard heap. A broker that fills its heap exits, so that it is noticed. */
     public static BrokerProgram of(List<String> command) {
         return new BrokerProgram(
-                command, List.of(), List.of("-Xmx" + HEAP_MEGABYTES + "m", "-XX:+ExitOnOutOfMemoryError"));
+                command, List.of(), List.of("-Xmx" + HEAP_MEGABYTES + "m", "-XX:+ExitOnOutOfMemoryError"), Map.of());
     }
 
     public BrokerProgram withFlags(String... more) {
-        return new BrokerProgram(command, concat(flags, more), jvmOptions);
+        return new BrokerProgram(command, concat(flags, more), jvmOptions, environment);
     }
 
     /** Later options override earlier ones, so {@code -Xmx1g} changes the heap. */
     public BrokerProgram withJvmOptions(String... more) {
-        return new BrokerProgram(command, flags, concat(jvmOptions, more));
+        return new BrokerProgram(command, flags, concat(jvmOptions, more), environment);
+    }
+
+    BrokerProgram withVariable(String name, String value) {
+        var variables = new HashMap<>(environment);
+        variables.put(name, value);
+        return new BrokerProgram(command, flags, jvmOptions, Map.copyOf(variables));
     }
 
     ProcessBuilder builder(List<String> identityFlags) {
         var builder = new ProcessBuilder(
                 Stream.of(command, identityFlags, flags).flatMap(List::stream).toList());
         builder.environment().merge("JDK_JAVA_OPTIONS", String.join(" ", jvmOptions), (own, ours) -> own + " " + ours);
+        builder.environment().putAll(environment);
         return builder;
     }
 

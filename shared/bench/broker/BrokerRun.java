@@ -11,28 +11,31 @@ import bench.run.Trial;
 import bench.run.Verdict;
 import bench.support.UserError;
 import bench.workload.Workload;
-import bench.world.Randomness;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** One seed of {@code check 7}: a new cluster, the workload under faults, and the verdict. */
 final class BrokerRun {
-    static final String NO_FAULT = "the run ended before any broker was killed or paused; raise --time-limit";
+    static final String NO_FAULT = "the run ended before any fault was injected; raise --time-limit";
 
     private final BrokerProgram program;
     private final Workload<?> workload;
     private final Trial trial;
     private final long seed;
-    private List<String> nemesisLog = List.of();
+    private final Set<BrokerFault> faults;
+    private final FaultLog faultLog = new FaultLog();
 
-    BrokerRun(BrokerProgram program, Workload<?> workload, Trial trial, long seed) {
+    /** @param faults those of {@code --faults}, and empty without that option */
+    BrokerRun(BrokerProgram program, Set<BrokerFault> faults, Workload<?> workload, Trial trial, long seed) {
         this.program = program;
         this.workload = workload;
         this.trial = trial;
         this.seed = seed;
+        this.faults = faults;
     }
 
     /** Returns the outcome, or nothing if the judge was interrupted and has killed the brokers itself. */
@@ -52,40 +55,64 @@ final class BrokerRun {
     }
 
     private Outcome runIn(Path folder) {
-        var options = trial.options();
-        try (var cluster = LocalCluster.start(program, folder, options.nodeCount())) {
+        try (var testbed = new Testbed(folder.resolve("hook"));
+                var cluster = startCluster(folder, testbed)) {
             var replies = new Replies();
-            var random = new Randomness(seed).stream("nemesis");
-            var nemesis = new Nemesis(cluster, replies, options.nemesisInterval(), random);
+            var settings = new Nemesis.Settings(faults, trial.options().nemesisInterval(), seed);
+            var nemesis = new Nemesis(cluster, testbed, replies, faultLog, settings);
             var brokers = new BrokersUnderTest(cluster, nemesis, replies);
             brokers.warmUp();
+            if (!faults.isEmpty()) {
+                testbed.requireTraffic();
+                cluster.awaitFullReplication();
+            }
             try {
-                var outcome = withFaults(ExternalRun.run(brokers, workload, trial, seed), nemesis);
+                var ofHistory = withFaults(ExternalRun.run(brokers, workload, trial, seed));
+                var outcome = nemesis.lostWrites().map(ofHistory::with).orElse(ofHistory);
                 return replies.unexpectedErrors()
                         .map(warning -> outcome.with(trial.isStrict() ? warning.strict() : warning))
                         .orElse(outcome);
             } finally {
                 brokers.stopFaults();
-                nemesisLog = nemesis.log();
             }
         } catch (ClusterException e) {
             return ExternalRun.failedToStart(e.getMessage(), workload, trial, seed);
         }
     }
 
+    private LocalCluster startCluster(Path folder, Testbed testbed) {
+        var ports = Ports.forCluster(trial.options().nodeCount());
+        return LocalCluster.start(faults.isEmpty() ? program : testbed.attach(program, ports), folder, ports);
+    }
+
     /** Adds a remark that counts the faults, or marks the run as vacuous if there were none. */
-    private Outcome withFaults(Outcome outcome, Nemesis nemesis) {
+    private Outcome withFaults(Outcome outcome) {
         var opinion = outcome.opinion();
-        if (nemesis.kills() + nemesis.pauses() > 0) {
+        var fired = faultLog.counts().entrySet().stream()
+                .map(entry -> count(entry.getValue(), entry.getKey().noun()))
+                .toList();
+        if (!fired.isEmpty()) {
             long appends = outcome.history().ops().stream()
                     .filter(op -> op.type() == Op.Type.OK && op.action() instanceof KafkaAction.Send)
                     .count();
-            opinion = opinion.remarking("the brokers acknowledged " + count(appends, "append") + " during "
-                    + count(nemesis.kills(), "kill") + " and " + count(nemesis.pauses(), "pause"));
+            opinion = opinion.remarking(
+                    "the brokers acknowledged " + count(appends, "append") + " during " + enumerate(fired));
+            if (!faults.isEmpty()) {
+                var scenarios = faultLog.scenarios().stream()
+                        .distinct()
+                        .map(Scenario::toString)
+                        .toList();
+                opinion = opinion.remarking("the nemesis played " + enumerate(scenarios));
+            }
         } else if (opinion.vacuous() == null) {
             opinion = new Opinion(opinion.findings(), opinion.anomalies(), NO_FAULT, opinion.remarks());
         }
         return new Outcome(seed, outcome.history(), opinion, outcome.stats(), outcome.log());
+    }
+
+    private static String enumerate(List<String> items) {
+        var allButLast = String.join(", ", items.subList(0, items.size() - 1));
+        return allButLast.isEmpty() ? items.getLast() : allButLast + " and " + items.getLast();
     }
 
     private static String count(long number, String noun) {
@@ -100,7 +127,7 @@ final class BrokerRun {
     private String saveEvidence(Outcome outcome, Path folder) {
         try (var history = Files.newBufferedWriter(folder.resolve("history.edn"))) {
             EdnHistory.write(outcome.history(), workload.notation(), history);
-            Files.write(folder.resolve("nemesis.log"), nemesisLog);
+            Files.write(folder.resolve("nemesis.log"), faultLog.lines());
             return "";
         } catch (IOException e) {
             return " (incomplete: " + UserError.reason(e) + ")";

@@ -71,8 +71,10 @@ final class BrokersUnderTest implements ExternalRun.Servers {
     /** The final reads have a time limit, so the elections have to be over before they start. */
     @Override
     public void recover() {
+        if (failure != null) {
+            return;
+        }
         try {
-            nemesis.heal();
             for (var broker : cluster.brokers()) {
                 replies.topics().forEach(topic -> awaitReadable(broker, topic));
             }

@@ -5,7 +5,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -31,11 +30,7 @@ public final class LocalCluster implements AutoCloseable {
 
     /** Starts {@code size} brokers on free ports, and waits until they are healthy. */
     public static LocalCluster start(BrokerProgram program, Path directory, int size) {
-        var ports = new ArrayList<Ports>();
-        while (ports.size() < size) {
-            ports.add(Ports.free(ports));
-        }
-        return start(program, directory, ports);
+        return start(program, directory, Ports.forCluster(size));
     }
 
     /**
@@ -89,6 +84,14 @@ public final class LocalCluster implements AutoCloseable {
         return brokers.stream().filter(broker -> broker.id().equals(id)).findFirst();
     }
 
+    static String idOf(int index) {
+        return "n" + index;
+    }
+
+    List<BrokerProcess> others(BrokerProcess broker) {
+        return brokers.stream().filter(other -> other != broker).toList();
+    }
+
     /** Starts one more broker on free ports. Does not wait for it. */
     public BrokerProcess add() {
         var broker =
@@ -98,17 +101,26 @@ public final class LocalCluster implements AutoCloseable {
     }
 
     private BrokerProcess register(Ports ports) {
-        var broker = new BrokerProcess("n" + brokers.size(), ports, program, directory);
+        var broker = new BrokerProcess(idOf(brokers.size()), ports, program, directory);
         brokers.add(broker);
         return broker;
     }
 
     /** Starts a killed broker again, with its old ports and data. Does not wait for it. */
-    public synchronized void restart(BrokerProcess broker) {
+    public void restart(BrokerProcess broker) {
+        restart(broker, seedsOf(broker));
+    }
+
+    /** Starts a killed broker with the flags of a cluster's first broker. */
+    void restartWithoutSeeds(BrokerProcess broker) {
+        restart(broker, List.of());
+    }
+
+    private synchronized void restart(BrokerProcess broker, List<Ports> seeds) {
         if (isClosed) {
             throw new ClusterException("cannot restart " + broker.id() + ", because the cluster is closed");
         }
-        broker.start(seedsOf(broker));
+        broker.start(seeds);
     }
 
     /** Returns the flags with which {@code broker} can be restarted by hand. */
@@ -117,10 +129,7 @@ public final class LocalCluster implements AutoCloseable {
     }
 
     private List<Ports> seedsOf(BrokerProcess broker) {
-        return brokers.stream()
-                .filter(other -> other != broker)
-                .map(BrokerProcess::ports)
-                .toList();
+        return others(broker).stream().map(BrokerProcess::ports).toList();
     }
 
     /** Resumes every paused broker and restarts every killed one. Does not wait for them. */
@@ -156,6 +165,20 @@ public final class LocalCluster implements AutoCloseable {
         });
     }
 
+    /** Waits until every broker reports that every partition has a replica on each broker, and is not moving. */
+    void awaitFullReplication() {
+        await(
+                "every partition has " + brokers.size() + " replicas",
+                () -> brokers.stream().allMatch(this::seesFullReplication));
+    }
+
+    private boolean seesFullReplication(BrokerProcess broker) {
+        var partitions = broker.client().status().partitions();
+        return !partitions.isEmpty()
+                && partitions.stream()
+                        .allMatch(each -> !each.moving() && each.replicas().size() == brokers.size());
+    }
+
     /**
      * Polls until {@code condition} holds. A {@link RequestException} from it means that it does not hold yet.
      *
@@ -181,7 +204,8 @@ public final class LocalCluster implements AutoCloseable {
         });
     }
 
-    private <T> T poll(String goal, Supplier<Optional<T>> attempt) {
+    /** Like {@link #await}, for a condition that has a result. */
+    <T> T poll(String goal, Supplier<Optional<T>> attempt) {
         long deadlineNanos = System.nanoTime() + PATIENCE.toNanos();
         var lastError = "";
         while (true) {

@@ -1,76 +1,162 @@
 package bench.broker;
 
+import bench.checker.Anomaly;
+import bench.world.Randomness;
 import java.time.Duration;
-import java.time.Instant;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
-/** Kills and pauses brokers, one fault at a time, and heals the cluster after each. */
+/** Plays one {@link Scenario} at a time, and heals the cluster after each. */
 final class Nemesis {
-    private enum Fault {
-        KILL_LEADER,
-        PAUSE_LEADER,
-        KILL_ALL,
-        KILL_ONE,
-        PAUSE_ONE
-    }
-
-    /** Even a short run gets these, because a change of leader is when acknowledged records are most at risk. */
-    private static final List<Fault> FIRST_FAULTS = List.of(Fault.KILL_LEADER, Fault.PAUSE_LEADER);
+    /**
+     * @param faults those of {@code --faults}; without any, the nemesis only kills and pauses, and sends no appends
+     * @param meanInterval how long a single fault lasts on average, and the time between two scenarios
+     */
+    record Settings(Set<BrokerFault> faults, Duration meanInterval, long seed) {}
 
     private static final Duration LEADER_LOOKUP_INTERVAL = Duration.ofSeconds(1);
+    private static final Duration TIME_TO_REACH_DISK = Duration.ofSeconds(1);
+    private static final int RESETS_PER_INTERVAL = 6;
 
     private final LocalCluster cluster;
     private final Replies replies;
+    private final FaultLog log;
     private final Duration meanInterval;
+    private final boolean hasChosenFaults;
     private final RandomGenerator random;
-    private final List<String> log = new ArrayList<>();
-    private int kills;
-    private int pauses;
-    private long startNanos;
+    private final Schedule schedule;
+    private final FaultInjector faults;
+    private final Canary canary;
+    private final CombinedFaults combined;
     private Duration timeLimit;
 
-    /** @param meanInterval how long a fault lasts on average, and the time between two faults */
-    Nemesis(LocalCluster cluster, Replies replies, Duration meanInterval, RandomGenerator random) {
+    Nemesis(LocalCluster cluster, Testbed testbed, Replies replies, FaultLog log, Settings settings) {
         this.cluster = cluster;
         this.replies = replies;
-        this.meanInterval = meanInterval;
-        this.random = random;
+        this.log = log;
+        this.meanInterval = settings.meanInterval();
+        this.hasChosenFaults = !settings.faults().isEmpty();
+        this.random = new Randomness(settings.seed()).stream("nemesis");
+        this.schedule = hasChosenFaults
+                ? Schedule.rotating(settings.faults(), settings.seed())
+                : Schedule.killsAndPauses(random);
+        this.faults = new FaultInjector(cluster, testbed, log);
+        this.canary = new Canary(cluster, replies, log);
+        this.combined = new CombinedFaults(cluster, faults, canary, random);
     }
 
-    /** Injects faults until {@code duration} has passed. The last fault may still be in effect afterwards. */
+    /**
+     * Starts scenarios until {@code duration} has passed. With {@code --faults} it completes the first round in any
+     * case, so that a seed covers the same faults on a slow machine.
+     */
     void run(Duration duration) throws InterruptedException {
-        startNanos = System.nanoTime();
+        log.startClock();
         timeLimit = duration;
-        var upcoming = new ArrayList<>(FIRST_FAULTS);
-        waitOneInterval();
-        while (hasTimeLeft()) {
-            if (upcoming.isEmpty()) {
-                Collections.addAll(upcoming, Fault.values());
-                Collections.shuffle(upcoming, random);
-            }
-            inject(upcoming.removeFirst());
-            waitOneInterval();
-            if (hasTimeLeft()) {
-                heal();
-                waitOneInterval();
+        for (int round = 0; ; round++) {
+            boolean isRequired = hasChosenFaults && round == 0;
+            for (var scenario : schedule.round(round)) {
+                Thread.sleep(nextInterval());
+                if (lostWrites().isPresent() || !(isRequired || hasTimeLeft())) {
+                    return;
+                }
+                playAndHeal(scenario);
             }
         }
     }
 
-    private void inject(Fault fault) throws InterruptedException {
-        var anyBroker = cluster.broker(random.nextInt(cluster.brokers().size()));
-        switch (fault) {
-            case KILL_LEADER -> nextLeaderToAcknowledge().ifPresent(this::kill);
-            case PAUSE_LEADER -> nextLeaderToAcknowledge().ifPresent(this::pause);
-            case KILL_ALL -> cluster.brokers().forEach(this::kill);
-            case KILL_ONE -> kill(anyBroker);
-            case PAUSE_ONE -> pause(anyBroker);
+    private void playAndHeal(Scenario scenario) throws InterruptedException {
+        log.began(scenario);
+        try {
+            play(scenario);
+            faults.heal();
+            canary.verify(anyOf(cluster.brokers()));
+        } catch (ClusterException e) {
+            throw new ClusterException("in " + scenario + ": " + e.getMessage(), e);
         }
+    }
+
+    private void play(Scenario scenario) throws InterruptedException {
+        var anyBroker = anyOf(cluster.brokers());
+        switch (scenario) {
+            case KILL_LEADER -> disableLeader(faults::kill);
+            case PAUSE_LEADER -> disableLeader(faults::pause);
+            case ISOLATE_LEADER -> disableLeader(faults::isolate);
+            case KILL_ONE -> disable(anyBroker, faults::kill);
+            case PAUSE_ONE -> disable(anyBroker, faults::pause);
+            case KILL_ALL -> {
+                faults.killAll();
+                Thread.sleep(nextInterval());
+            }
+            case PARTITION_TWO -> {
+                var others = cluster.others(anyBroker);
+                faults.partition(others.getFirst(), others.getLast());
+                holdWhileServing(anyBroker);
+            }
+            case RESET_CONNECTIONS -> resetRepeatedly(anyBroker);
+            case STALL_DISK -> stallDisk(anyBroker);
+            case FAILOVER_TO_SLOW_FOLLOWER -> combined.failoverToSlowFollower(canaryLeader());
+            case FAILOVER_OF_NEW_TOPIC -> combined.failoverOfNewTopic(anyBroker);
+            case TRUNCATE_LOG -> combined.damage(anyBroker, Damage.TRUNCATE_LOG);
+            case ZERO_LOG -> combined.damage(anyBroker, Damage.ZERO_LOG);
+            case DELETE_LOG -> combined.damage(anyBroker, Damage.DELETE_LOG);
+            case DELETE_GROUP -> combined.damage(anyBroker, Damage.DELETE_GROUP);
+            case FLIP_BYTE -> combined.damage(anyBroker, Damage.FLIP_BYTE);
+            case WIPE_FOUNDER -> combined.wipeFounder();
+            case WIPE_ONE -> combined.wipe(anyBroker);
+        }
+    }
+
+    private void disableLeader(Consumer<BrokerProcess> fault) throws InterruptedException {
+        var leader = nextLeaderToAcknowledge();
+        if (leader.isPresent()) {
+            disable(leader.get(), fault);
+        } else if (hasChosenFaults) {
+            disable(canaryLeader(), fault);
+        }
+    }
+
+    private void disable(BrokerProcess victim, Consumer<BrokerProcess> fault) throws InterruptedException {
+        fault.accept(victim);
+        holdWhileServing(anyOf(cluster.others(victim)));
+    }
+
+    /** Lets a fault last for an interval, and until {@code broker}, which reaches a majority, has created a topic. */
+    private void holdWhileServing(BrokerProcess broker) throws InterruptedException {
+        var end = log.elapsed().plus(nextInterval());
+        if (hasChosenFaults) {
+            canary.switchToNewTopic();
+            canary.append(broker);
+        }
+        Thread.sleep(end.minus(log.elapsed()));
+    }
+
+    private void resetRepeatedly(BrokerProcess broker) throws InterruptedException {
+        canary.switchToNewTopic();
+        var append = canary.startAppend(broker);
+        for (int reset = 0; reset < RESETS_PER_INTERVAL; reset++) {
+            faults.reset(broker, anyOf(cluster.others(broker)));
+            Thread.sleep(nextInterval().dividedBy(RESETS_PER_INTERVAL));
+        }
+        append.join();
+    }
+
+    /** A leader with a stalled disk still sends heartbeats and is not replaced, so the append may fail. */
+    private void stallDisk(BrokerProcess broker) throws InterruptedException {
+        faults.stallDisk(broker);
+        canary.switchToNewTopic();
+        var append = canary.startAppend(broker);
+        Thread.sleep(nextInterval());
+        append.join(TIME_TO_REACH_DISK);
+        faults.releaseDisk(broker);
+        append.join();
+    }
+
+    private BrokerProcess canaryLeader() {
+        canary.append(cluster.broker(0));
+        return canary.leader(cluster.broker(0));
     }
 
     /** Returns the moment that a leader has acknowledged an append, or with nothing when the time is up. */
@@ -99,55 +185,26 @@ final class Nemesis {
         }
     }
 
-    private void kill(BrokerProcess broker) {
-        cluster.requireNoExit(); // the kill would hide it
-        note("kill " + broker.id());
-        broker.kill();
-        kills++;
+    private BrokerProcess anyOf(List<BrokerProcess> brokers) {
+        return brokers.get(random.nextInt(brokers.size()));
     }
 
-    private void pause(BrokerProcess broker) {
-        note("pause " + broker.id());
-        broker.pause();
-        pauses++;
-    }
-
-    /** Restarts and resumes brokers, and waits until all are healthy. */
-    void heal() {
-        note("restart and resume brokers");
-        cluster.heal();
-        cluster.awaitHealthy();
-        note("all brokers are healthy");
-    }
-
-    private void waitOneInterval() throws InterruptedException {
+    /** Returns a random interval that ends at the time limit at the latest. */
+    private Duration nextInterval() {
         long nanos = (long) (meanInterval.toNanos() * random.nextDouble(0.5, 1.5));
-        Thread.sleep(Duration.ofNanos(Math.min(nanos, timeLeft().toNanos())));
+        return Duration.ofNanos(Math.max(0, Math.min(nanos, timeLeft().toNanos())));
     }
 
     private Duration timeLeft() {
-        return timeLimit.minusNanos(System.nanoTime() - startNanos);
+        return timeLimit.minus(log.elapsed());
     }
 
     private boolean hasTimeLeft() {
         return timeLeft().isPositive();
     }
 
-    private synchronized void note(String event) {
-        double seconds = (System.nanoTime() - startNanos) / 1e9;
-        log.add(String.format(Locale.ROOT, "%s  %8.3f s  %s", Instant.now(), seconds, event));
-    }
-
-    /** Returns one line per event, with the time of day and the time in the history. */
-    synchronized List<String> log() {
-        return List.copyOf(log);
-    }
-
-    int kills() {
-        return kills;
-    }
-
-    int pauses() {
-        return pauses;
+    /** Reports the nemesis's own records that were acknowledged and then lost. They are not in the history. */
+    Optional<Anomaly> lostWrites() {
+        return canary.lostWrites();
     }
 }

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.net.DatagramSocket;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
@@ -36,6 +37,15 @@ public record Ports(int http, int cluster) {
             }
         }
         throw new ClusterException("found no free ports on " + LOOPBACK + " between " + LOWEST + " and " + HIGHEST);
+    }
+
+    /** Returns free ports for {@code size} brokers. */
+    static List<Ports> forCluster(int size) {
+        var ports = new ArrayList<Ports>();
+        while (ports.size() < size) {
+            ports.add(free(ports));
+        }
+        return ports;
     }
 
     public int raft() {

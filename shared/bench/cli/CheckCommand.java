@@ -365,6 +365,9 @@ final class CheckCommand implements Callable<Integer> {
 
     private StageResult report(NodeCheck job, StageResult result, Table table, Output operations) throws SourceProblem {
         table.print(result, details(job), replay(job.target(), searching.schedule()));
+        if (isBroker()) {
+            table.print(BrokerCheck.furtherRemarks(result.runs().getFirst(), result.remarks()));
+        }
         var notation =
                 Workloads.named(job.trials().getFirst().options().workload()).notation();
         result.runs().stream()

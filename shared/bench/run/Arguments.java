@@ -98,7 +98,8 @@ public final class Arguments {
             split = ",",
             description = "More faults to inject: `all` for every fault that the stage must survive,"
                     + " or a comma-separated list from ${COMPLETION-CANDIDATES}. These partitions are shorter than"
-                    + " those of --nemesis, and replace them. Processes cannot have slow or clock.",
+                    + " those of --nemesis, and replace them. Processes cannot have slow or clock. Stage 7 has its"
+                    + " own list: kill, pause, kill-all, partition, reset, slow-disk, wipe, damage.",
             completionCandidates = FaultNames.class)
     private List<String> faults = List.of();
 
