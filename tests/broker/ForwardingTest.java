@@ -6,8 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import broker.TestBroker.Reply;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -33,6 +35,7 @@ class ForwardingTest {
                 awaitMembers(broker, "n0", "n1", "n2");
             }
 
+            retry(n0, () -> n0.put("/topics/polled", "{\"partitions\": 3}"));
             n0.await(
                     "the topic",
                     () -> n0.put("/topics/t", "{\"partitions\": 2}").status() == 200);
@@ -49,6 +52,7 @@ class ForwardingTest {
             }
 
             n0.kill();
+            assertLongPollsFindTheNewLeader(n1);
             awaitMembers(n1, "n1", "n2");
             assertTrue(n1.stderr().contains("presumed dead"), n1.stderr());
             appendAndRead(n1, 3);
@@ -56,6 +60,23 @@ class ForwardingTest {
             n0.launch().awaitHealthy();
             awaitMembers(n0, "n0", "n1", "n2");
             appendAndRead(n0, 4);
+        }
+    }
+
+    /** Each broker was given one of the topic's partitions to lead, so one poll first goes to the dead broker. */
+    private static void assertLongPollsFindTheNewLeader(TestBroker broker) throws Exception {
+        List<CompletableFuture<Reply>> polls = IntStream.range(0, 3)
+                .mapToObj(i -> broker.send(broker.request("/topics/polled/partitions/" + i + "/records?wait=30000")))
+                .toList();
+        retry(broker, () -> broker.post("/topics/polled/records", """
+            {"producer": "p", "sequence": 0, "records":
+             [{"partition": 0, "value": "a"}, {"partition": 1, "value": "a"}, {"partition": 2, "value": "a"}]}\
+            """));
+        for (CompletableFuture<Reply> poll : polls) {
+            assertEquals(
+                    List.of("a"),
+                    poll.join().json().findValuesAsString("value"),
+                    poll.join().body());
         }
     }
 

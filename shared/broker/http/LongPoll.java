@@ -8,13 +8,18 @@ import java.nio.channels.SelectableChannel;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 import java.time.Duration;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import org.eclipse.jetty.ee10.servlet.ServletContextRequest;
 import org.eclipse.jetty.io.Connection;
 
-/** Waits for records in short rounds, so that a client that has gone does not keep its place until the wait is over. */
+/**
+ * Waits for records in short rounds, so that the poll follows a change of leader, and a client that has gone does not
+ * keep its place until the wait is over.
+ */
 final class LongPoll {
     private static final Duration ROUND = Duration.ofSeconds(1);
+    private static final Duration RETRY_INTERVAL = Duration.ofMillis(200);
 
     private LongPoll() {}
 
@@ -23,10 +28,18 @@ final class LongPoll {
         long endNanos = System.nanoTime() + wait.toNanos();
         while (true) {
             long leftNanos = Math.max(0, endNanos - System.nanoTime());
-            ReadReply reply = read.apply(Duration.ofNanos(Math.min(leftNanos, ROUND.toNanos())));
-            boolean wasLastRound = leftNanos <= ROUND.toNanos();
-            if (!reply.records().isEmpty() || wasLastRound || hasStoppedWaiting(context)) {
-                return reply;
+            boolean isLastRound = leftNanos <= ROUND.toNanos();
+            try {
+                ReadReply reply = read.apply(Duration.ofNanos(Math.min(leftNanos, ROUND.toNanos())));
+                if (!reply.records().isEmpty() || isLastRound || hasStoppedWaiting(context)) {
+                    return reply;
+                }
+            } catch (Problem problem) {
+                boolean mayFindNewLeader = problem.document().status() == 503 && System.nanoTime() - endNanos < 0;
+                if (!mayFindNewLeader || isLastRound || hasStoppedWaiting(context)) {
+                    throw problem;
+                }
+                LockSupport.parkNanos(RETRY_INTERVAL.toNanos());
             }
         }
     }

@@ -165,7 +165,11 @@ final class Routes {
         BrokerStatus status = core.status();
         String node = status.self().nodeId();
         if (!status.ready()) {
-            throw Problem.unavailable(node + " has not joined a cluster yet, or its cluster has no leader.");
+            throw Problem.unavailable(
+                    status.brokers().contains(node)
+                            ? node + " cannot reach a majority of " + status.brokers()
+                                    + ". Start the brokers that are down."
+                            : node + " has not joined a cluster yet. If that lasts, check its --seeds.");
         }
         List<String> leaderless = status.leaderless(membership).stream()
                 .map(PartitionId::toString)
