@@ -110,13 +110,13 @@ class FaultToleranceTest {
         }
     }
 
-    private static Path changeOneByte(Path directory, String fileName, String text) throws IOException {
+    static Path changeOneByte(Path directory, String fileName, String text) throws IOException {
         try (Stream<Path> files = Files.walk(directory)) {
             for (Path file : files.filter(path -> path.getFileName().toString().matches(fileName))
                     .toList()) {
                 String content = Files.readString(file, ISO_8859_1);
                 if (content.contains(text)) {
-                    return Files.writeString(file, content.replace(text, "?" + text.substring(1)), ISO_8859_1);
+                    return Files.writeString(file, content.replaceFirst(text, "?" + text.substring(1)), ISO_8859_1);
                 }
             }
         }

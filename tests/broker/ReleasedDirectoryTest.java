@@ -24,6 +24,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Opens and exports the data directories in format-1.zip. Three brokers of release a3be90c3 wrote them, and were then
@@ -83,6 +85,15 @@ class ReleasedDirectoryTest {
         var output = new StringWriter();
         assertRefused(segment + " is missing", root.resolve("n1"), output);
         assertEquals(exportWith(IntStream.of(0, 1, 2, 6, 7)), output.toString());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"log_inprogress_0, 6666", "00000000000000000006.checkpoint, segments"})
+    void theSegmentsStandInForADamagedLogOrCheckpoint(String fileName, String text) throws IOException {
+        FaultToleranceTest.changeOneByte(root.resolve("n1"), fileName, text);
+        var output = new StringWriter();
+        assertRefused(fileName, root.resolve("n1"), output);
+        assertEquals(exportWith(IntStream.range(0, 8)), output.toString());
     }
 
     @Test

@@ -12,6 +12,7 @@ import broker.storage.DamageException;
 import broker.storage.DataDirectory;
 import broker.storage.PartitionLog;
 import broker.storage.ProducerTable;
+import broker.storage.RaftLogFile;
 import broker.storage.StoredLog;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.io.IOException;
@@ -44,6 +45,7 @@ public final class Export {
     private final Writer output;
     private final List<String> damage = new ArrayList<>();
     private long nextOffset;
+    private long endOfSealed;
 
     private Export(DataDirectory directory, Writer output) {
         this.directory = directory;
@@ -59,12 +61,12 @@ public final class Export {
 
     private void writeAll() throws IOException {
         for (Map.Entry<PartitionId, Path> replica : replicas().entrySet()) {
-            noteDamage(() -> writePartition(replica.getKey(), replica.getValue()));
+            writePartition(replica.getKey(), replica.getValue());
         }
         output.flush();
         if (!damage.isEmpty()) {
-            throw new FatalException("The export is incomplete: " + String.join("; ", damage)
-                    + ". Export another broker's directory for the missing records.");
+            throw new FatalException("The export may be incomplete: " + String.join("; ", damage)
+                    + ". Export another broker's directory for any missing records.");
         }
     }
 
@@ -92,7 +94,7 @@ public final class Export {
         Checkpoint.readLatest(metadataGroup.resolve("sm"), ClusterMetadata.State.class)
                 .ifPresent(
                         checkpoint -> checkpoint.state().partitions().keySet().forEach(found));
-        replayCommands(metadataGroup, entry -> {
+        replayCommands(metadataGroup, (_, entry) -> {
             if (MetadataStateMachine.decode(entry) instanceof Command.CreateTopic create) {
                 for (int i = 0; i < create.replicas().size(); i++) {
                     found.accept(new PartitionId(create.name(), i));
@@ -101,19 +103,32 @@ public final class Export {
         });
     }
 
+    /** The newest records are both in the Raft log and in the unsealed segment, so one can stand in for the other. */
     private void writePartition(PartitionId partition, Path group) throws IOException {
+        nextOffset = 0;
+        endOfSealed = 0;
+        noteDamage(() -> replayPartition(partition, group));
+        PartitionLog.salvage(group.resolve("sm"), endOfSealed, (offset, _, batch) -> {
+            if (offset >= nextOffset) {
+                nextOffset = offset;
+                writeBatch(partition, batch);
+            }
+        });
+    }
+
+    private void replayPartition(PartitionId partition, Path group) throws IOException {
         Path segments = group.resolve("sm");
         PartitionStateMachine.State state = Checkpoint.readLatest(segments, PartitionStateMachine.State.class)
                 .map(Checkpoint::state)
                 .orElse(PartitionStateMachine.State.EMPTY);
-        nextOffset = 0;
         for (PartitionLog.Segment segment : state.segments()) {
             nextOffset = segment.startOffset();
             noteDamage(() -> PartitionLog.readSealed(segments, segment, (_, _, batch) -> writeBatch(partition, batch)));
             nextOffset = segment.endOffset();
         }
+        endOfSealed = nextOffset;
         var producers = new ProducerTable(state.producers());
-        replayCommands(group, entry -> {
+        replayCommands(group, (_, entry) -> {
             for (AppendEntry.Append append : AppendEntry.decode(entry).appends()) {
                 Batch batch = append.batch();
                 boolean isRetry = append.sequence()
@@ -128,11 +143,12 @@ public final class Export {
     }
 
     /** Visits what a state machine would apply, and skips Raft's own entries. */
-    private static void replayCommands(Path group, StoredLog.EntryVisitor visitor) throws IOException {
-        StoredLog.replay(group, bytes -> {
+    private static void replayCommands(Path group, RaftLogFile.EntryVisitor visitor) throws IOException {
+        StoredLog.replay(group, (index, bytes) -> {
             LogEntryProto entry = LogEntryProto.parseFrom(bytes);
             if (entry.hasStateMachineLogEntry()) {
-                visitor.visit(entry.getStateMachineLogEntry().getLogData().asReadOnlyByteBuffer());
+                visitor.visit(
+                        index, entry.getStateMachineLogEntry().getLogData().asReadOnlyByteBuffer());
             }
         });
     }

@@ -26,7 +26,7 @@ public final class CrashRecovery {
             requireExists(group.resolve("current", "raft-meta")); // the term and the vote
         }
         undoInterruptedSnapshot(group);
-        StoredLog.replay(group, _ -> {});
+        StoredLog.replay(group, (_, _) -> {});
         for (RaftLogFile file : RaftLogFile.list(group)) {
             if (file.isOpen()) {
                 removeTornWrite(file);
@@ -56,7 +56,7 @@ public final class CrashRecovery {
     }
 
     private static void removeTornWrite(RaftLogFile file) throws IOException {
-        OptionalInt position = file.read().tornAt();
+        OptionalInt position = file.verify().tornAt();
         if (position.isPresent()) {
             try (var channel = FileChannel.open(file.path(), StandardOpenOption.WRITE)) {
                 channel.truncate(position.getAsInt()).force(true);

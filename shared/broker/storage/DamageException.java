@@ -13,7 +13,7 @@ public final class DamageException extends FatalException {
     DamageException(Path file, String problem) {
         super("The data directory is damaged: " + file + " " + problem
                 + ". Move the directory away and start this broker with the same node id, address and ports, and with"
-                + " --seeds: it then copies the data from the other replicas. If they are no majority,"
+                + " --seeds: it then copies the data from the other replicas. If they do not form a majority,"
                 + " `./jbang 7 --export DIR` prints the records that are left.");
         this.finding = file + " " + problem;
     }

@@ -66,7 +66,7 @@ public final class PartitionLog implements Closeable {
         }
         long endOffset = segments.isEmpty() ? 0 : segments.getLast().endOffset();
         active = new Segment(endOffset, endOffset, 0);
-        for (Path file : segmentFiles()) {
+        for (Path file : segmentFiles(directory)) {
             if (file.compareTo(pathOf(active)) > 0) {
                 throw new DamageException(file, "is newer than the last checkpoint, so a checkpoint is missing");
             }
@@ -111,7 +111,7 @@ public final class PartitionLog implements Closeable {
     }
 
     private void startNextSegment() throws IOException {
-        for (Path file : segmentFiles()) {
+        for (Path file : segmentFiles(directory)) {
             if (!sealed.isEmpty() && file.compareTo(pathOf(sealed.firstEntry().getValue())) < 0) {
                 Files.delete(file);
             }
@@ -206,6 +206,27 @@ public final class PartitionLog implements Closeable {
         }
     }
 
+    /** Reads the segment files from {@code offset} on without a checkpoint, each up to its first bad frame. */
+    public static void salvage(Path directory, long offset, BatchVisitor visitor) throws IOException {
+        Path first = pathOf(directory, new Segment(offset, offset, 0));
+        for (Path path : segmentFiles(directory)) {
+            if (path.compareTo(first) < 0) {
+                continue;
+            }
+            try (var file = SegmentFile.openForReading(path)) {
+                long size = Files.size(path);
+                long position = 0;
+                while (position < size) {
+                    SegmentFile.Frame frame = file.read(position, size);
+                    visitor.visit(frame.firstOffset(), position, frame.batch());
+                    position = frame.nextPosition();
+                }
+            } catch (DamageException tornOrDamaged) {
+                continue;
+            }
+        }
+    }
+
     public synchronized BrokerStatus.Replica status() {
         return new BrokerStatus.Replica(startOffset(), active.endOffset(), bytes());
     }
@@ -235,7 +256,7 @@ public final class PartitionLog implements Closeable {
         return directory.resolve(String.format(Locale.ROOT, "%020d%s", segment.startOffset(), SUFFIX));
     }
 
-    private List<Path> segmentFiles() throws IOException {
+    private static List<Path> segmentFiles(Path directory) throws IOException {
         return Disk.list(directory).stream()
                 .filter(file -> file.toString().endsWith(SUFFIX))
                 .toList();

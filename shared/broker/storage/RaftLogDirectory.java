@@ -60,7 +60,7 @@ public final class RaftLogDirectory {
         for (RaftLogFile file : RaftLogFile.list(group)) {
             try {
                 if (!file.isOpen()) {
-                    file.read();
+                    file.verify();
                 }
             } catch (NoSuchFileException purgedMeanwhile) {
                 continue;

@@ -36,8 +36,14 @@ public record RaftLogFile(Path path, long firstIndex, OptionalLong lastIndex) {
     private static final byte[] HEADER = "RaftLog1".getBytes(US_ASCII);
     private static final int INVALID = -1;
 
-    /** The good entries, and the position of the torn write that follows them, if there is one. */
-    public record Content(List<ByteBuffer> entries, OptionalInt tornAt) {}
+    /** Receives an entry in Ratis's encoding. */
+    @FunctionalInterface
+    public interface EntryVisitor {
+        void visit(long index, ByteBuffer entry) throws IOException;
+    }
+
+    /** The index of the last good entry, and the position of the torn write that follows it, if there is one. */
+    record End(long index, OptionalInt tornAt) {}
 
     /** Returns the log files of the group with this directory, oldest first. */
     public static List<RaftLogFile> list(Path group) throws IOException {
@@ -60,8 +66,12 @@ public record RaftLogFile(Path path, long firstIndex, OptionalLong lastIndex) {
         return lastIndex.isEmpty();
     }
 
-    /** Reads and verifies the file. */
-    public Content read() throws IOException {
+    End verify() throws IOException {
+        return read((_, _) -> {});
+    }
+
+    /** Visits the entries in order, and throws at the first damaged one. */
+    End read(EntryVisitor visitor) throws IOException {
         byte[] bytes = Files.readAllBytes(path);
         int endOfData = bytes.length;
         while (endOfData > 0 && bytes[endOfData - 1] == 0) {
@@ -71,7 +81,7 @@ public record RaftLogFile(Path path, long firstIndex, OptionalLong lastIndex) {
         if (!Arrays.equals(bytes, 0, headerBytes, HEADER, 0, headerBytes)) {
             throw new DamageException(path, "has a wrong header");
         }
-        var entries = new ArrayList<ByteBuffer>();
+        long index = firstIndex - 1;
         int position = HEADER.length;
         while (position < endOfData) {
             int next = endOfEntry(bytes, position);
@@ -79,16 +89,19 @@ public record RaftLogFile(Path path, long firstIndex, OptionalLong lastIndex) {
                 if (!isOpen() || hasFinalEntryAfter(bytes, position, endOfData)) {
                     throw new DamageException(path, "has a bad entry at byte " + position);
                 }
-                return new Content(entries, OptionalInt.of(position));
+                return new End(index, OptionalInt.of(position));
             }
-            entries.add(CodedInputStream.newInstance(bytes, position, next - position)
-                    .readByteBuffer());
+            index++;
+            visitor.visit(
+                    index,
+                    CodedInputStream.newInstance(bytes, position, next - position)
+                            .readByteBuffer());
             position = next;
         }
-        if (!isOpen() && firstIndex + entries.size() - 1 != lastIndex.getAsLong()) {
+        if (!isOpen() && index != lastIndex.getAsLong()) {
             throw new DamageException(path, "does not end with entry " + lastIndex.getAsLong());
         }
-        return new Content(entries, OptionalInt.empty());
+        return new End(index, OptionalInt.empty());
     }
 
     /** Returns whether the data ends with a good entry. The bad entry's length is unreliable, so try every start. */

@@ -1,18 +1,11 @@
 package broker.storage;
 
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import tools.jackson.databind.JsonNode;
 
 /** The Raft log of a group that is not running. */
 public final class StoredLog {
-    /** Receives an entry in Ratis's encoding. */
-    @FunctionalInterface
-    public interface EntryVisitor {
-        void visit(ByteBuffer entry) throws IOException;
-    }
-
     private StoredLog() {}
 
     /**
@@ -20,7 +13,7 @@ public final class StoredLog {
      *
      * @throws FatalException if the log has a bad entry or a gap, or ends below its {@link HighWaterMark}
      */
-    public static void replay(Path group, EntryVisitor visitor) throws IOException {
+    public static void replay(Path group, RaftLogFile.EntryVisitor visitor) throws IOException {
         long last = Checkpoint.readLatest(group.resolve("sm"), JsonNode.class)
                 .map(Checkpoint::index)
                 .orElse(HighWaterMark.NO_ENTRY);
@@ -29,14 +22,13 @@ public final class StoredLog {
                 throw new DamageException(
                         group, "has lost the Raft entries " + (last + 1) + " to " + (file.firstIndex() - 1));
             }
-            long index = file.firstIndex();
-            for (ByteBuffer entry : file.read().entries()) {
-                if (index > last) {
-                    visitor.visit(entry);
-                    last = index;
+            long visited = last;
+            RaftLogFile.End end = file.read((index, entry) -> {
+                if (index > visited) {
+                    visitor.visit(index, entry);
                 }
-                index++;
-            }
+            });
+            last = Math.max(last, end.index());
         }
         long promised = HighWaterMark.read(group).orElse(HighWaterMark.NO_ENTRY);
         if (last < promised) {
