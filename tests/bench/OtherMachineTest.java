@@ -99,7 +99,8 @@ final class OtherMachineTest {
         assertEquals(runsOfWrongNodes(here), runsOfWrongNodes(there));
         var out = Files.readString(folder.resolve("stdout"));
         assertTrue(out.matches("(?s).*1-test\\.java +pass .*") && !out.contains("stray"), out);
-        assertTrue(out.matches("[\\x20-\\x7e\\n✗→…]+"), out);
+        var withoutClonePath = out.replace(Path.of("").toAbsolutePath().toString(), ""); // which may have an accent
+        assertTrue(withoutClonePath.matches("[\\x20-\\x7e\\n✗→…]+"), out);
         assertFalse(Files.readString(folder.resolve("stderr")).contains("stray"));
     }
 
