@@ -77,7 +77,7 @@ public final class SimulatedClocks {
 
     @Replaces(ZoneId.class)
     public static ZoneId systemDefault() {
-        return ZoneOffset.UTC;
+        return ZoneId.of("UTC");
     }
 
     @Replaces(value = Date.class, kind = CONSTRUCTOR)
