@@ -58,6 +58,15 @@ final class BrokerCheckTest {
         assertEquals(ExitCodes.PASS, judged.exit(), judged::toString);
     }
 
+    /** The first round completes on any machine, and the long interval lets the clients get going before it. */
+    @Test
+    void theBrokerPassesOneRoundOfAllFaults() {
+        var check = Check.run("check", "7", "--strict", "--faults=all", "--time-limit=30", "--nemesis-interval=8");
+        assertEquals(ExitCodes.PASS, check.exit(), check::toString);
+        Stream.of("whole-cluster kill", "partition", "connection reset", "disk stall", "wipe", "damaged replica")
+                .forEach(fault -> assertTrue(check.out().matches("(?s).* [1-9] " + fault + ".*"), check::toString));
+    }
+
     @Test
     void aBrokerThatAcknowledgesBeforeReplicatingFails() throws IOException {
         var command = List.of(

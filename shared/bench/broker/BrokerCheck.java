@@ -18,11 +18,11 @@ import java.util.function.Supplier;
 public final class BrokerCheck {
     public static final String STAGE = "7";
 
-    private static final String RUN = "-w kafka --node-count 3 --concurrency 4n --rate 200 --key-count 4";
-    private static final String PLAIN_TIMING = " --time-limit 40 --nemesis-interval 3";
+    private static final String RUN = "-w kafka --node-count 3 --concurrency 4n --key-count 4";
+    private static final String PLAIN_TIMING = " --time-limit 40 --rate 200 --nemesis-interval 3";
 
-    /** About as long as one round of all faults takes. */
-    private static final String FAULTS_TIMING = " --time-limit 60 --nemesis-interval 2";
+    /** A round of all faults restarts many brokers, and the lower rate leaves them CPU time to start. */
+    private static final String FAULTS_TIMING = " --time-limit 60 --rate 40 --nemesis-interval 2";
 
     private static final String FAULTS = "--faults";
 
