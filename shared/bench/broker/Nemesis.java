@@ -58,7 +58,7 @@ final class Nemesis {
         for (int round = 0; ; round++) {
             boolean isRequired = hasChosenFaults && round == 0;
             for (var scenario : schedule.round(round)) {
-                Thread.sleep(nextInterval());
+                Thread.sleep(withinTimeLimit(randomInterval()));
                 if (lostWrites().isPresent() || !(isRequired || hasTimeLeft())) {
                     return;
                 }
@@ -88,7 +88,7 @@ final class Nemesis {
             case PAUSE_ONE -> disable(anyBroker, faults::pause);
             case KILL_ALL -> {
                 faults.killAll();
-                Thread.sleep(nextInterval());
+                Thread.sleep(faultLength());
             }
             case PARTITION_TWO -> {
                 var others = cluster.others(anyBroker);
@@ -125,7 +125,7 @@ final class Nemesis {
 
     /** Lets a fault last for an interval, and until {@code broker}, which reaches a majority, has created a topic. */
     private void holdWhileServing(BrokerProcess broker) throws InterruptedException {
-        var end = log.elapsed().plus(nextInterval());
+        var end = log.elapsed().plus(faultLength());
         if (hasChosenFaults) {
             canary.switchToNewTopic();
             canary.append(broker);
@@ -138,7 +138,7 @@ final class Nemesis {
         var append = canary.startAppend(broker);
         for (int reset = 0; reset < RESETS_PER_INTERVAL; reset++) {
             faults.reset(broker, anyOf(cluster.others(broker)));
-            Thread.sleep(nextInterval().dividedBy(RESETS_PER_INTERVAL));
+            Thread.sleep(faultLength().dividedBy(RESETS_PER_INTERVAL));
         }
         append.join();
     }
@@ -148,7 +148,7 @@ final class Nemesis {
         faults.stallDisk(broker);
         canary.switchToNewTopic();
         var append = canary.startAppend(broker);
-        Thread.sleep(nextInterval());
+        Thread.sleep(faultLength());
         append.join(TIME_TO_REACH_DISK);
         faults.releaseDisk(broker);
         append.join();
@@ -189,10 +189,18 @@ final class Nemesis {
         return brokers.get(random.nextInt(brokers.size()));
     }
 
-    /** Returns a random interval that ends at the time limit at the latest. */
-    private Duration nextInterval() {
-        long nanos = (long) (meanInterval.toNanos() * random.nextDouble(0.5, 1.5));
-        return Duration.ofNanos(Math.max(0, Math.min(nanos, timeLeft().toNanos())));
+    /** A chosen fault gets its full length after the time limit too, when only the canary still sends requests. */
+    private Duration faultLength() {
+        return hasChosenFaults ? randomInterval() : withinTimeLimit(randomInterval());
+    }
+
+    private Duration randomInterval() {
+        return Duration.ofNanos((long) (meanInterval.toNanos() * random.nextDouble(0.5, 1.5)));
+    }
+
+    private Duration withinTimeLimit(Duration interval) {
+        return Duration.ofNanos(
+                Math.max(0, Math.min(interval.toNanos(), timeLeft().toNanos())));
     }
 
     private Duration timeLeft() {
