@@ -1,15 +1,13 @@
 package node;
 
-import java.util.HashSet;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Consumer;
 import tools.jackson.core.JacksonException;
 
-/** Describes the messages that do not fit a node's records, and logs each remedy once. */
+/** Describes the messages that do not fit a node's records, and logs the first remedy in full. */
 final class MisfitReporter {
     private final Consumer<String> log;
-    private final Set<String> advised = new HashSet<>();
+    private boolean hasAdvised;
 
     MisfitReporter(Consumer<String> log) {
         this.log = log;
@@ -21,11 +19,10 @@ final class MisfitReporter {
         if (component.isEmpty()) {
             return Misfit.tell(misfit);
         }
-        String summary = component.get().summary();
-        boolean isNew = advised.add(summary);
-        if (isNew) {
+        if (!hasAdvised) {
+            hasAdvised = true;
             log.accept(component.get().advice());
         }
-        return summary;
+        return component.get().summary();
     }
 }
