@@ -284,9 +284,13 @@ class PlotTest {
         assertTrue(broken.getMessage().contains(":compare: lists typo, which has no score"), broken::getMessage);
     }
 
+    static List<Course.Entry> pages() {
+        return Course.written(Path.of(""));
+    }
+
     /** The histories of the lattice are judged by the checker's own tests; here the picture is that of its table. */
     @ParameterizedTest(name = "{0}")
-    @MethodSource("book.NumbersTest#pages")
+    @MethodSource("pages")
     void aPictureIsThatOfItsData(Course.Entry page) throws IOException {
         for (var drawn : new Pictures(Path.of("")).drawn(page).entrySet())
             assertEquals(

@@ -27,7 +27,7 @@ class TextTest {
                     .map(Path::normalize)
                     .filter(file -> file.getNameCount() == 1
                             || OURS.contains(file.getName(0).toString()))
-                    .filter(file -> !file.toString().matches(".*\\.(png|gz|class|jar)"))
+                    .filter(file -> !file.toString().matches(".*\\.(png|gz|zip|class|jar)"))
                     .sorted()
                     .toList();
         }

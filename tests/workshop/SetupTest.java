@@ -3,6 +3,8 @@ package bench.workshop;
 import static bench.workshop.Workspaces.CATALOG;
 import static bench.workshop.Workspaces.COURSE;
 import static bench.workshop.Workspaces.exercise;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -41,6 +43,7 @@ class SetupTest {
             }
         }
         var elsewhere = Workspaces.snapshot(result.workspace().folder());
+        elsewhere.replaceAll((_, bytes) -> new String(bytes.getBytes(ISO_8859_1), UTF_8));
         elsewhere.values().removeIf(text -> !text.contains(COURSE.toString()) && !text.contains(temp.toString()));
         assertEquals(
                 List.of(result.workspace().folder().resolve(".workshop/course")),

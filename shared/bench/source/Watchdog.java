@@ -28,8 +28,9 @@ public final class Watchdog {
     /** A wait on one of the node's own collections or synchronizers cannot end, so it needs little patience. */
     private static final int LOOKS_AT_A_DEADLOCK = 2;
 
-    private static final Pattern COLLECTION_OR_PARKING = Pattern.compile(
-            "java\\.util\\.(concurrent\\.|Collections|Hashtable|Vector).*|java\\.lang\\.(VirtualThread|System).*|jdk\\.internal\\.(misc|vm)\\..*");
+    private static final Pattern COLLECTION_OR_PARKING =
+            Pattern.compile("java\\.util\\.(concurrent\\.|Collections|Hashtable|Vector).*"
+                    + "|java\\.lang\\.(VirtualThread|System).*|jdk\\.internal\\.(misc|vm)\\..*");
 
     /** Far more than any handler uses. Of a loop it is the whole JVM's, which has a thread for each core and some more. */
     private static final Duration MOST_CPU = Duration.ofMillis(1_500);
