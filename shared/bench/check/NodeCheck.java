@@ -14,7 +14,6 @@ import bench.source.NodeSource;
 import bench.source.Nodes;
 import bench.source.SourceProblem;
 import bench.workload.Workload;
-import bench.workload.Workloads;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -188,7 +187,7 @@ public final class NodeCheck {
     /** Makes a single run of the first trial, with the checks of a first seed. */
     public Optional<Outcome> runOnce(long seed) {
         var trial = trials.getFirst();
-        return runner.run(Workloads.named(trial.options().workload()), trial, seed, true);
+        return runner.run(trial.workload(), trial, seed, true);
     }
 
     /** Returns the result that consists of {@code runs}: for each trial, the outcomes of its seeds. */
@@ -202,7 +201,7 @@ public final class NodeCheck {
     }
 
     private List<Outcome> run(Trial trial, SeedPlan plan, Runnable afterEachRun) {
-        var workload = Workloads.named(trial.options().workload());
+        var workload = trial.workload();
         var lowestFailingSeed = new AtomicLong(Long.MAX_VALUE);
         var outcomes = Seeds.eachWithRoom(
                 plan.seeds(),

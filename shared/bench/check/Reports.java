@@ -9,7 +9,6 @@ import bench.run.Simulation;
 import bench.source.NodeSource;
 import bench.source.SourceProblem;
 import bench.trace.Trace;
-import bench.workload.Workloads;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -77,7 +76,7 @@ public final class Reports {
     }
 
     private static Outcome repeat(Supplier<Node> nodes, DecisiveRun run, Trace trace) {
-        var workload = Workloads.named(run.trial().options().workload());
+        var workload = run.trial().workload();
         return Simulation.run(nodes, workload, run.trial(), run.outcome().seed(), trace);
     }
 

@@ -8,7 +8,6 @@ import bench.support.Repository;
 import bench.support.Shell;
 import bench.support.Spelling;
 import bench.support.UserError;
-import bench.workload.Workloads;
 import bench.world.faults.Fault;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -160,7 +159,7 @@ public record Target(String name, Path file, Optional<Stage> stage) {
     /** @throws IllegalArgumentException where the workload cannot be run so, or not be judged */
     private static Trial judgeable(Trial trial) {
         var options = trial.options();
-        var workload = Workloads.named(options.workload());
+        var workload = trial.workload();
         workload.generator(options, new SplittableRandom(0));
         workload.checker(options);
         return trial;

@@ -33,7 +33,6 @@ import bench.support.LastWords;
 import bench.support.Repository;
 import bench.support.Shell;
 import bench.support.UserError;
-import bench.workload.Workloads;
 import java.io.IOException;
 import java.io.OutputStreamWriter;
 import java.io.PrintWriter;
@@ -369,7 +368,7 @@ final class CheckCommand implements Callable<Integer> {
             table.print(BrokerCheck.furtherRemarks(result.runs().getFirst(), result.remarks()));
         }
         var notation =
-                Workloads.named(job.trials().getFirst().options().workload()).notation();
+                job.trials().getFirst().workload().notation();
         result.runs().stream()
                 .flatMap(List::stream)
                 .max(Comparator.comparing(Outcome::verdict))

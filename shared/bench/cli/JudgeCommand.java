@@ -85,7 +85,7 @@ final class JudgeCommand implements Callable<Integer> {
         try {
             result = model.isPresent()
                     ? judge(source, model.get(), trial)
-                    : judge(source, Workloads.named(workload), trial);
+                    : judge(source, trial.workload(), trial);
         } catch (BadHistory e) {
             var position = e.op() == null ? "" : e.op().position() + ": ";
             throw UserError.ofInput(source.name() + ": " + position + Excerpt.line(e.getMessage()));

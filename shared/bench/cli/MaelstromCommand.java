@@ -24,7 +24,6 @@ import bench.source.NodeSource;
 import bench.source.SourceProblem;
 import bench.support.Repository;
 import bench.support.UserError;
-import bench.workload.Workloads;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -245,13 +244,13 @@ final class MaelstromCommand implements Callable<Integer> {
     }
 
     private static Judgement inProcesses(List<String> command, Target target, Trial trial) {
-        var workload = Workloads.named(trial.options().workload());
+        var workload = trial.workload();
         long seed = DefaultSeeds.first(1, List.of(trial)).getFirst();
         return judgement("processes", target, List.of(ProcessRun.run(command, workload, trial, seed)));
     }
 
     private static Judgement inSimulation(Target target, Trial trial) throws SourceProblem {
-        var workload = Workloads.named(trial.options().workload());
+        var workload = trial.workload();
         var nodes = NodeSource.read(target.file()).load();
         var outcomes = DefaultSeeds.first(SIMULATED_SEEDS, List.of(trial)).stream()
                 .map(seed -> Simulation.run(nodes, workload, trial, seed).withoutHistory())

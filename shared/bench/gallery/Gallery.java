@@ -10,7 +10,6 @@ import bench.run.Verdict;
 import bench.source.NodeSource;
 import bench.source.Nodes;
 import bench.source.SourceProblem;
-import bench.workload.Workloads;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -137,14 +136,14 @@ public final class Gallery {
     }
 
     private static Catch caught(Exhibit exhibit, Claim claim, Trial trial, Outcome outcome, Anomaly anomaly) {
-        var workload = Workloads.named(trial.options().workload());
+        var workload = trial.workload();
         boolean ofChecker = outcome.opinion().findings().anomalies().contains(anomaly);
         var checker = ofChecker ? workload.checker(trial.options()).getClass().getSimpleName() : "Judge";
         return new Catch(exhibit, claim, outcome.seed(), checker, anomaly.text());
     }
 
     private static Outcome run(Nodes nodes, Trial trial, long seed, boolean twice) {
-        var workload = Workloads.named(trial.options().workload());
+        var workload = trial.workload();
         return twice ? Simulation.runTwice(nodes, workload, trial, seed) : Simulation.run(nodes, workload, trial, seed);
     }
 

@@ -1,6 +1,8 @@
 package bench.run;
 
 import bench.workload.Options;
+import bench.workload.Workload;
+import bench.workload.Workloads;
 import bench.world.faults.Act;
 import java.util.Optional;
 import java.util.Set;
@@ -8,6 +10,8 @@ import java.util.Set;
 /**
  * A run that is to be made, and what is asked of it.
  *
+ * @param workload what the clients ask and how their history is judged
+ * @param options the size of the run and its faults; their workload name is always that of {@code workload}
  * @param script what the clients do; empty where the workload's generator decides
  * @param schedule what happens when; empty where that is left to chance
  * @param spared what does not go wrong, though by chance it would
@@ -15,6 +19,7 @@ import java.util.Set;
  * @param strictness which anomalies fail the run
  */
 public record Trial(
+        Workload<?> workload,
         Options options,
         Limits limits,
         Optional<Script> script,
@@ -24,25 +29,36 @@ public record Trial(
         Strictness strictness) {
     /** @throws IllegalArgumentException where an operation of the script has no place in the schedule, and would never begin */
     public Trial {
+        options = options.withWorkload(workload.name());
         if (script.isPresent() && schedule.isPresent())
             for (var cue : script.get().cues())
                 if (cue.timeNanos() < 0 || cue.timeNanos() >= schedule.get().operations())
                     throw new IllegalArgumentException(cue + " has no place in " + schedule.get());
     }
 
-    /** One that is left to chance. */
+    /** Creates a random run of the built-in workload that the options name. */
     public Trial(Options options, Limits limits) {
-        this(options, limits, Optional.empty(), Optional.empty(), Set.of(), false, Strictness.DEFAULT);
+        this(Workloads.named(options.workload()), options, limits);
     }
 
-    /** This trial on another scale, or of other faults. */
+    /** Creates a random run of any workload. */
+    public Trial(Workload<?> workload, Options options, Limits limits) {
+        this(workload, options, limits, Optional.empty(), Optional.empty(), Set.of(), false, Strictness.DEFAULT);
+    }
+
+    /** Returns this trial with another workload, which need not be a built-in one. */
+    public Trial with(Workload<?> workload) {
+        return new Trial(workload, options, limits, script, schedule, spared, areStoresCurrent, strictness);
+    }
+
+    /** This trial on another scale, or of other faults. It keeps its workload. */
     public Trial with(Options options) {
-        return new Trial(options, limits, script, schedule, spared, areStoresCurrent, strictness);
+        return new Trial(workload, options, limits, script, schedule, spared, areStoresCurrent, strictness);
     }
 
     /** This trial, with these operations only. */
     public Trial with(Script script) {
-        return new Trial(options, limits, Optional.of(script), schedule, spared, areStoresCurrent, strictness);
+        return new Trial(workload, options, limits, Optional.of(script), schedule, spared, areStoresCurrent, strictness);
     }
 
     /** This trial, with nothing left to chance and as many nodes as the schedule has; two clients may ask each at once. */
@@ -50,17 +66,17 @@ public record Trial(
         int nodes = schedule.nodes();
         var calm = options.scaledTo(nodes, 2 * nodes, options.rate(), options.timeLimit())
                 .struckBy(false, Set.of());
-        return new Trial(calm, limits, script, Optional.of(schedule), spared, areStoresCurrent, strictness);
+        return new Trial(workload, calm, limits, script, Optional.of(schedule), spared, areStoresCurrent, strictness);
     }
 
     /** This trial, in which all of these do not go wrong. */
     public Trial sparing(Set<Act> acts) {
-        return new Trial(options, limits, script, schedule, acts, areStoresCurrent, strictness);
+        return new Trial(workload, options, limits, script, schedule, acts, areStoresCurrent, strictness);
     }
 
     /** This trial, with stores that show no old state. */
     public Trial withCurrentStores() {
-        return new Trial(options, limits, script, schedule, spared, true, strictness);
+        return new Trial(workload, options, limits, script, schedule, spared, true, strictness);
     }
 
     /** This trial, in which warnings fail. */
@@ -70,7 +86,7 @@ public record Trial(
 
     /** This trial, judged more or less strictly. */
     public Trial with(Strictness strictness) {
-        return new Trial(options, limits, script, schedule, spared, areStoresCurrent, strictness);
+        return new Trial(workload, options, limits, script, schedule, spared, areStoresCurrent, strictness);
     }
 
     public boolean isStrict() {

@@ -3,7 +3,6 @@ package bench.score;
 import bench.run.Outcome;
 import bench.run.ProcessRun;
 import bench.run.Stage;
-import bench.workload.Workloads;
 import java.util.List;
 
 /**
@@ -24,7 +23,7 @@ public record Capacity(Outcome outcome, double operationsPerSecond) {
     public static Capacity of(List<String> command, Stage stage) {
         var trial = stage.runs().getFirst().with(DEMAND);
         var outcome =
-                ProcessRun.untraced(command, Workloads.named(trial.options().workload()), trial, 1);
+                ProcessRun.untraced(command, trial.workload(), trial, 1);
         return new Capacity(outcome.withoutHistory(), (double) outcome.stats().oks() / SECONDS);
     }
 }

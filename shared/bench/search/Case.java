@@ -8,7 +8,6 @@ import bench.run.Simulation;
 import bench.run.Trial;
 import bench.run.Verdict;
 import bench.workload.Workload;
-import bench.workload.Workloads;
 import bench.world.Chooser;
 import bench.world.Envelope;
 import bench.world.Mishap;
@@ -71,7 +70,7 @@ final class Case {
     Case(Supplier<? extends Node> nodes, Trial trial, long seed) {
         this.nodes = nodes;
         this.trial = trial;
-        this.workload = Workloads.named(trial.options().workload());
+        this.workload = trial.workload();
         this.schedule = trial.schedule().orElseThrow();
         this.seed = seed;
         this.random = new SplittableRandom(seed);

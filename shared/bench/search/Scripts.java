@@ -9,7 +9,6 @@ import bench.run.Trial;
 import bench.run.Verdict;
 import bench.workload.Options;
 import bench.workload.Workload;
-import bench.workload.Workloads;
 import bench.world.Chooser;
 import bench.world.Mishap;
 import bench.world.Scheduler;
@@ -125,7 +124,7 @@ final class Scripts {
 
     /** By its shape, of scripts that differ in keys and values only, the one that is worth the most. */
     private Map<List<String>, Candidate> byShape(Trial trial) {
-        var workload = Workloads.named(trial.options().workload());
+        var workload = trial.workload();
         var schedule = trial.schedule().orElseThrow();
         var scripts = new LinkedHashMap<List<String>, Candidate>();
         long first = (subject.seed() - 1) * DRAWN + 1;
@@ -175,7 +174,7 @@ final class Scripts {
             return other < possible.size() ? other : 0;
         };
         var scheduler = new Scheduler(chooser, new Mishap.None(), null);
-        var workload = Workloads.named(trial.options().workload());
+        var workload = trial.workload();
         var outcome = Simulation.explore(subject.nodes(), workload, trial, seed, scheduler);
         runs++;
         outcome.ifPresentOrElse(shown::add, () -> endless.merge(trial, 1L, Long::sum));

@@ -8,7 +8,6 @@ import bench.run.Simulation;
 import bench.run.Trial;
 import bench.shrink.DeltaDebugging;
 import bench.workload.Workload;
-import bench.workload.Workloads;
 import bench.world.Mishap;
 import bench.world.faults.Fault;
 import java.util.ArrayList;
@@ -331,6 +330,6 @@ public final class Search {
     }
 
     private static Workload<?> workload(Trial trial) {
-        return Workloads.named(trial.options().workload());
+        return trial.workload();
     }
 }

@@ -14,7 +14,6 @@ import bench.trace.Undisturbed;
 import bench.workload.Options;
 import bench.workload.Options.LatencyDist;
 import bench.workload.Recognisable;
-import bench.workload.Workloads;
 import bench.world.Mishap;
 import bench.world.faults.Act;
 import bench.world.faults.Fault;
@@ -244,7 +243,7 @@ public final class Shrinker {
     // ---- a run in which a schedule says what happens when ----
 
     private Failure shrinkScheduled() {
-        var workload = Workloads.named(options().workload());
+        var workload = best.trial().workload();
         var script = Script.draw(workload, options(), best.seed(), schedule().operations());
         if (!fails(best.trial().with(script), best.seed())) return best;
         Failure before;
@@ -400,6 +399,7 @@ public final class Shrinker {
         var options = trial.options();
         var end = APART.multipliedBy(cues.size());
         return new Trial(
+                trial.workload(),
                 options.scaledTo(options.nodeCount(), options.concurrency(), options.rate(), end),
                 trial.limits(),
                 Optional.of(new Script(cues)),

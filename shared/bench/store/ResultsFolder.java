@@ -3,7 +3,6 @@ package bench.store;
 import bench.edn.EdnHistory;
 import bench.run.Outcome;
 import bench.run.Trial;
-import bench.workload.Workloads;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -56,7 +55,7 @@ public final class ResultsFolder {
 
     /** Writes the history of a run that has ended. */
     public void writeHistory(Trial trial, Outcome outcome) {
-        var notation = Workloads.named(trial.options().workload()).notation();
+        var notation = trial.workload().notation();
         write(
                 folderOf(trial, outcome.seed()).resolve(HISTORY),
                 out -> EdnHistory.write(

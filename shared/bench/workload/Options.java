@@ -70,6 +70,29 @@ public record Options(
         return IntStream.range(0, nodeCount).mapToObj(number -> "n" + number).toList();
     }
 
+    /** Returns the same run with this name for its workload. */
+    public Options withWorkload(String name) {
+        return new Options(
+                name,
+                nodeCount,
+                concurrency,
+                rate,
+                timeLimit,
+                latencyMillis,
+                latencyDist,
+                partition,
+                nemesisInterval,
+                faults,
+                nemesisFaults,
+                availability,
+                consistencyModels,
+                topology,
+                keyCount,
+                maxTxnLength,
+                maxWritesPerKey,
+                nodeNames);
+    }
+
     /** Returns the same run with these names for its nodes. */
     public Options withNodeNames(List<String> names) {
         return new Options(

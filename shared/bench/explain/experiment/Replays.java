@@ -7,7 +7,6 @@ import bench.shrink.Shrinker;
 import bench.source.NodeSource;
 import bench.source.SourceProblem;
 import bench.trace.Trace;
-import bench.workload.Workloads;
 import java.util.function.Supplier;
 import node.Loop;
 import node.Node;
@@ -48,7 +47,7 @@ public final class Replays {
     /** Makes a run, and records its events in {@code trace} unless that is null. */
     public Outcome run(Trial trial, long seed, Trace trace) {
         afterEachRun.run();
-        return Simulation.run(nodes, Workloads.named(trial.options().workload()), trial, seed, trace);
+        return Simulation.run(nodes, trial.workload(), trial, seed, trace);
     }
 
     /** Makes a run in which the nodes report each line that they execute and each change of their state. */
@@ -57,7 +56,7 @@ public final class Replays {
             probedNodes = source.loadProbed();
         }
         afterEachRun.run();
-        return Simulation.run(probedNodes, Workloads.named(trial.options().workload()), trial, seed, trace);
+        return Simulation.run(probedNodes, trial.workload(), trial, seed, trace);
     }
 
     /**
@@ -68,7 +67,7 @@ public final class Replays {
     public Outcome runUnlessStopped(Trial trial, long seed, Trace trace) {
         afterEachRun.run();
         try {
-            return Simulation.run(nodes, Workloads.named(trial.options().workload()), trial, seed, trace, loop -> {
+            return Simulation.run(nodes, trial.workload(), trial, seed, trace, loop -> {
                 optionalRun = loop;
                 if (stopped) {
                     throw new Shrinker.Abandoned();

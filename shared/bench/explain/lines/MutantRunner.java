@@ -7,7 +7,6 @@ import bench.source.Guard.NodeEnded;
 import bench.source.Mutants;
 import bench.source.NodeSource;
 import bench.source.SourceProblem;
-import bench.workload.Workloads;
 import java.util.BitSet;
 import java.util.List;
 import java.util.function.BooleanSupplier;
@@ -56,7 +55,7 @@ final class MutantRunner implements Mutants.Controller {
         steps = 0;
         var nodes = mutants.nodes(
                 mutation != null && mutation.site().method.methodName().equalsString("<clinit>"));
-        var workload = Workloads.named(trial.options().workload());
+        var workload = trial.workload();
         Outcome outcome = Simulation.run(nodes, workload, trial, seed, null, running -> loop = running);
         earlierWork += WORK_PER_RUN + loop.turns() + steps / STEPS_PER_TASK;
         return outcome;

@@ -164,6 +164,6 @@ final class RepairSearch {
         Options scaled = options.scaledTo(
                         nodes, clients, operations / seconds, Duration.ofNanos((long) (seconds * 1e9)))
                 .struckBy(!isDense && (isLimit || options.partition()), options.faults());
-        return new Trial(scaled, Limits.NONE);
+        return new Trial(clues.original().trial().workload(), scaled, Limits.NONE);
     }
 }

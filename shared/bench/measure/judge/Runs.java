@@ -8,7 +8,6 @@ import bench.run.Trial;
 import bench.source.NodeSource;
 import bench.source.Nodes;
 import bench.source.SourceProblem;
-import bench.workload.Workloads;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.LongStream;
@@ -60,7 +59,7 @@ public final class Runs {
     }
 
     private Outcome run(long seed) {
-        return Simulation.run(nodes, Workloads.named(trial.options().workload()), trial, seed)
+        return Simulation.run(nodes, trial.workload(), trial, seed)
                 .withoutHistory();
     }
 }

@@ -62,7 +62,7 @@ record RunPlan(List<String> options, Trial trial) {
             shortOptions.subList(given, given + 2).clear();
         }
         shortOptions.addAll(List.of(TIME_LIMIT, Long.toString(seconds)));
-        return new RunPlan(shortOptions, new Trial(shortRun, Limits.NONE).strict());
+        return new RunPlan(shortOptions, new Trial(trial.workload(), shortRun, Limits.NONE).strict());
     }
 
     /** Returns, for example, "5 nodes, 10 operations/s for 20 s, with partitions". */
