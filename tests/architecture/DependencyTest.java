@@ -212,6 +212,14 @@ class DependencyTest {
                 "bench.checker",
                 "bench.history",
                 "node"),
+        DEBUG(
+                "bench.debug",
+                "bench.run",
+                "bench.source",
+                "bench.process",
+                "bench.support",
+                "bench.workload",
+                "bench.checker"),
         EXERCISE("bench.workshop.exercise", "bench.run"),
         BROKER_JUDGE(
                 "bench.broker",

@@ -12,6 +12,7 @@ import bench.check.Target;
 import bench.checker.Anomaly;
 import bench.edn.EdnHistory;
 import bench.edn.Notation;
+import bench.explain.Explanation;
 import bench.history.History;
 import bench.report.Details;
 import bench.report.HistoryFile;
@@ -127,6 +128,9 @@ final class CheckCommand implements Callable<Integer> {
     private ReportOption page;
 
     @Mixin
+    private FailureOptions onFailure;
+
+    @Mixin
     private ProcessOptions processes;
 
     @Mixin
@@ -172,6 +176,7 @@ final class CheckCommand implements Callable<Integer> {
         }
         processes.read(words);
         searching.require(processes.isOn(), seedCount != null || testCount != null, seed != null, history != null);
+        onFailure.requireSimulation(processes.isOn());
         requireValidSeeds();
         if (isBroker()) {
             requireSingleRunForHistory(1);
@@ -189,6 +194,7 @@ final class CheckCommand implements Callable<Integer> {
         lines.requireOtherThan(results);
         lines.requireOtherThan(operations);
         page.prepare(nodes, results, operations, lines);
+        onFailure.prepare(jobs.size());
         var stamp = Stamp.of(spec);
         var table = new Table(spec.commandLine().getOut(), names(jobs));
         var runs = new ArrayList<Result>();
@@ -203,6 +209,7 @@ final class CheckCommand implements Callable<Integer> {
             page.write(table, interrupted);
         }
         store.requireComplete();
+        if (!interrupted) onFailure.finish(jobs.getFirst(), table);
         if (runs.stream().anyMatch(Result::failed)) return Bench.FAIL;
         return runs.stream().anyMatch(Result::showsNothing) ? Bench.VACUOUS : Bench.PASS;
     }
@@ -316,7 +323,7 @@ final class CheckCommand implements Callable<Integer> {
         double wallSeconds = (System.nanoTime() - beganNanos) / 1e9;
         var result = SearchResult.of(job.target().name(), job.target().file().toString(), found, wallSeconds)
                 .with(flaws);
-        page.choose(job, new DecisiveRun(job.trials().getFirst(), first), null, replay(job.target(), null));
+        choose(job, new DecisiveRun(job.trials().getFirst(), first), null, replay(job.target(), null));
         if (!result.failed() && first.verdict() == Verdict.FAIL) {
             table.print(List.of("The search found nothing in " + found.runs() + " small runs, but a full run fails."));
             return report(job, job.result(List.of(List.of(first)), wallSeconds), table, operations);
@@ -325,7 +332,7 @@ final class CheckCommand implements Callable<Integer> {
         var replay = failure == null ? "" : replay(job.target(), failure.schedule()) + failure.seed();
         found.failure()
                 .map(run -> new DecisiveRun(run.trial(), run.outcome()))
-                .ifPresent(run -> page.choose(job, run, null, replay(job.target(), failure.schedule())));
+                .ifPresent(run -> choose(job, run, null, replay(job.target(), failure.schedule())));
         table.print(result, replay);
         if (interrupted) table.print(List.of(INTERRUPTED));
         if (failure == null || interrupted || noStory) return result;
@@ -348,8 +355,14 @@ final class CheckCommand implements Callable<Integer> {
         StageResult reported = report(job, result, table, operations);
         String replay = replay(job.target(), searching.schedule());
         store.finish(job.trials(), reported, replay);
-        DecisiveRun.of(job.trials(), reported).ifPresent(run -> page.choose(job, run, reported.story(), replay));
+        DecisiveRun.of(job.trials(), reported).ifPresent(run -> choose(job, run, reported.story(), replay));
         return reported;
+    }
+
+    /** Tells the options that are about a single run which one stands for the check. */
+    private void choose(NodeCheck job, DecisiveRun run, Explanation explanation, String replay) {
+        page.choose(job, run, explanation, replay);
+        onFailure.choose(run);
     }
 
     private Histories histories() {
@@ -367,8 +380,7 @@ final class CheckCommand implements Callable<Integer> {
         if (isBroker()) {
             table.print(BrokerCheck.furtherRemarks(result.runs().getFirst(), result.remarks()));
         }
-        var notation =
-                job.trials().getFirst().workload().notation();
+        var notation = job.trials().getFirst().workload().notation();
         result.runs().stream()
                 .flatMap(List::stream)
                 .max(Comparator.comparing(Outcome::verdict))

@@ -31,8 +31,12 @@ import node.Node;
  * tests the result with further runs.
  */
 public final class Investigation {
-    /** An explanation, and the run that it is about. */
-    public record Found(Explanation explanation, Outcome outcome, Trace trace) {
+    /**
+     * An explanation, and the run that it is about.
+     *
+     * @param failure the smallest run that is known to fail, with the trial that repeats it
+     */
+    public record Found(Explanation explanation, Outcome outcome, Trace trace, Failure failure) {
         /** Returns every event of that run. */
         public List<String> transcript() {
             return Transcript.of(outcome.history(), trace);
@@ -108,7 +112,7 @@ public final class Investigation {
         var suspects = SuspectLines.find(replays.source(), clues, replays::isStopped);
         var diagnosis = new Diagnosis(run, finding, List.of(), suspects);
         var heading = new Heading(subject, failure.seed(), replay, null, limit.overrun());
-        return new Found(diagnosis.explanation(heading), outcome, trace);
+        return new Found(diagnosis.explanation(heading), outcome, trace, failure);
     }
 
     private Failure withHistory(Failure failure) {
@@ -150,7 +154,7 @@ public final class Investigation {
 
         var summary = shrunk.summary(graph);
         var heading = new Heading(subject, original.seed(), replay, summary, null);
-        return new Found(diagnosis.explanation(heading), traced.outcome(), traced.trace());
+        return new Found(diagnosis.explanation(heading), traced.outcome(), traced.trace(), shrunk.failure());
     }
 
     private static Anomaly anomaly(Outcome outcome, String type) {

@@ -33,6 +33,6 @@ public final class WireInvestigation {
         var overrun = limit.map(MissedLimit::overrun).orElse(null);
         var diagnosis = new Diagnosis(run, finding, List.of(), new SuspectLines(List.of(), Optional.empty(), false));
         var explanation = diagnosis.explanation(new Heading(subject, failure.seed(), replay, null, overrun));
-        return new Found(explanation, failure.outcome(), trace);
+        return new Found(explanation, failure.outcome(), trace, failure);
     }
 }

@@ -121,12 +121,17 @@ public record NodeSource(Path file, String text) {
      * @throws SourceProblem where it does not compile, or holds no node
      */
     public Nodes load() throws SourceProblem {
-        return load(Compilation.of(this), false);
+        return load(Compilation.of(this), false, true);
     }
 
     /** As {@link #load()}, which has tried this source out, but the nodes tell of each of their steps: see {@link Probe}. */
     public Nodes loadProbed() throws SourceProblem {
-        return load(Compilation.of(this), true);
+        return load(Compilation.of(this), true, false);
+    }
+
+    /** Loads the class files of a source that has been tried out elsewhere. None of its code runs before the run does. */
+    public Nodes loadUntried(Map<String, byte[]> classes) throws SourceProblem {
+        return load(classes, false, false);
     }
 
     /** The lines with which this source, run as a process, spoils its own run: see {@link Hazard}. None without our kernel. */
@@ -191,12 +196,12 @@ public record NodeSource(Path file, String text) {
                 && parent.get().asInternalName().equals(Node.class.getName().replace('.', '/'));
     }
 
-    private Nodes load(Map<String, byte[]> classes, boolean probed) throws SourceProblem {
+    private Nodes load(Map<String, byte[]> classes, boolean probed, boolean triesOut) throws SourceProblem {
         var guarded = guarded(classes, probed);
         var loader = new GuardedLoader(guarded);
         var type = nodeClass(loader, classes);
         var constructor = constructor(type);
-        if (!probed) tryOut(loader, classes.keySet(), constructor);
+        if (triesOut) tryOut(loader, classes.keySet(), constructor);
         var hazards = Lint.of(classes).stream().map(Lint.Finding::toString).toList();
         Supplier<Class<?>> reload = () -> new GuardedLoader(guarded).named(type.getName());
         if (Statics.mayHoldState(classes.values())) { // each has its own, as in a process of its own

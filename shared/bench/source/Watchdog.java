@@ -18,6 +18,8 @@ import node.Loop;
 /**
  * Looks now and then whether nodes get on, and stops one that has kept its loop for too long. How long that is depends on the
  * processor time that was used meanwhile: on a busy machine a sound node takes its time.
+ *
+ * <p>It stops no node in a JVM that accepts a debugger, where a node may be standing at a breakpoint.
  */
 public final class Watchdog {
     private static final Duration LOOK_EVERY = Duration.ofMillis(500);
@@ -95,11 +97,17 @@ public final class Watchdog {
             } catch (TimeoutException e) {
                 long cpuNanos = ManagementFactory.getThreadMXBean().getThreadCpuTime(thread.threadId());
                 boolean waits = isWaiting(thread.getState()) && cpuNanos == before;
+                if (isDebugged()) continue;
                 if (looks >= LEAST_LOOKS && (waits || cpuNanos < 0 || cpuNanos > MOST_CPU.toNanos())) throw e;
                 if (looks == MOST_LOOKS_AT_A_CONSTRUCTOR) throw e;
                 before = cpuNanos;
             }
         }
+    }
+
+    private static boolean isDebugged() {
+        return ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
+                .anyMatch(option -> option.startsWith("-agentlib:jdwp") || option.startsWith("-Xrunjdwp"));
     }
 
     static boolean isWaiting(State state) {
@@ -148,7 +156,7 @@ public final class Watchdog {
         if (loop.turns() != before.turns) return Seen.at(loop.turns());
         var runner = loop.runner();
         State state = runner.map(Thread::getState).orElse(State.NEW);
-        if (runner.isEmpty() || !isOverdue(before, runner.get(), state)) return before.again();
+        if (runner.isEmpty() || !isOverdue(before, runner.get(), state) || isDebugged()) return before.again();
         if (before.wasStopped) {
             giveUp(loop, runner.get(), state);
             return null;

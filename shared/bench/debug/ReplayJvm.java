@@ -1,0 +1,55 @@
+package bench.debug;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import bench.run.Outcome;
+import bench.run.Simulation;
+import bench.run.Trial;
+import bench.run.Verdict;
+import bench.source.NodeOutput;
+import bench.source.NodeSource;
+import bench.source.Nodes;
+import bench.source.SourceProblem;
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.file.Path;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TimeZone;
+
+/** The JVM that a debugger attaches to. It reads one run from stdin, makes it, and prints how it ended. */
+public final class ReplayJvm {
+    /**
+     * The run to make. The node comes compiled, so the debugger sees nothing but that run.
+     *
+     * @param classes the class files of {@code source}, by class name
+     */
+    record Request(String file, String source, Map<String, byte[]> classes, Trial trial, long seed) {}
+
+    private ReplayJvm() {}
+
+    public static void main(String[] arguments) throws IOException, ClassNotFoundException, SourceProblem {
+        // A simulated node can see these, and must behave as it does under `check`.
+        Locale.setDefault(Locale.ROOT);
+        TimeZone.setDefault(TimeZone.getTimeZone("UTC"));
+        var out = new PrintStream(new FileOutputStream(FileDescriptor.out), true, UTF_8);
+        System.setOut(NodeOutput.stdoutOver(out));
+        System.setErr(NodeOutput.stderrOver(out));
+
+        Request request = RecordStreams.read(Request.class, System.in);
+        Nodes nodes = new NodeSource(Path.of(request.file()), request.source()).loadUntried(request.classes());
+        Trial trial = request.trial();
+        out.println(describe(Simulation.run(nodes, trial.workload(), trial, request.seed())));
+        System.exit(0);
+    }
+
+    private static String describe(Outcome outcome) {
+        if (outcome.verdict() != Verdict.FAIL) {
+            return "The replay did not fail. Did the debugger change the node's code or state?";
+        }
+        return "The replay failed with " + outcome.gravest().type() + ": "
+                + outcome.gravest().text();
+    }
+}
