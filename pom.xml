@@ -170,6 +170,13 @@
             <version>4.11.3</version>
         </dependency>
 
+        <!-- The test library -->
+        <dependency>
+            <groupId>org.junit.jupiter</groupId>
+            <artifactId>junit-jupiter-api</artifactId>
+            <version>6.1.3</version>
+        </dependency>
+
         <!-- Tests -->
         <dependency>
             <groupId>org.junit.jupiter</groupId>
@@ -187,7 +194,6 @@
             <groupId>org.junit.platform</groupId>
             <artifactId>junit-platform-commons</artifactId>
             <version>6.1.3</version>
-            <scope>test</scope>
         </dependency>
         <dependency>
             <groupId>net.jqwik</groupId>

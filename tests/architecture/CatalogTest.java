@@ -36,6 +36,7 @@ class CatalogTest {
             "format",
             "gallery",
             "hint",
+            "install",
             "judge",
             "lint",
             "list",

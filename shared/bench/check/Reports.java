@@ -36,6 +36,11 @@ public final class Reports {
 
     /** Returns the simulated run that an explanation is about, which usually has been shrunk. */
     public static ReportedRun ofExplained(NodeCheck.Simulated node, Found found) throws SourceProblem {
+        return ofExplained(node, found, " To see the whole run, add --no-story to the command.");
+    }
+
+    /** @param ifShrunk follows the note that says that the run has been shrunk */
+    public static ReportedRun ofExplained(NodeCheck.Simulated node, Found found, String ifShrunk) throws SourceProblem {
         Explanation explanation = found.explanation();
         ReportedRun run = ReportedRun.of(
                         explanation.subject(), explanation.replay(), found.outcome(), Optional.of(found.trace()))
@@ -44,8 +49,7 @@ public final class Reports {
         if (explanation.shrunk() == null) {
             return run;
         }
-        return run.withNote("This page shows the failing run " + ExplanationText.summary(explanation)
-                + ". To see the whole run, add --no-story to the command.");
+        return run.withNote("This page shows the failing run " + ExplanationText.summary(explanation) + "." + ifShrunk);
     }
 
     /** Returns a whole simulated run. It is made again, this time with a trace. */

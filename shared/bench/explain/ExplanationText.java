@@ -78,6 +78,7 @@ public final class ExplanationText {
         for (List<Quote> ofFile : byFile.values()) {
             lines.add("    --> " + ofFile.getFirst().place());
             ofFile.stream()
+                    .filter(quote -> !quote.text().isEmpty()) // A compiled node may come without its source.
                     .sorted(Comparator.comparingInt(quote -> quote.place().line()))
                     .map(quote ->
                             String.format(Locale.ROOT, "%5d | %s", quote.place().line(), quote.text()))

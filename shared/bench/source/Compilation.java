@@ -50,6 +50,9 @@ public final class Compilation {
      * @throws SourceProblem with the compiler's messages, each with its file and line
      */
     public static Map<String, byte[]> of(NodeSource source) throws SourceProblem {
+        if (source.compiled().isPresent()) {
+            return source.compiled().get().classes();
+        }
         var sources = new ArrayList<>(List.of(source));
         sources.addAll(source.companions());
         var known = COMPILED.get(sources);

@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
@@ -31,13 +32,29 @@ import node.Node;
  *
  * @param file where it is
  * @param text what it says
+ * @param compiled its class files, if a build tool has made them already; then the judge does not compile the text
  */
-public record NodeSource(Path file, String text) {
+public record NodeSource(Path file, String text, Optional<CompiledNode> compiled) {
     private static final String KNOWS_NOTHING_YET = "\n"
             + "    id(), nodes(), peers(), random() and now() are not available in a constructor. Use them in"
             + " whenInitialised(), every() or a handler.";
 
     private static final long MAX_COMPANION_BYTES = 16 << 20;
+
+    public NodeSource(Path file, String text) {
+        this(file, text, Optional.empty());
+    }
+
+    /**
+     * Returns the source of a node on the class path. Its text is empty if the file cannot be found.
+     *
+     * @throws SourceProblem if {@code type} has no class file
+     */
+    public static NodeSource of(Class<? extends Node> type) throws SourceProblem {
+        var compiled = new CompiledNode(type);
+        NodeSource main = compiled.sources().getFirst();
+        return new NodeSource(main.file(), main.text(), Optional.of(compiled));
+    }
 
     /** @throws SourceProblem where there is no such file */
     public static NodeSource read(Path file) throws SourceProblem {
@@ -76,6 +93,9 @@ public record NodeSource(Path file, String text) {
 
     /** The other sources that this one names, and those that they name in turn, apart from the kernel and the stores' clients. */
     public List<NodeSource> companions() throws SourceProblem {
+        if (compiled.isPresent()) {
+            return compiled.get().sources().stream().skip(1).toList();
+        }
         var found = new LinkedHashMap<Path, NodeSource>();
         addWithCompanions(found);
         return found.values().stream().skip(1).toList();
@@ -181,7 +201,7 @@ public record NodeSource(Path file, String text) {
      * @throws SourceProblem where that throws, or does not come to an end
      */
     public void tryOut(Map<String, byte[]> classes, String mainClass) throws SourceProblem {
-        var loader = new GuardedLoader(guarded(classes, false));
+        var loader = new GuardedLoader(guarded(classes, false), compiled);
         var type = loader.named(mainClass);
         if (Node.class.isAssignableFrom(type)) tryOut(loader, classes.keySet(), constructor(type));
     }
@@ -198,12 +218,12 @@ public record NodeSource(Path file, String text) {
 
     private Nodes load(Map<String, byte[]> classes, boolean probed, boolean triesOut) throws SourceProblem {
         var guarded = guarded(classes, probed);
-        var loader = new GuardedLoader(guarded);
+        var loader = new GuardedLoader(guarded, compiled);
         var type = nodeClass(loader, classes);
         var constructor = constructor(type);
         if (triesOut) tryOut(loader, classes.keySet(), constructor);
         var hazards = Lint.of(classes).stream().map(Lint.Finding::toString).toList();
-        Supplier<Class<?>> reload = () -> new GuardedLoader(guarded).named(type.getName());
+        Supplier<Class<?>> reload = () -> new GuardedLoader(guarded, compiled).named(type.getName());
         if (Statics.mayHoldState(classes.values())) { // each has its own, as in a process of its own
             Supplier<Node> maker = () -> remake(reload.get());
             return new Nodes(maker, () -> maker, hazards);
@@ -214,11 +234,11 @@ public record NodeSource(Path file, String text) {
     /** Loads the classes that {@link Mutants} made of this source. Their code asks {@code mutants} what to execute. */
     Nodes loadMutants(Map<String, byte[]> classes, Mutants mutants) throws SourceProblem {
         Map<String, byte[]> guarded = guarded(classes, false);
-        GuardedLoader loader = new MutantLoader(guarded, mutants);
+        GuardedLoader loader = new MutantLoader(guarded, compiled, mutants);
         // Reflection links a class, so invalid bytecode is rejected now and not in the middle of a run.
         classes.keySet().forEach(name -> loader.named(name).getDeclaredConstructors());
         Class<?> type = nodeClass(loader, classes);
-        Supplier<Class<?>> reload = () -> new MutantLoader(guarded, mutants).named(type.getName());
+        Supplier<Class<?>> reload = () -> new MutantLoader(guarded, compiled, mutants).named(type.getName());
         if (Statics.mayHoldState(classes.values())) {
             Supplier<Node> maker = () -> remake(reload.get());
             return new Nodes(maker, () -> maker, List.of());
@@ -245,6 +265,9 @@ public record NodeSource(Path file, String text) {
     }
 
     private Class<?> nodeClass(GuardedLoader loader, Map<String, byte[]> classes) throws SourceProblem {
+        if (compiled.isPresent()) {
+            return loader.named(compiled.get().name());
+        }
         var nodes = classes.keySet().stream()
                 .sorted()
                 .map(loader::named)
@@ -349,8 +372,8 @@ public record NodeSource(Path file, String text) {
     static final class MutantLoader extends GuardedLoader {
         private final Mutants mutants;
 
-        MutantLoader(Map<String, byte[]> classes, Mutants mutants) {
-            super(classes);
+        MutantLoader(Map<String, byte[]> classes, Optional<CompiledNode> compiled, Mutants mutants) {
+            super(classes, compiled);
             this.mutants = mutants;
             mutants.countLoad();
         }
@@ -363,11 +386,13 @@ public record NodeSource(Path file, String text) {
     /** Loads the classes of one source. */
     private static class GuardedLoader extends ClassLoader {
         private final Map<String, byte[]> classes;
+        private final Optional<CompiledNode> compiled;
 
         /** @param classes guarded class files by class name */
-        GuardedLoader(Map<String, byte[]> classes) {
-            super(Guard.LOADER, NodeSource.class.getClassLoader());
+        GuardedLoader(Map<String, byte[]> classes, Optional<CompiledNode> compiled) {
+            super(Guard.LOADER, compiled.map(CompiledNode::loader).orElse(NodeSource.class.getClassLoader()));
             this.classes = classes;
+            this.compiled = compiled;
         }
 
         Class<?> named(String name) {
@@ -385,11 +410,18 @@ public record NodeSource(Path file, String text) {
             return bytes == null ? super.getResourceAsStream(name) : new ByteArrayInputStream(bytes);
         }
 
+        /** Looks here before it asks the parent, because a test's class path may have the same classes, unguarded. */
         @Override
-        protected Class<?> findClass(String name) throws ClassNotFoundException {
-            var bytes = classes.get(name);
-            if (bytes == null) throw new ClassNotFoundException(name);
-            return defineClass(name, bytes, 0, bytes.length);
+        protected synchronized Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
+            Class<?> loaded = findLoadedClass(name);
+            if (loaded != null) {
+                return loaded;
+            }
+            // The JVM wants an enclosing class from the same loader, even if the node never runs its code.
+            byte[] bytes = Optional.ofNullable(classes.get(name))
+                    .or(() -> compiled.flatMap(node -> node.ownClassFile(name)))
+                    .orElse(null);
+            return bytes == null ? super.loadClass(name, resolve) : defineClass(name, bytes, 0, bytes.length);
         }
     }
 }

@@ -16,6 +16,7 @@ import java.io.OutputStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.Stream;
 import tools.jackson.core.json.JsonWriteFeature;
@@ -35,7 +36,9 @@ public final class HtmlReport {
     /** Writes the page, and leaves {@code out} open. */
     public static void write(ReportedRun run, OutputStream out) throws IOException {
         String data = MAPPER.writeValueAsString(encode(run));
-        out.write(ReportPage.load(Repository.root()).with(data).getBytes(UTF_8));
+        Optional<ReportPage> bundled = ReportPage.bundled();
+        ReportPage page = bundled.isPresent() ? bundled.get() : ReportPage.load(Repository.root());
+        out.write(page.with(data).getBytes(UTF_8));
     }
 
     private static RunData encode(ReportedRun run) {

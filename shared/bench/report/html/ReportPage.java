@@ -11,6 +11,7 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The part of a report that is the same for every run: the files in {@code page}, and the chart library. The book uses
@@ -57,18 +58,35 @@ public final class ReportPage {
         this.template = template;
     }
 
+    /** Reads one of the page's files. */
+    @FunctionalInterface
+    private interface PageFiles {
+        String read(String name) throws IOException;
+    }
+
     /** @param root the repository's top folder */
     public static ReportPage load(Path root) throws IOException {
-        Path folder = root.resolve(FOLDER);
+        return assemble(name -> Files.readString(root.resolve(FOLDER).resolve(name)));
+    }
+
+    /** Returns the page if its files are on the class path, as they are in the installed test library. */
+    static Optional<ReportPage> bundled() throws IOException {
+        if (ReportPage.class.getResource("page/report.html") == null) {
+            return Optional.empty();
+        }
+        return Optional.of(assemble(name -> resource("page/" + name)));
+    }
+
+    private static ReportPage assemble(PageFiles files) throws IOException {
         var script = new StringBuilder("/* uPlot\n" + library("LICENSE") + "*/\n" + library("dist/uPlot.iife.min.js"));
         script.append("\n(() => {\n\"use strict\";\n");
         for (String name : SCRIPTS) {
-            script.append('\n').append(Files.readString(folder.resolve(name)));
+            script.append('\n').append(files.read(name));
         }
         script.append("})();\n");
         String code = script.toString().replace("\r\n", "\n"); // as a browser does before it checks the hash
-        String style = library("dist/uPlot.min.css") + "\n" + Files.readString(folder.resolve("report.css"));
-        return new ReportPage(Files.readString(folder.resolve("report.html"))
+        String style = library("dist/uPlot.min.css") + "\n" + files.read("report.css");
+        return new ReportPage(files.read("report.html")
                 .replace("{{script-hash}}", sha256(code))
                 .replace("/* {{style}} */", style)
                 .replace("/* {{script}} */", code));
@@ -87,9 +105,13 @@ public final class ReportPage {
     }
 
     private static String library(String name) throws IOException {
-        try (InputStream in = ReportPage.class.getResourceAsStream(UPLOT + name)) {
+        return resource(UPLOT + name);
+    }
+
+    private static String resource(String name) throws IOException {
+        try (InputStream in = ReportPage.class.getResourceAsStream(name)) {
             if (in == null) {
-                throw new FileNotFoundException(UPLOT + name + " is not on the class path");
+                throw new FileNotFoundException(name + " is not on the class path");
             }
             return new String(in.readAllBytes(), UTF_8);
         }

@@ -1,0 +1,68 @@
+package junit;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.stream.LongStream;
+
+/**
+ * What a command line can change about simulated tests.
+ *
+ * @param properties returns the value of a property, or null if it is not set
+ */
+record Settings(UnaryOperator<String> properties) {
+    /** Runs only this seed. */
+    static final String SEED = "sim.seed";
+
+    /** Replaces the number of seeds of every test that does not name a single seed. */
+    static final String SEEDS = "sim.seeds";
+
+    /** The folder for reports. */
+    static final String REPORTS = "sim.reports";
+
+    static final Settings SYSTEM = new Settings(System::getProperty);
+
+    private static final int MAX_SEEDS = 1_000_000;
+
+    /**
+     * Returns the seeds to run.
+     *
+     * @param count the number of seeds that the test asks for
+     * @param pinned the seeds that the test names, if any. They are part of its scenario, so no property replaces them.
+     */
+    List<Long> seeds(int count, List<Long> pinned) {
+        if (!pinned.isEmpty()) {
+            return pinned;
+        }
+        Optional<Long> only = number(SEED);
+        if (only.isPresent()) {
+            return List.of(only.get());
+        }
+        long last = number(SEEDS).orElse((long) count);
+        if (last < 1 || last > MAX_SEEDS) {
+            throw new IllegalArgumentException(
+                    "the number of seeds is " + last + "; it must be from 1 to " + MAX_SEEDS);
+        }
+        return LongStream.rangeClosed(1, last).boxed().toList();
+    }
+
+    Path reportFolder() {
+        String build = Files.isDirectory(Path.of("target")) ? "target" : "build";
+        return value(REPORTS).map(Path::of).orElse(Path.of(build, "simulation-reports"));
+    }
+
+    private Optional<Long> number(String name) {
+        try {
+            return value(name).map(Long::valueOf);
+        } catch (NumberFormatException _) {
+            throw new IllegalArgumentException(
+                    "-D" + name + " is \"" + properties.apply(name) + "\"; it must be a whole number");
+        }
+    }
+
+    private Optional<String> value(String name) {
+        return Optional.ofNullable(properties.apply(name)).map(String::strip).filter(text -> !text.isEmpty());
+    }
+}

@@ -1,0 +1,36 @@
+package junit;
+
+import bench.support.Shell;
+import java.lang.StackWalker.StackFrame;
+import java.util.List;
+
+/** The test method that is running. */
+record TestId(Class<?> type, String method) {
+    private static final StackWalker STACK = StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE);
+
+    /** Returns the method on this thread's stack that JUnit called, or the outermost one if JUnit is not there. */
+    static TestId ofCaller() {
+        List<StackFrame> frames = STACK.walk(
+                stack -> stack.takeWhile(frame -> !frame.getClassName().startsWith("org.junit.platform."))
+                        .filter(frame -> !isOfJdk(frame))
+                        .filter(frame -> !frame.getClassName().startsWith("org.junit."))
+                        .toList());
+        StackFrame test = frames.getLast();
+        return new TestId(test.getDeclaringClass(), test.getMethodName().replaceAll("^lambda\\$|\\$\\d+$", ""));
+    }
+
+    private static boolean isOfJdk(StackFrame frame) {
+        return frame.getClassName().startsWith("java.") || frame.getClassName().startsWith("jdk.");
+    }
+
+    /** Returns the command that runs this test with only one seed. */
+    String replayCommand(long seed) {
+        String className = type.getName().substring(type.getName().lastIndexOf('.') + 1);
+        return "mvn test -Dtest=" + Shell.quoted(className + "#" + method) + " -D" + Settings.SEED + "=" + seed;
+    }
+
+    @Override
+    public String toString() {
+        return type.getName() + "." + method;
+    }
+}

@@ -1,0 +1,181 @@
+package junit;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import bench.explain.Explanation;
+import bench.source.Compilation;
+import bench.source.NodeSource;
+import bench.source.SourceProblem;
+import bench.workload.Workloads;
+import java.io.IOException;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import node.Node;
+import node.Request;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class WorkloadCheckTest {
+    private static final String SMALL = "--node-count 2 --rate 20 --time-limit 1";
+
+    private static final String COUNTER = """
+        package ids;
+
+        public class Counter extends node.Node {
+            record Generate() implements node.Request<GenerateOk> {}
+
+            record GenerateOk(long id) {}
+
+            long next;
+
+            Counter() {
+                on(Generate.class, request -> new GenerateOk(next++));
+            }
+        }
+        """;
+
+    record Generate() implements Request<GenerateOk> {}
+
+    record GenerateOk(String id) {}
+
+    /** Correct, and deterministic only because the judge replaces its clock and its randomness. */
+    static final class RandomIds extends Node {
+        RandomIds() {
+            on(Generate.class, _ -> new GenerateOk(System.nanoTime() + "-" + Math.random()));
+        }
+    }
+
+    /** Would pass if the nodes shared the static field, which as processes they do not. */
+    static final class StaticCounter extends Node {
+        private static long next;
+
+        StaticCounter() {
+            on(Generate.class, _ -> new GenerateOk("id" + next++));
+        }
+    }
+
+    static final class NeedsAnArgument extends Node {
+        NeedsAnArgument(int argument) {}
+    }
+
+    @TempDir
+    Path folder;
+
+    private final Map<String, String> properties = new HashMap<>();
+
+    @Test
+    void theJudgeReplacesTheClockAndRandomnessOfAClass() {
+        run(uniqueIds(RandomIds.class).seeds(2));
+    }
+
+    @Test
+    void aFailureIsShrunkExplainedAndReported() throws IOException {
+        WorkloadFailure failure = assertThrows(WorkloadFailure.class, () -> run(uniqueIds(StaticCounter.class)));
+
+        assertEquals(1, failure.seed());
+        assertEquals(
+                List.of("2 generates"),
+                failure.explanation().orElseThrow().shrunk().operations());
+        String message = failure.getMessage();
+        assertTrue(message.contains("new GenerateOk(\"id\" + next++)"), message);
+        assertTrue(message.contains("-Dtest='WorkloadCheckTest#aFailureIsShrunkExplainedAndReported' -Dsim.seed=1"));
+        assertTrue(message.endsWith("Report: " + failure.report().orElseThrow().toUri()), message);
+        assertTrue(Files.readString(failure.report().orElseThrow()).contains("class StaticCounter"));
+        assertEquals(0, StaticCounter.next);
+    }
+
+    @Test
+    @Tag("long")
+    void aClassIsExplainedWithoutItsSourceAndQuotedWithIt() throws Exception {
+        Path classes = compileCounter();
+        try (var loader = new URLClassLoader(new URL[] {classes.toUri().toURL()})) {
+            Class<? extends Node> counter = loader.loadClass("ids.Counter").asSubclass(Node.class);
+            properties.put(Settings.SEED, "7");
+
+            WorkloadFailure failure = assertThrows(WorkloadFailure.class, () -> run(uniqueIds(counter)));
+            assertEquals(7, failure.seed());
+            assertEquals(2, failure.explanation().orElseThrow().shrunk().nodes());
+            assertFalse(failure.getMessage().contains(" |"), failure.getMessage());
+
+            Path sources = Files.createDirectories(folder.resolve("my project/src/main/java/ids"));
+            Files.writeString(sources.resolve("Counter.java"), COUNTER);
+            Explanation quoting = assertThrows(WorkloadFailure.class, () -> run(uniqueIds(counter)))
+                    .explanation()
+                    .orElseThrow();
+            assertTrue(quoting.quotes().getFirst().text().contains("next++"), quoting::toString);
+        }
+    }
+
+    @Test
+    @Tag("long")
+    void aFileIsJudgedAndAReportThatCannotBeWrittenDoesNotHideItsFailure() throws IOException {
+        Path file = Files.writeString(folder.resolve("Counter.java"), COUNTER);
+        properties.put(Settings.REPORTS, file.toString());
+        WorkloadCheck check =
+                WorkloadCheck.of(file, Workloads.named("unique-ids")).options(SMALL);
+
+        WorkloadFailure failure = assertThrows(WorkloadFailure.class, () -> run(check.seed(3)));
+
+        assertEquals(3, failure.seed());
+        assertTrue(failure.report().isEmpty());
+        assertTrue(failure.getMessage().contains("No report: "), failure.getMessage());
+        assertEquals(COUNTER, Files.readString(file));
+    }
+
+    @Test
+    void vacuousRunsDoNotPass() {
+        WorkloadCheck idle =
+                uniqueIds(RandomIds.class).options("--rate 0 --time-limit 1").seeds(2);
+        String message = assertThrows(AssertionError.class, () -> run(idle)).getMessage();
+        assertTrue(message.contains("every run was vacuous"), message);
+    }
+
+    @Test
+    void mistakesAreNamed() {
+        WorkloadCheck check = uniqueIds(RandomIds.class);
+        assertMistake("--nodes", () -> check.options("--nodes 3"));
+        assertMistake("remove --workload", () -> check.options("-w echo"));
+        assertMistake("the number of seeds is 0", () -> run(check.seeds(0)));
+        assertMistake("there is no file", () -> WorkloadCheck.of(folder.resolve("A.java"), Workloads.named("echo")));
+        String message = assertThrows(AssertionError.class, () -> run(uniqueIds(NeedsAnArgument.class)))
+                .getMessage();
+        assertTrue(message.endsWith("needs a constructor without parameters"), message);
+        properties.put(Settings.SEED, "seven");
+        assertMistake("-Dsim.seed is \"seven\"", () -> run(check));
+    }
+
+    private static void assertMistake(String expected, Runnable mistake) {
+        String message =
+                assertThrows(IllegalArgumentException.class, mistake::run).getMessage();
+        assertTrue(message.contains(expected), message);
+    }
+
+    private static WorkloadCheck uniqueIds(Class<? extends Node> node) {
+        return WorkloadCheck.of(node, Workloads.named("unique-ids")).options(SMALL);
+    }
+
+    private void run(WorkloadCheck check) {
+        properties.putIfAbsent(Settings.REPORTS, folder.resolve("reports").toString());
+        check.assertPasses(TestId.ofCaller(), new Settings(properties::get));
+    }
+
+    /** Leaves the class files where Maven would. */
+    private Path compileCounter() throws IOException, SourceProblem {
+        Path classes = folder.resolve("my project/target/classes");
+        Files.createDirectories(classes.resolve("ids"));
+        for (var type :
+                Compilation.of(new NodeSource(Path.of("Counter.java"), COUNTER)).entrySet()) {
+            Files.write(classes.resolve(type.getKey().replace('.', '/') + ".class"), type.getValue());
+        }
+        return classes;
+    }
+}
