@@ -89,7 +89,6 @@ class DependencyTest {
                 "bench.workload",
                 "bench.history",
                 "bench.checker",
-                "bench.checker.counter",
                 "node"),
         SHRINK(
                 "bench.shrink",
@@ -99,9 +98,6 @@ class DependencyTest {
                 "bench.world.faults",
                 "bench.workload",
                 "bench.checker",
-                "bench.checker.kafka",
-                "bench.checker.set",
-                "bench.checker.txn",
                 "bench.history",
                 "node"),
         EXPLAIN_GRAPH(

@@ -17,7 +17,7 @@ import bench.run.Trial;
 import bench.source.NodeSource;
 import bench.source.SourceProblem;
 import bench.trace.Trace;
-import bench.workload.Recognisable;
+import bench.workload.Workload;
 import bench.workload.Workloads;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -227,17 +227,20 @@ class DataFlowTest {
         return run("g-counter", options, actions, NODE.formatted(statements, COUNTER), "wrong final read");
     }
 
+    private static <A> Script distinct(Workload<A> workload, Script script) {
+        return script.withActions(workload.withDistinctValues(script.actions(workload)));
+    }
+
     /** Plays the actions 10 ms apart on alternating threads, or a generated workload if there are none. */
     private TracedFailure run(String workload, String options, List<Object> actions, String source, String anomalyType)
             throws IOException, SourceProblem {
         Trial generated =
                 Exhibit.trials("-w " + workload + " --time-limit 2 " + options).getFirst();
-        List<Object> distinct = Recognisable.distinct(actions);
-        List<Script.Cue> cues = IntStream.range(0, distinct.size())
+        List<Script.Cue> cues = IntStream.range(0, actions.size())
                 .mapToObj(i ->
-                        new Script.Cue(i * 10_000_000L, i % generated.options().concurrency(), distinct.get(i)))
+                        new Script.Cue(i * 10_000_000L, i % generated.options().concurrency(), actions.get(i)))
                 .toList();
-        Trial trial = cues.isEmpty() ? generated : generated.with(new Script(cues));
+        Trial trial = cues.isEmpty() ? generated : generated.with(distinct(generated.workload(), new Script(cues)));
         Path file = Files.writeString(directory.resolve("wrong.java"), source);
         Supplier<Node> nodes = NodeSource.read(file).loadProbed();
         for (long seed = 1; seed <= 20; seed++) {

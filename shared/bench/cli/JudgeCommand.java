@@ -83,9 +83,7 @@ final class JudgeCommand implements Callable<Integer> {
         var results = new Output("--json", json, List.of(source.file()));
         JudgedHistory result;
         try {
-            result = model.isPresent()
-                    ? judge(source, model.get(), trial)
-                    : judge(source, trial.workload(), trial);
+            result = model.isPresent() ? judge(source, model.get(), trial) : judge(source, trial.workload(), trial);
         } catch (BadHistory e) {
             var position = e.op() == null ? "" : e.op().position() + ": ";
             throw UserError.ofInput(source.name() + ": " + position + Excerpt.line(e.getMessage()));

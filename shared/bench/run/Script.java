@@ -2,7 +2,6 @@ package bench.run;
 
 import bench.history.History;
 import bench.workload.Options;
-import bench.workload.Recognisable;
 import bench.workload.Workload;
 import bench.world.Randomness;
 import java.util.ArrayList;
@@ -29,16 +28,35 @@ public record Script(List<Cue> cues) {
     private static final long BEFORE_THE_RUN_NANOS = -1;
 
     /** As many of the workload's operations, for threads drawn at random, each at its place. */
-    public static Script draw(Workload<?> workload, Options options, long seed, int operations) {
+    public static <A> Script draw(Workload<A> workload, Options options, long seed, int operations) {
         var randomness = new Randomness(seed);
         var generator = workload.generator(options, randomness.stream("generator"));
         var threads = randomness.stream("crew");
         var cues = new ArrayList<Cue>();
         for (int i = 0; i < operations; i++) {
             int thread = threads.nextInt(options.concurrency());
-            cues.add(new Cue(i, thread, Recognisable.of(generator.next(thread, BEFORE_THE_RUN_NANOS))));
+            cues.add(new Cue(i, thread, workload.withRecognisableValue(generator.next(thread, BEFORE_THE_RUN_NANOS))));
         }
         return new Script(cues);
+    }
+
+    /** Returns the actions, in order. The script must be one of {@code workload}. */
+    @SuppressWarnings("unchecked")
+    public <A> List<A> actions(Workload<A> workload) {
+        return cues.stream().map(cue -> (A) cue.action()).toList();
+    }
+
+    /** Returns this script with one new action for each cue, at the same times and on the same threads. */
+    public Script withActions(List<?> actions) {
+        if (actions.size() != cues.size()) {
+            throw new IllegalArgumentException(
+                    "a script of " + cues.size() + " operations needs as many actions, but got " + actions);
+        }
+        List<Cue> replaced = new ArrayList<>();
+        for (int i = 0; i < cues.size(); i++) {
+            replaced.add(new Cue(cues.get(i).timeNanos(), cues.get(i).thread(), actions.get(i)));
+        }
+        return new Script(replaced);
     }
 
     /** What the clients did in a run with these options. */

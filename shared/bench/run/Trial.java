@@ -58,7 +58,8 @@ public record Trial(
 
     /** This trial, with these operations only. */
     public Trial with(Script script) {
-        return new Trial(workload, options, limits, Optional.of(script), schedule, spared, areStoresCurrent, strictness);
+        return new Trial(
+                workload, options, limits, Optional.of(script), schedule, spared, areStoresCurrent, strictness);
     }
 
     /** This trial, with nothing left to chance and as many nodes as the schedule has; two clients may ask each at once. */

@@ -22,8 +22,7 @@ public record Capacity(Outcome outcome, double operationsPerSecond) {
     /** @param command starts a node */
     public static Capacity of(List<String> command, Stage stage) {
         var trial = stage.runs().getFirst().with(DEMAND);
-        var outcome =
-                ProcessRun.untraced(command, trial.workload(), trial, 1);
+        var outcome = ProcessRun.untraced(command, trial.workload(), trial, 1);
         return new Capacity(outcome.withoutHistory(), (double) outcome.stats().oks() / SECONDS);
     }
 }

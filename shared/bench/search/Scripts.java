@@ -1,6 +1,5 @@
 package bench.search;
 
-import bench.checker.counter.CounterAction;
 import bench.run.Failure;
 import bench.run.Outcome;
 import bench.run.Script;
@@ -16,12 +15,10 @@ import bench.world.Step.Begin;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -42,11 +39,11 @@ final class Scripts {
      * One of its shape.
      *
      * @param keysInCommon how often an operation has a key that one before it has
-     * @param sums how many different ones there are of what is added: where 2 and -2 are, nobody can tell what was left out
+     * @param results see {@link Workload#distinguishableResults}
      */
-    private record Candidate(long seed, long keysInCommon, int sums) {
+    private record Candidate(long seed, long keysInCommon, int results) {
         boolean isWorthMoreThan(Candidate other) {
-            return keysInCommon != other.keysInCommon ? keysInCommon > other.keysInCommon : sums > other.sums;
+            return keysInCommon != other.keysInCommon ? keysInCommon > other.keysInCommon : results > other.results;
         }
     }
 
@@ -132,7 +129,7 @@ final class Scripts {
             var script = Script.draw(workload, trial.options(), seed, schedule.operations());
             if (changesNothing(workload, trial.options(), script)) continue;
             var shape = shape(script, schedule.nodes());
-            var one = new Candidate(seed, keysInCommon(script), sums(script).size());
+            var one = new Candidate(seed, keysInCommon(script), results(workload, script));
             if (scripts.size() < TRIED || scripts.containsKey(shape))
                 scripts.merge(shape, one, (known, other) -> other.isWorthMoreThan(known) ? other : known);
         }
@@ -142,9 +139,7 @@ final class Scripts {
     /** As far as clients know: then there is nothing that could be wrong. */
     private static <A> boolean changesNothing(Workload<A> workload, Options options, Script script) {
         var client = workload.client(options);
-        @SuppressWarnings("unchecked") // the script is of this workload
-        boolean changesNothing = script.cues().stream().allMatch(cue -> client.changesNothing((A) cue.action()));
-        return changesNothing;
+        return script.actions(workload).stream().allMatch(client::changesNothing);
     }
 
     private static long keysInCommon(Script script) {
@@ -157,13 +152,8 @@ final class Scripts {
         return keys.size() - keys.stream().distinct().count();
     }
 
-    /** All that a counter may show while some of what is added is missing. */
-    private static Set<Long> sums(Script script) {
-        var sums = new HashSet<>(Set.of(0L));
-        for (var cue : script.cues())
-            if (cue.action() instanceof CounterAction.Add(long delta))
-                for (long sum : List.copyOf(sums)) sums.add(sum + delta);
-        return sums;
+    private static <A> int results(Workload<A> workload, Script script) {
+        return workload.distinguishableResults(script.actions(workload));
     }
 
     /** Each operation begins when the ones before it have ended. */

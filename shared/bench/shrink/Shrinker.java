@@ -13,7 +13,7 @@ import bench.trace.Trace;
 import bench.trace.Undisturbed;
 import bench.workload.Options;
 import bench.workload.Options.LatencyDist;
-import bench.workload.Recognisable;
+import bench.workload.Workload;
 import bench.world.Mishap;
 import bench.world.faults.Act;
 import bench.world.faults.Fault;
@@ -148,10 +148,10 @@ public final class Shrinker {
             if (cues().size() < fewest && cues().size() <= FEW_CUES)
                 cues(cues -> failsStill(best.trial().with(new Script(cues))));
             fewest = cues().size();
-            simplify();
+            simplify(best.trial().workload());
             tidy();
         } while (best != before);
-        nameValues();
+        nameValues(best.trial().workload());
         return best;
     }
 
@@ -171,7 +171,7 @@ public final class Shrinker {
     }
 
     private boolean fails(Trial trial, long seed) {
-        if (isCutShort || !isPossible(trial)) return false;
+        if (isCutShort || !trial.workload().canRun(trial.options())) return false;
         var run = new Run(trial, seed);
         if (refuted.contains(run)) return false;
         isCutShort = stopped || messages > MOST_MESSAGES;
@@ -217,11 +217,6 @@ public final class Shrinker {
 
     private Options options() {
         return best.trial().options();
-    }
-
-    private boolean isPossible(Trial trial) {
-        var options = trial.options();
-        return !options.workload().equals("lin-kv") || options.concurrency() % (2 * options.nodeCount()) == 0;
     }
 
     /** The seed it failed with first: then the smaller run is most like the larger one. */
@@ -320,8 +315,12 @@ public final class Shrinker {
 
     // ---- the same run with something left out ----
 
+    private Script script() {
+        return best.trial().script().orElseThrow();
+    }
+
     private List<Cue> cues() {
-        return best.trial().script().orElseThrow().cues();
+        return script().cues();
     }
 
     private void cues(Predicate<List<Cue>> fails) {
@@ -409,13 +408,17 @@ public final class Shrinker {
                 trial.strictness());
     }
 
-    /** Less in each operation. */
-    private void simplify() {
+    /** Replaces each action by the simplest form with which the run still fails. */
+    private <A> void simplify(Workload<A> workload) {
         for (int i = 0; i < cues().size(); i++) {
+            int index = i;
+            Set<A> tried = new HashSet<>(); // a workload's simplifications may go in a circle
             boolean simpler = true;
             while (simpler) {
-                int index = i;
-                simpler = Simplification.of(cues().get(i).action()).stream()
+                A current = script().actions(workload).get(index);
+                tried.add(current);
+                simpler = workload.simplify(current).stream()
+                        .filter(action -> !tried.contains(action))
                         .anyMatch(action -> failsStill(withAction(index, action)));
             }
         }
@@ -427,18 +430,17 @@ public final class Shrinker {
         return best.trial().with(new Script(cues));
     }
 
-    private void nameValues() {
-        var actions = Recognisable.distinct(cues().stream().map(Cue::action).toList());
-        var distinct = IntStream.range(0, actions.size())
-                .mapToObj(i -> new Cue(cues().get(i).timeNanos(), cues().get(i).thread(), actions.get(i)))
-                .toList();
-        if (distinct.equals(cues()) || fails(best.trial().with(new Script(distinct)), best.seed())) {
+    private <A> void nameValues(Workload<A> workload) {
+        List<A> actions = script().actions(workload);
+        Script distinct = script().withActions(workload.withDistinctValues(actions));
+        if (distinct.equals(script()) || fails(best.trial().with(distinct), best.seed())) {
             return;
         }
-        var cues = cues().stream()
-                .map(cue -> new Cue(cue.timeNanos(), cue.thread(), Recognisable.of(cue.action())))
-                .toList();
-        if (!cues.equals(cues())) fails(best.trial().with(new Script(cues)), best.seed());
+        Script recognisable = script().withActions(
+                        actions.stream().map(workload::withRecognisableValue).toList());
+        if (!recognisable.equals(script())) {
+            fails(best.trial().with(recognisable), best.seed());
+        }
     }
 
     /** The same, easier to read: it begins at 0, ends when it is over, and messages take the same time, or none. */

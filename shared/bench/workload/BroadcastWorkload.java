@@ -42,6 +42,13 @@ final class BroadcastWorkload implements Workload<SetAction> {
     }
 
     @Override
+    public SetAction withRecognisableValue(SetAction action) {
+        return action instanceof SetAction.Broadcast(var value)
+                ? new SetAction.Broadcast(Recognisable.shifted(value))
+                : action;
+    }
+
+    @Override
     public Notation<SetAction> notation() {
         return SetNotation.ofBroadcasts();
     }

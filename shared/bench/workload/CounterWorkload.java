@@ -5,8 +5,11 @@ import bench.checker.counter.CounterAction;
 import bench.checker.counter.CounterChecker;
 import bench.edn.CounterNotation;
 import bench.edn.Notation;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.random.RandomGenerator;
 import node.Request;
 
@@ -14,6 +17,8 @@ import node.Request;
 final class CounterWorkload implements Workload<CounterAction> {
     private static final int LEAST_DELTA = -5;
     private static final int GREATEST_DELTA = 4;
+    private static final long BASE = 10;
+    private static final int MAX_DIGITS = 7;
 
     private final String name;
     private final boolean onlyGrows;
@@ -59,6 +64,44 @@ final class CounterWorkload implements Workload<CounterAction> {
                 CounterAction.Add::new,
                 number -> List.of(new CounterAction.Read(null)),
                 (read, number) -> read instanceof CounterAction.Read(var sum) && sum >= number));
+    }
+
+    @Override
+    public CounterAction withRecognisableValue(CounterAction action) {
+        return action instanceof CounterAction.Add(long delta) && Math.abs(delta) < BASE
+                ? new CounterAction.Add(BASE * delta)
+                : action;
+    }
+
+    /** The adds become 10, 100, 1000 and so on. Each digit of a sum then shows how often one add was counted. */
+    @Override
+    public List<CounterAction> withDistinctValues(List<CounterAction> actions) {
+        if (actions.stream().filter(CounterAction.Add.class::isInstance).count() > MAX_DIGITS) {
+            return Workload.super.withDistinctValues(actions);
+        }
+        List<CounterAction> distinct = new ArrayList<>();
+        long amount = BASE;
+        for (CounterAction action : actions) {
+            if (action instanceof CounterAction.Add(long delta)) {
+                distinct.add(new CounterAction.Add(Long.signum(delta) * amount));
+                amount *= BASE;
+            } else {
+                distinct.add(action);
+            }
+        }
+        return distinct;
+    }
+
+    /** Counts the sums of all subsets of the adds. */
+    @Override
+    public int distinguishableResults(List<CounterAction> actions) {
+        Set<Long> sums = new HashSet<>(Set.of(0L));
+        for (CounterAction action : actions) {
+            if (action instanceof CounterAction.Add(long delta)) {
+                sums.addAll(sums.stream().map(sum -> sum + delta).toList());
+            }
+        }
+        return sums.size();
     }
 
     @Override

@@ -32,6 +32,11 @@ final class GSetWorkload implements Workload<SetAction> {
     }
 
     @Override
+    public SetAction withRecognisableValue(SetAction action) {
+        return action instanceof SetAction.Add(var value) ? new SetAction.Add(Recognisable.shifted(value)) : action;
+    }
+
+    @Override
     public Notation<SetAction> notation() {
         return SetNotation.ofAdditions();
     }

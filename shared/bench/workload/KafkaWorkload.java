@@ -5,8 +5,10 @@ import bench.checker.kafka.KafkaAction;
 import bench.checker.kafka.KafkaChecker;
 import bench.edn.LogNotation;
 import bench.edn.Notation;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.PrimitiveIterator;
 import java.util.random.RandomGenerator;
 
 /** Logs in the manner of Kafka: messages are sent to a key, get an offset, and are polled in that order. */
@@ -39,6 +41,28 @@ final class KafkaWorkload implements Workload<KafkaAction> {
                 (read, number) -> read instanceof KafkaAction.Poll(var polled)
                         && polled.entries().getOrDefault("1", List.of()).stream()
                                 .anyMatch(entry -> number.equals(entry.message()))));
+    }
+
+    @Override
+    public KafkaAction withRecognisableValue(KafkaAction action) {
+        return action instanceof KafkaAction.Send(var sent)
+                ? new KafkaAction.Send(
+                        new KafkaAction.Sent(sent.key(), sent.offset(), Recognisable.shifted(sent.message())))
+                : action;
+    }
+
+    @Override
+    public List<KafkaAction> withDistinctValues(List<KafkaAction> actions) {
+        PrimitiveIterator.OfLong values = Recognisable.values();
+        List<KafkaAction> distinct = new ArrayList<>();
+        for (KafkaAction action : actions) {
+            if (action instanceof KafkaAction.Send(var sent)) {
+                distinct.add(new KafkaAction.Send(new KafkaAction.Sent(sent.key(), null, values.nextLong())));
+            } else {
+                distinct.add(action);
+            }
+        }
+        return distinct;
     }
 
     @Override

@@ -5,6 +5,7 @@ import bench.checker.linearizable.KvAction;
 import bench.checker.linearizable.LinearizabilityChecker;
 import bench.edn.Notation;
 import bench.edn.RegisterNotation;
+import java.util.List;
 import java.util.random.RandomGenerator;
 
 /** Reads, writes and compare-and-sets of single keys; judged as Jepsen's {@code linearizable-register}. */
@@ -27,6 +28,26 @@ final class LinKvWorkload implements Workload<KvAction> {
     @Override
     public Checker<KvAction> checker(Options options) {
         return new LinearizabilityChecker();
+    }
+
+    /** Equal values stay equal here, because a compare-and-set depends on that. */
+    @Override
+    public List<KvAction> withDistinctValues(List<KvAction> actions) {
+        return actions.stream().map(LinKvWorkload::shifted).toList();
+    }
+
+    private static KvAction shifted(KvAction action) {
+        return switch (action) {
+            case KvAction.Read read -> read;
+            case KvAction.Write(var write) ->
+                new KvAction.Write(new KvAction.Keyed<>(write.key(), Recognisable.shifted(write.value())));
+            case KvAction.Cas(var cas) -> {
+                var change = new KvAction.Change(
+                        Recognisable.shifted(cas.value().from()),
+                        Recognisable.shifted(cas.value().to()));
+                yield new KvAction.Cas(new KvAction.Keyed<>(cas.key(), change));
+            }
+        };
     }
 
     @Override

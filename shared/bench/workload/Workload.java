@@ -2,11 +2,14 @@ package bench.workload;
 
 import bench.checker.Checker;
 import bench.edn.Notation;
+import java.util.List;
 import java.util.Optional;
+import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
 
 /**
- * What clients ask of the system and how their history is judged.
+ * What clients ask of the system and how their history is judged. The default methods are optional: they make a shrunk
+ * failure smaller and its explanation more precise.
  *
  * @param <A> the actions: one record, or a sealed interface of records, each named as Jepsen names the operation
  */
@@ -26,5 +29,47 @@ public interface Workload<A> {
     /** For trying what a crash loses; nothing where no stage asks that of this workload. */
     default Optional<ReadBack<A>> readBack() {
         return Optional.empty();
+    }
+
+    /**
+     * Returns whether the workload can run with these options. The shrinker asks before it tries fewer nodes or
+     * clients. By default it can, unless {@link #generator} throws an {@link IllegalArgumentException}.
+     */
+    default boolean canRun(Options options) {
+        try {
+            generator(options, new SplittableRandom(0));
+            return true;
+        } catch (IllegalArgumentException rejected) {
+            return false;
+        }
+    }
+
+    /**
+     * Returns simpler forms of an action, such as a transaction with one step removed. The shrinker keeps the first
+     * form with which the run still fails, and asks again. Each form must be strictly simpler, so that this ends.
+     */
+    default List<A> simplify(A action) {
+        return List.of();
+    }
+
+    /**
+     * Returns the action with a value that the explanation can follow through messages and fields. A number above 700
+     * qualifies, because a short run has no count or offset that large. Different values must stay different.
+     */
+    default A withRecognisableValue(A action) {
+        return action;
+    }
+
+    /** Returns the actions of a shrunk run in the same order, with values that identify each write. */
+    default List<A> withDistinctValues(List<A> actions) {
+        return actions.stream().map(this::withRecognisableValue).toList();
+    }
+
+    /**
+     * Returns how many different results a read can have if some of these actions are lost. Among scripts that differ
+     * only in their values, the search prefers the highest count: after adding 2 and -2, a sum of 0 proves nothing.
+     */
+    default int distinguishableResults(List<A> actions) {
+        return 1;
     }
 }

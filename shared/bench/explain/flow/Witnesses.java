@@ -1,5 +1,7 @@
 package bench.explain.flow;
 
+import bench.checker.Evidence;
+import bench.checker.MissingWrite;
 import bench.checker.UniqueIdsChecker;
 import bench.checker.counter.CounterAction;
 import bench.checker.kafka.KafkaAction;
@@ -11,6 +13,7 @@ import bench.explain.graph.FailedRun;
 import bench.explain.graph.TracedMessage;
 import bench.explain.graph.TracedOperation;
 import bench.explain.graph.Words;
+import bench.history.Operation;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -31,7 +34,7 @@ record Witnesses(FailedRun run, Memory memory) {
             case UniqueIdsChecker.Generate(Object id) -> collision("id " + id, first, last);
             case KafkaAction _ -> new LogWitnesses(run).find();
             case Txn _ -> new TxnWitnesses(run).find();
-            default -> Optional.empty();
+            default -> ofAnyWorkload(last);
         };
         return specific.or(() -> last.reply().map(reply -> new Witness.Miscomputed(Words.reply(reply), reply)));
     }
@@ -59,6 +62,16 @@ record Witnesses(FailedRun run, Memory memory) {
         return first.completed()
                 .filter(completed -> completed < second.invoked())
                 .isPresent();
+    }
+
+    private Optional<Witness> ofAnyWorkload(TracedOperation reader) {
+        Evidence evidence = run.anomaly().evidence();
+        var all = run.graph().operations().stream().<Operation<?>>map(TracedOperation::operation);
+        return MissingWrite.find(evidence, reader.operation(), all.toList())
+                .flatMap(write -> run.graph()
+                        .operationAt(write.writer().invocation().index())
+                        .flatMap(writer ->
+                                of(run.graph(), writer, evidence.key(), write.value(), reader, Witness.Missing::new)));
     }
 
     private Optional<Witness> ofSet(TracedOperation reader) {

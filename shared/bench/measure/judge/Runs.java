@@ -59,7 +59,6 @@ public final class Runs {
     }
 
     private Outcome run(long seed) {
-        return Simulation.run(nodes, trial.workload(), trial, seed)
-                .withoutHistory();
+        return Simulation.run(nodes, trial.workload(), trial, seed).withoutHistory();
     }
 }

@@ -1,0 +1,40 @@
+package bench.workload;
+
+import bench.checker.txn.MicroOp;
+import bench.checker.txn.Txn;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.PrimitiveIterator;
+
+/** Shrinks the transactions of both transactional workloads. */
+abstract class TxnWorkload implements Workload<Txn> {
+    /** Returns the transaction without each of its steps in turn. */
+    @Override
+    public List<Txn> simplify(Txn action) {
+        List<MicroOp> steps = action.txn();
+        if (steps.size() == 1) {
+            return List.of();
+        }
+        List<Txn> shorter = new ArrayList<>();
+        for (int removed = 0; removed < steps.size(); removed++) {
+            List<MicroOp> rest = new ArrayList<>(steps);
+            rest.remove(removed);
+            shorter.add(new Txn(rest));
+        }
+        return shorter;
+    }
+
+    @Override
+    public List<Txn> withDistinctValues(List<Txn> actions) {
+        PrimitiveIterator.OfLong values = Recognisable.values();
+        List<Txn> distinct = new ArrayList<>();
+        for (Txn action : actions) {
+            List<MicroOp> steps = new ArrayList<>();
+            for (MicroOp step : action.txn()) {
+                steps.add(step.isRead() ? step : new MicroOp(step.kind(), step.key(), values.nextLong()));
+            }
+            distinct.add(new Txn(steps));
+        }
+        return distinct;
+    }
+}
