@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -98,6 +99,18 @@ class CatalogTest {
     @Test
     void aStageIsItsAnswer() throws IOException {
         for (var stage : Stage.ALL) assertEquals("challenges/" + stage.id() + ".java", script(stage.id()));
+    }
+
+    /** CI counts these to know how many verdicts to expect. */
+    @Test
+    void theStagesThatAreNotOptionalAreThoseOfAPlainCheck() throws IOException {
+        var required = aliases().properties().stream()
+                .filter(alias ->
+                        alias.getValue().get("script-ref").stringValue().startsWith("challenges/"))
+                .filter(alias -> !alias.getValue().path("optional").asBoolean(false))
+                .map(Map.Entry::getKey)
+                .toList();
+        assertEquals(Stage.DEFAULT.stream().map(Stage::id).toList(), required);
     }
 
     @Test

@@ -44,7 +44,7 @@ class ChallengesTest {
                 .map(stage -> Path.of("challenges", stage.id() + ".java"))
                 .sorted()
                 .toList();
-        assertEquals(14, stages.size());
+        assertEquals(14, Stage.DEFAULT.size());
         assertEquals(stages, challenges());
     }
 

@@ -26,10 +26,6 @@ import java.util.stream.Collectors;
  * @param stage the stage whose runs are made; empty where the command line says all there is to say
  */
 public record Target(String name, Path file, Optional<Stage> stage) {
-    /** Matches 3c.java and 3c-mine.java, and a workspace's Stage3c.java and Stage3cBug.java. */
-    private static final Pattern STAGE_IN_NAME =
-            Pattern.compile("([1-6][a-e]?)(?:-.*)?\\.java|Stage([1-6][a-e]?)(?:[A-Z].*)?\\.java");
-
     /** @throws UserError where {@code word} is neither a stage nor a file */
     public static Target named(String word) {
         var stage = Stage.find(word);
@@ -79,12 +75,13 @@ public record Target(String name, Path file, Optional<Stage> stage) {
                 : stage.get().id() + " " + path;
     }
 
+    /** Finds 3c in 3c.java and 3c-mine.java, and in a workspace's Stage3c.java and Stage3cBug.java. */
     private static Optional<Stage> stageInName(Path file) {
-        var inName = STAGE_IN_NAME.matcher(String.valueOf(file.getFileName()));
-        if (!inName.matches()) {
-            return Optional.empty();
-        }
-        return Stage.find(inName.group(1) != null ? inName.group(1) : inName.group(2));
+        String name = String.valueOf(file.getFileName());
+        return Stage.ALL.stream()
+                .filter(stage ->
+                        name.matches("(%1$s(-.*)?|Stage%1$s([A-Z].*)?)\\.java".formatted(Pattern.quote(stage.id()))))
+                .findFirst();
     }
 
     /** A program, judged as the command line says. */

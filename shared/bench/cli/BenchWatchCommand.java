@@ -56,7 +56,7 @@ final class BenchWatchCommand implements Callable<Integer> {
     private CommandSpec spec;
 
     @Parameters(paramLabel = "EXERCISE", description = "Measure only these exercises. Default: the fourteen stages.")
-    private List<String> ids = Stage.ALL.stream().map(Stage::id).toList();
+    private List<String> ids = Stage.DEFAULT.stream().map(Stage::id).toList();
 
     @Option(names = "--adoc", paramLabel = "OUT", description = "Write the results to this file as an AsciiDoc table.")
     private Path adoc;

@@ -279,7 +279,7 @@ final class CheckCommand implements Callable<Integer> {
             throw new UserError("--text cannot write the results of --search. Use --json, or remove --search.");
         if (trace && noStory)
             throw new UserError("--trace shows the shrunk run, which --no-story skips. Remove one of them.");
-        var all = words.isEmpty() ? Stage.ALL.stream().map(Stage::id).toList() : words;
+        var all = words.isEmpty() ? Stage.DEFAULT.stream().map(Stage::id).toList() : words;
         var targets =
                 processes.program().isPresent() ? List.of(processes.programTarget()) : Target.allNamed(all, given);
         requireSingleRunForHistory(targets.size());

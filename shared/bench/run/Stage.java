@@ -1,6 +1,7 @@
 package bench.run;
 
 import bench.world.faults.Fault;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -10,8 +11,17 @@ import java.util.Set;
  *
  * @param id as in {@code challenges/3c.java}
  * @param runs every one of them has to pass
+ * @param excuse why its solution need not survive some of the standard faults
+ * @param extraFaults faults that its solution must survive in addition to the standard ones
+ * @param isOptional whether {@code check} runs it only when it is named
  */
-public record Stage(String id, String title, List<Official> runs) {
+public record Stage(
+        String id,
+        String title,
+        List<Official> runs,
+        Optional<Excuse> excuse,
+        Set<Fault> extraFaults,
+        boolean isOptional) {
     /**
      * A run as the course asks for it.
      *
@@ -34,49 +44,69 @@ public record Stage(String id, String title, List<Official> runs) {
     private static final String TXN =
             "-w txn-rw-register --concurrency 2n --time-limit 20 --rate 1000 --availability total";
 
-    /** The fourteen, in the order of the course. */
+    /** Every simulated stage, in the order of the course. This is the only place that declares one. */
     public static final List<Stage> ALL = List.of(
-            stage("1", "Echo", "-w echo --node-count 1 --time-limit 10"),
+            stage("1", "Echo", "-w echo --node-count 1 --time-limit 10").excusedBy(Excuse.ALWAYS_REPLIES),
             stage(
                     "2",
                     "Unique IDs",
                     "-w unique-ids --node-count 3 --time-limit 30 --rate 1000 --availability total --nemesis"
                             + " partition"),
-            stage("3a", "Broadcast: one node", "-w broadcast --node-count 1 --time-limit 20 --rate 10"),
-            stage("3b", "Broadcast: many nodes", "-w broadcast --node-count 5 --time-limit 20 --rate 10"),
+            stage("3a", "Broadcast: one node", "-w broadcast --node-count 1 --time-limit 20 --rate 10")
+                    .excusedBy(Excuse.SINGLE_NODE),
+            stage("3b", "Broadcast: many nodes", "-w broadcast --node-count 5 --time-limit 20 --rate 10")
+                    .excusedBy(Excuse.ASYNCHRONOUS_REPLICATION),
             stage(
-                    "3c",
-                    "Broadcast: partitions",
-                    "-w broadcast --node-count 5 --time-limit 20 --rate 10 --nemesis partition"),
+                            "3c",
+                            "Broadcast: partitions",
+                            "-w broadcast --node-count 5 --time-limit 20 --rate 10 --nemesis partition")
+                    .excusedBy(Excuse.ASYNCHRONOUS_REPLICATION),
             new Stage(
-                    "3d",
-                    "Broadcast: fast, few messages",
-                    List.of(
-                            new Official(BROADCAST_25, new Limits(30d, 400d, 600d)),
-                            new Official(BROADCAST_25 + " --nemesis partition", Limits.NONE))),
+                            "3d",
+                            "Broadcast: fast, few messages",
+                            List.of(
+                                    new Official(BROADCAST_25, new Limits(30d, 400d, 600d)),
+                                    new Official(BROADCAST_25 + " --nemesis partition", Limits.NONE)))
+                    .excusedBy(Excuse.ASYNCHRONOUS_REPLICATION),
             new Stage(
-                    "3e",
-                    "Broadcast: fewer messages",
-                    List.of(
-                            new Official(BROADCAST_25, new Limits(20d, 1000d, 2000d)),
-                            new Official(BROADCAST_25 + " --nemesis partition", Limits.NONE))),
+                            "3e",
+                            "Broadcast: fewer messages",
+                            List.of(
+                                    new Official(BROADCAST_25, new Limits(20d, 1000d, 2000d)),
+                                    new Official(BROADCAST_25 + " --nemesis partition", Limits.NONE)))
+                    .excusedBy(Excuse.ASYNCHRONOUS_REPLICATION),
             stage(
                     "4",
                     "Grow-only counter",
                     "-w g-counter --node-count 3 --time-limit 20 --rate 100 --nemesis partition"),
-            stage("5a", "Log: one node", "-w kafka --node-count 1 --concurrency 2n --time-limit 20 --rate 1000"),
-            stage("5b", "Log: many nodes", "-w kafka --node-count 2 --concurrency 2n --time-limit 20 --rate 1000"),
-            stage("5c", "Log: few messages", "-w kafka --node-count 2 --concurrency 2n --time-limit 20 --rate 1000"),
-            stage("6a", "Transactions: one node", TXN + " --node-count 1 --consistency-models read-uncommitted"),
+            stage("5a", "Log: one node", "-w kafka --node-count 1 --concurrency 2n --time-limit 20 --rate 1000")
+                    .excusedBy(Excuse.SINGLE_NODE),
+            stage("5b", "Log: many nodes", "-w kafka --node-count 2 --concurrency 2n --time-limit 20 --rate 1000")
+                    .excusedBy(Excuse.SINGLE_OWNER),
+            stage("5c", "Log: few messages", "-w kafka --node-count 2 --concurrency 2n --time-limit 20 --rate 1000")
+                    .excusedBy(Excuse.ASYNCHRONOUS_REPLICATION),
+            stage("6a", "Transactions: one node", TXN + " --node-count 1 --consistency-models read-uncommitted")
+                    .excusedBy(Excuse.SINGLE_NODE),
             stage(
-                    "6b",
-                    "Transactions: read uncommitted",
-                    TXN + " --node-count 2 --consistency-models read-uncommitted",
-                    TXN + " --node-count 2 --consistency-models read-uncommitted --nemesis partition"),
+                            "6b",
+                            "Transactions: read uncommitted",
+                            TXN + " --node-count 2 --consistency-models read-uncommitted",
+                            TXN + " --node-count 2 --consistency-models read-uncommitted --nemesis partition")
+                    .excusedBy(Excuse.ASYNCHRONOUS_REPLICATION),
             stage(
-                    "6c",
-                    "Transactions: read committed",
-                    TXN + " --node-count 2 --consistency-models read-committed --nemesis partition"));
+                            "6c",
+                            "Transactions: read committed",
+                            TXN + " --node-count 2 --consistency-models read-committed --nemesis partition")
+                    .excusedBy(Excuse.ASYNCHRONOUS_REPLICATION));
+
+    /** The stages that a plain {@code check} runs. */
+    public static final List<Stage> DEFAULT =
+            ALL.stream().filter(stage -> !stage.isOptional).toList();
+
+    /** Creates a stage that a plain {@code check} runs, and whose solution must survive the standard faults. */
+    public Stage(String id, String title, List<Official> runs) {
+        this(id, title, runs, Optional.empty(), Set.of(), false);
+    }
 
     private static Stage stage(String id, String title, String... arguments) {
         return new Stage(
@@ -87,9 +117,27 @@ public record Stage(String id, String title, List<Official> runs) {
                         .toList());
     }
 
-    /** The faults that an answer must survive, beyond those of the official runs. */
+    /** Returns this stage, whose solution need not survive the faults of {@code reason}. */
+    public Stage excusedBy(Excuse reason) {
+        return new Stage(id, title, runs, Optional.of(reason), extraFaults, isOptional);
+    }
+
+    /** Returns this stage, whose solution must survive {@code faults} too. */
+    public Stage alsoSurviving(Fault... faults) {
+        return new Stage(id, title, runs, excuse, Set.of(faults), isOptional);
+    }
+
+    /** Returns this stage, which a plain {@code check} leaves out. */
+    public Stage optional() {
+        return new Stage(id, title, runs, excuse, extraFaults, true);
+    }
+
+    /** Returns the faults that a solution must survive, which are those that {@code --faults all} injects. */
     public Set<Fault> chapter() {
-        return Chapter.of(id);
+        Set<Fault> faults = EnumSet.allOf(Fault.class);
+        excuse.ifPresent(reason -> faults.removeAll(reason.faults()));
+        faults.addAll(extraFaults);
+        return faults;
     }
 
     /** What its clients do, by Maelstrom's name for it. */
