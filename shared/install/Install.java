@@ -18,6 +18,7 @@
 //SOURCES ../bench/explain/**/*.java
 //SOURCES ../bench/history/*.java
 //SOURCES ../bench/process/*.java
+//SOURCES ../bench/regression/*.java
 //SOURCES ../bench/report/*.java
 //SOURCES ../bench/report/**/*.java
 //SOURCES ../bench/run/*.java

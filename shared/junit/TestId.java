@@ -8,6 +8,9 @@ import java.util.List;
 record TestId(Class<?> type, String method) {
     private static final StackWalker STACK = StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE);
 
+    /** {@code test-node} sets this property to the command that ran it, without its options. */
+    private static final String TEST_NODE_COMMAND = "sim.command";
+
     /** Returns the method on this thread's stack that JUnit called, or the outermost one if JUnit is not there. */
     static TestId ofCaller() {
         List<StackFrame> frames = STACK.walk(
@@ -25,6 +28,10 @@ record TestId(Class<?> type, String method) {
 
     /** Returns the command that runs this test with only one seed. */
     String replayCommand(long seed) {
+        String testNode = System.getProperty(TEST_NODE_COMMAND);
+        if (testNode != null) {
+            return testNode + " --method " + Shell.quoted(method) + " --seed " + seed;
+        }
         String className = type.getName().substring(type.getName().lastIndexOf('.') + 1);
         return "mvn test -Dtest=" + Shell.quoted(className + "#" + method) + " -D" + Settings.SEED + "=" + seed;
     }

@@ -18,6 +18,7 @@
 //DEPS org.jline:jline-terminal:4.6.0
 //DEPS org.jsoup:jsoup:1.24.1
 //DEPS org.junit.jupiter:junit-jupiter-api:6.1.3
+//DEPS org.junit.platform:junit-platform-launcher:6.1.3
 //DEPS org.slf4j:slf4j-nop:2.0.18
 //DEPS org.webjars.npm:uplot:1.6.30
 //DEPS tools.jackson.core:jackson-databind:3.3.0

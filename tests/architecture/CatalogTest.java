@@ -51,6 +51,7 @@ class CatalogTest {
             "test",
             "test-book",
             "test-long",
+            "test-node",
             "watch");
 
     private static JsonNode aliases() throws IOException {

@@ -216,6 +216,16 @@ class DependencyTest {
                 "bench.support",
                 "bench.workload",
                 "bench.checker"),
+        REGRESSION(
+                "bench.regression",
+                "bench.explain.limits",
+                "bench.report",
+                "bench.run",
+                "bench.edn",
+                "bench.support",
+                "bench.workload",
+                "bench.checker",
+                "node"),
         EXERCISE("bench.workshop.exercise", "bench.run"),
         BROKER_JUDGE(
                 "bench.broker",

@@ -58,17 +58,18 @@ public final class Compilation {
         var known = COMPILED.get(sources);
         if (known != null) return known;
         for (var each : sources) checkDependencies(each);
-        var classes = compile(sources);
+        var classes = of(sources, classPath());
         COMPILED.put(List.copyOf(sources), classes);
         return classes;
     }
 
-    private static Map<String, byte[]> compile(List<NodeSource> sources) throws SourceProblem {
+    /** Compiles exactly these sources, against any class path. */
+    public static Map<String, byte[]> of(List<NodeSource> sources, String classPath) throws SourceProblem {
         if (COMPILER == null)
             throw new SourceProblem("this Java installation has no compiler. Install a JDK, not a JRE.");
         var diagnostics = new DiagnosticCollector<JavaFileObject>();
         var output = new Output(FILES.get());
-        var options = List.of("-proc:none", "-g", "-nowarn", "-classpath", classPath());
+        var options = List.of("-proc:none", "-g", "-nowarn", "-classpath", classPath);
         var units = sources.stream().map(Text::new).toList();
         var itsOwnTrouble = new StringWriter(); // a page of stack trace, should it fail
         if (!COMPILER.getTask(itsOwnTrouble, output, diagnostics, options, null, units)

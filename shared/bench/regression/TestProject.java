@@ -1,0 +1,29 @@
+package bench.regression;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/** The folder that the paths in a saved test start from. */
+public final class TestProject {
+    /** Maven sets this property to the project's folder while it runs tests, and so does {@code test-node}. */
+    public static final String PROPERTY = "basedir";
+
+    private TestProject() {}
+
+    /** Returns the nearest folder above a test that has a {@code pom.xml}, or else the test's own folder. */
+    public static Path of(Path testFile) throws IOException {
+        Path own = testFile.toAbsolutePath().getParent().toRealPath();
+        for (Path folder = own; folder != null; folder = folder.getParent()) {
+            if (Files.isRegularFile(folder.resolve("pom.xml"))) {
+                return folder;
+            }
+        }
+        return own;
+    }
+
+    /** Returns the project of the test that is running. An IDE makes that the working directory. */
+    public static Path current() {
+        return Path.of(System.getProperty(PROPERTY, ""));
+    }
+}
