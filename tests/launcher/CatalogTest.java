@@ -136,7 +136,8 @@ class CatalogTest {
             var first = alias.getValue().has("arguments")
                     ? "<" + alias.getValue().get("arguments").get(0).asString() + ">\n<x>\n"
                     : "<x>\n";
-            assertTrue(result.out().endsWith("\nthe node\n" + first), alias + ": " + result);
+            assertTrue(result.out().contains("\nthe node\n"), alias + ": " + result);
+            assertEquals(first, result.out().substring(result.out().indexOf('<')), alias + ": " + result);
         }
     }
 }
