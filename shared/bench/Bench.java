@@ -10,10 +10,16 @@
 //DEPS org.webjars.npm:uplot:1.6.30
 //SOURCES ../node/*.java
 //SOURCES ../kv/*.java
+//SOURCES ../sim/*.java
+//SOURCES ../sim/*/*.java
 //SOURCES **/*.java
 // The work as a whole is to end soon, and no pause is too long. Java takes one collector only, and the user's variables may
 // have named another:
 //RUNTIME_OPTIONS -XX:-UseG1GC -XX:-UseSerialGC -XX:-UseShenandoahGC -XX:-UseZGC -XX:+UseParallelGC
+// Nearly all of a run's objects die young, and a large young generation only adds page faults and cache misses:
+//RUNTIME_OPTIONS -XX:NewRatio=15 -XX:+UseCompactObjectHeaders
+// Every stage has its own node classes, so the JIT compiler never rests. Inlining less halves its work:
+//RUNTIME_OPTIONS -XX:FreqInlineSize=100 -XX:InlineSmallCode=1000
 // Where the memory is all but full, collecting takes all the time, and a signal would wait for minutes:
 //RUNTIME_OPTIONS -XX:GCHeapFreeLimit=10
 // JLine controls the terminal through the foreign function API:

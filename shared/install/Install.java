@@ -27,10 +27,10 @@
 //SOURCES ../bench/source/*.java
 //SOURCES ../bench/store/*.java
 //SOURCES ../bench/support/*.java
-//SOURCES ../bench/trace/*.java
+//SOURCES ../bench/backend/*.java
 //SOURCES ../bench/workload/*.java
-//SOURCES ../bench/world/*.java
-//SOURCES ../bench/world/**/*.java
+//SOURCES ../sim/*.java
+//SOURCES ../sim/*/*.java
 //MAIN install.Install
 
 package install;

@@ -11,7 +11,6 @@ import bench.run.Limits;
 import bench.run.Outcome;
 import bench.run.Trial;
 import bench.run.Verdict;
-import bench.source.NodeOutput;
 import bench.source.NodeSource;
 import bench.source.SourceProblem;
 import bench.workload.Workload;
@@ -20,6 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import node.Node;
+import sim.runtime.NodeOutput;
 
 /**
  * Judges a node from a test, as {@code ./jbang check} does: clients run a workload under random faults, and a checker

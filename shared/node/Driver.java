@@ -29,5 +29,13 @@ public interface Driver {
 
     /** Called when a handler or a timer task ends with an exception, so that a simulator can record it. */
     default void threw(Throwable exception) {}
+
+    /** The files behind the node's {@link Disk}. */
+    default Storage storage() {
+        throw new UnsupportedOperationException("this driver has no disk");
+    }
+
+    /** Receives a call of {@link Invariants#agree}. Only a simulator sees all nodes and can compare their values. */
+    default void agree(String name, Object value) {}
 }
 // end::driver[]

@@ -25,6 +25,7 @@ import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.MapperFeature;
 import tools.jackson.databind.ObjectReader;
+import tools.jackson.databind.ObjectWriter;
 import tools.jackson.databind.PropertyNamingStrategies;
 import tools.jackson.databind.cfg.JsonNodeFeature;
 import tools.jackson.databind.cfg.MapperConfig;
@@ -130,6 +131,13 @@ public final class Json {
 
     private static final ClassValue<ObjectReader> READERS = readers(MAPPER);
 
+    private static final ClassValue<ObjectWriter> WRITERS = new ClassValue<>() {
+        @Override
+        protected ObjectWriter computeValue(Class<?> type) {
+            return MAPPER.writerFor(type);
+        }
+    };
+
     /** The mapper's reader of each type, which it would look for each time. */
     public static ClassValue<ObjectReader> readers(JsonMapper mapper) {
         return new ClassValue<>() {
@@ -174,6 +182,11 @@ public final class Json {
         return READERS.get(record).readValue(body);
     }
 
+    /** Returns the fields of a record as JSON. */
+    static ObjectNode write(Record record) {
+        return WRITERS.get(record.getClass()).valueToTree(record);
+    }
+
     /** Looks at {@code record} as the first {@link #read} of one would. */
     static void prepareToRead(Class<?> record) {
         READERS.get(record);
@@ -183,8 +196,8 @@ public final class Json {
     static void prepare(Class<?> message) {
         try {
             prepareToRead(message);
-            MAPPER.writerFor(message);
-            if (Request.class.isAssignableFrom(message)) MAPPER.writerFor(replyOf(message));
+            WRITERS.get(message);
+            if (Request.class.isAssignableFrom(message)) WRITERS.get(replyOf(message));
         } catch (RuntimeException | StackOverflowError | LinkageError e) {
             // Nobody may ever send one.
         }

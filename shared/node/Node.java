@@ -297,6 +297,19 @@ public abstract class Node {
 
     // ---- what a driver does ----
 
+    /**
+     * Returns the driver to the kernel's other classes. It is not inherited, so a subclass may use the same name.
+     *
+     * @param caller the method that needs it, for the error message
+     */
+    final Driver requireStarted(String caller) {
+        if (driver == null) {
+            throw new IllegalStateException(caller + " is not available in a constructor or a field initialiser."
+                    + " Call it in whenInitialised() or in a handler");
+        }
+        return driver;
+    }
+
     /** Does now what the first message of each type would wait for. */
     final void prepare() {
         Json.rehearse();
@@ -447,7 +460,7 @@ public abstract class Node {
         body.put("type", content instanceof ErrorReply ? "error" : Json.typeOf(content.getClass()));
         if (msgId != null) body.put("msg_id", msgId);
         if (inReplyTo != null) body.put("in_reply_to", inReplyTo);
-        body.setAll((ObjectNode) Json.MAPPER.valueToTree(content));
+        body.setAll(Json.write(content));
         driver.send(new Message(src, dest, body));
     }
 

@@ -38,6 +38,9 @@ public final class Parallel {
                     promise.fail(e);
                 } catch (StackOverflowError | AssertionError | LinkageError e) {
                     promise.fail(new IllegalStateException("the task for " + item + " failed", e));
+                    if (e instanceof AssertionError) {
+                        throw e; // so that the simulator fails the run, even if the caller catches the exception
+                    }
                 }
             });
         }

@@ -29,6 +29,7 @@ final class Stdio implements Driver {
     private final FileOutputStream stdout = new FileOutputStream(FileDescriptor.out);
     private ByteArrayOutputStream written = new ByteArrayOutputStream(2 * BUFFER_BYTES);
     private final RandomGenerator random = new SplittableRandom();
+    private volatile FileStorage storage; // null until the node uses its disk
     private boolean prepared;
     private volatile boolean ended;
 
@@ -47,6 +48,9 @@ final class Stdio implements Driver {
             loop.run();
             ended = true;
             flush();
+            if (storage != null) {
+                storage.deleteIfTemporary();
+            }
             Runtime.getRuntime().halt(0);
         });
     }
@@ -171,6 +175,14 @@ final class Stdio implements Driver {
     @Override
     public RandomGenerator random() {
         return random;
+    }
+
+    @Override
+    public Storage storage() {
+        if (storage == null) {
+            storage = FileStorage.open(System.getenv(Disk.DIRECTORY_VARIABLE), loop);
+        }
+        return storage;
     }
 
     @Override

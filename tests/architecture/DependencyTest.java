@@ -26,15 +26,22 @@ class DependencyTest {
     enum Folder {
         NODE("node"),
         KV("kv", "node"),
+        RUNTIME("sim.runtime"),
+        FAULTS("sim.fault"),
+        SERVICES("sim.service", "node"),
+        EVENTS("sim.event", "sim.fault", "sim.runtime", "node"),
+        ENGINE("sim.engine", "sim.event", "sim.service", "sim.fault", "sim.runtime", "node"),
+        NEMESIS("sim.nemesis", "sim.engine", "sim.service", "sim.fault", "sim.runtime", "node"),
+        EXPLORE("sim.explore", "sim.engine", "sim.event", "sim.service", "sim.runtime", "node"),
+        SIM("sim", "sim..", "node"),
         HISTORY("bench.history", "node"),
         CHECKER("bench.checker..", "bench.history", "node"),
         EDN("bench.edn", "bench.checker..", "bench.history", "node"),
-        FAULTS("bench.world.faults"),
-        WORKLOAD("bench.workload", "bench.edn", "bench.world.faults", "bench.checker..", "bench.history", "node"),
+        WORKLOAD("bench.workload", "bench.edn", "sim.fault", "bench.checker..", "bench.history", "node"),
         PROCESS("bench.process"),
-        SOURCE("bench.source", "node"),
-        LAUNCH("bench.launch", "bench.source", "bench.process", "bench.world.service", "node", "kv"),
-        MEASURE("bench.measure", "bench.launch", "bench.process", "node"),
+        SOURCE("bench.source", "sim.runtime", "node"),
+        LAUNCH("bench.launch", "bench.source", "bench.process", "sim.service", "node", "kv"),
+        MEASURE("bench.measure", "bench.support", "bench.launch", "bench.process", "node"),
         MEASURE_JUDGE(
                 "bench.measure.judge",
                 "bench.run",
@@ -45,23 +52,11 @@ class DependencyTest {
                 "bench.history"),
         DIST("bench.dist", "bench.launch", "bench.source", "bench.process", "bench.support", "node"),
         MAELSTROM("bench.maelstrom", "bench.process", "bench.checker"),
-        SERVICE("bench.world.service", "node"),
-        TRACE("bench.trace", "bench.world.faults", "bench.source", "node"),
-        WORLD(
-                "bench.world",
-                "bench.trace",
-                "bench.history",
-                "bench.world.faults",
-                "bench.world.service",
-                "bench.source",
-                "bench.process",
-                "node",
-                OPTIONS),
+        BACKEND("bench.backend", "sim.engine", "sim.event", "sim.runtime", "bench.process", "bench.history", "node"),
         RUN(
                 "bench.run",
-                "bench.trace",
-                "bench.world",
-                "bench.world.faults",
+                "sim..",
+                "bench.backend",
                 "bench.source",
                 "bench.process",
                 "bench.workload",
@@ -77,15 +72,17 @@ class DependencyTest {
                 "bench.run",
                 "bench.source",
                 "bench.workload",
-                "bench.world.faults",
+                "sim.fault",
                 "bench.checker",
                 "node"),
         SEARCH(
                 "bench.search",
+                "sim.engine",
+                "sim.event",
                 "bench.shrink",
                 "bench.run",
-                "bench.world",
-                "bench.world.faults",
+                "sim.explore",
+                "sim.fault",
                 "bench.workload",
                 "bench.history",
                 "bench.checker",
@@ -93,22 +90,21 @@ class DependencyTest {
         SHRINK(
                 "bench.shrink",
                 "bench.run",
-                "bench.trace",
-                "bench.world",
-                "bench.world.faults",
+                "sim.event",
+                "sim.explore",
+                "sim.fault",
                 "bench.workload",
                 "bench.checker",
                 "bench.history",
                 "node"),
-        EXPLAIN_GRAPH(
-                "bench.explain.graph", "bench.trace", "bench.world.faults", "bench.checker", "bench.history", "node"),
-        EXPLAIN_FINDING("bench.explain.finding", "bench.explain.graph", "bench.trace"),
+        EXPLAIN_GRAPH("bench.explain.graph", "sim.event", "sim.fault", "bench.checker", "bench.history", "node"),
+        EXPLAIN_FINDING("bench.explain.finding", "bench.explain.graph", "sim.event"),
         EXPLAIN_FLOW(
                 "bench.explain.flow",
                 "bench.explain.graph",
                 "bench.explain.finding",
-                "bench.trace",
-                "bench.world.faults",
+                "sim.event",
+                "sim.fault",
                 "bench.checker..",
                 "bench.history",
                 "node"),
@@ -118,21 +114,22 @@ class DependencyTest {
                 "bench.explain.finding",
                 "bench.shrink",
                 "bench.run",
-                "bench.trace",
+                "sim.event",
                 "bench.source",
-                "bench.world",
-                "bench.world.faults",
+                "sim.explore",
+                "sim.fault",
                 "bench.workload",
                 "bench.checker",
                 "bench.history",
                 "node"),
         EXPLAIN_LINES(
                 "bench.explain.lines",
+                "sim.runtime",
                 "bench.explain.limits",
                 "bench.explain.graph",
                 "bench.run",
                 "bench.source",
-                "bench.trace",
+                "sim.event",
                 "bench.workload",
                 "bench.checker",
                 "node"),
@@ -141,8 +138,8 @@ class DependencyTest {
                 "bench.explain.graph",
                 "bench.explain.finding",
                 "bench.run",
-                "bench.trace",
-                "bench.world.faults",
+                "sim.event",
+                "sim.fault",
                 "bench.checker",
                 "bench.history"),
         EXPLAIN_LIMITS(
@@ -151,7 +148,7 @@ class DependencyTest {
                 "bench.explain.finding",
                 "bench.explain.experiment",
                 "bench.run",
-                "bench.trace",
+                "sim.event",
                 "bench.workload",
                 "bench.checker",
                 "bench.checker.set",
@@ -161,9 +158,9 @@ class DependencyTest {
                 "bench.explain..",
                 "bench.shrink",
                 "bench.run",
-                "bench.trace",
+                "sim.event",
                 "bench.source",
-                "bench.world.faults",
+                "sim.fault",
                 "bench.workload",
                 "bench.checker",
                 "bench.history",
@@ -185,31 +182,33 @@ class DependencyTest {
                 "bench.support",
                 "bench.explain..",
                 "bench.run",
-                "bench.trace",
+                "sim.event",
                 "bench.source",
-                "bench.world.faults",
+                "sim.fault",
                 "bench.checker",
                 "bench.history",
                 "node"),
         SUPPORT("bench.support", "node"),
-        STORE("bench.store", "bench.run", "bench.trace", "bench.workload", "bench.edn", "bench.history"),
+        STORE("bench.store", "bench.backend", "bench.run", "sim.event", "bench.workload", "bench.edn", "bench.history"),
         CHECK(
                 "bench.check",
+                "bench.backend",
                 "bench.report.html",
                 "bench.store",
-                "bench.trace",
+                "sim.event",
                 "bench.support",
                 "bench.report",
                 "bench.explain..",
                 "bench.run",
                 "bench.source",
                 "bench.workload",
-                "bench.world.faults",
+                "sim.fault",
                 "bench.checker",
                 "bench.history",
                 "node"),
         DEBUG(
                 "bench.debug",
+                "sim.runtime",
                 "bench.run",
                 "bench.source",
                 "bench.process",
@@ -229,12 +228,12 @@ class DependencyTest {
         EXERCISE("bench.workshop.exercise", "bench.run"),
         BROKER_JUDGE(
                 "bench.broker",
+                "sim.runtime",
                 "bench.check",
                 "bench.edn",
                 "bench.support",
                 "bench.process",
                 "bench.run",
-                "bench.world",
                 "bench.workload",
                 "bench.checker..",
                 "bench.history",
@@ -249,10 +248,12 @@ class DependencyTest {
                 "node"),
         WORKSHOP_JUDGE(
                 "bench.workshop.judge",
+                "sim.runtime",
+                "bench.backend",
                 "bench.report.html",
                 "bench.workshop.exercise",
                 "bench.store",
-                "bench.trace",
+                "sim.event",
                 "bench.check",
                 "bench.report",
                 "bench.score",
@@ -262,7 +263,7 @@ class DependencyTest {
                 "bench.process",
                 "bench.support",
                 "bench.workload",
-                "bench.world.faults",
+                "sim.fault",
                 "bench.checker",
                 "node"),
         WATCH(
@@ -276,7 +277,7 @@ class DependencyTest {
                 "bench.run",
                 "bench.source",
                 "bench.support"),
-        VERBS("bench.cli", "bench..", "node"),
+        VERBS("bench.cli", "bench..", "sim..", "node"),
         FORMAT("format");
 
         private final String folder;
@@ -288,14 +289,12 @@ class DependencyTest {
         }
     }
 
-    private static final String OPTIONS = "class bench.workload.Options";
-
     private static final Pattern JDK_AND_JACKSON = Pattern.compile(
             "jdk\\.management\\.|java\\.|javax\\.tools\\.|tools\\.jackson\\.|com\\.fasterxml\\.jackson\\.annotation\\.");
 
     private static final JavaClasses OURS = new ClassFileImporter()
             .withImportOption(location -> !location.matches(Pattern.compile(".*Test(\\$.*)?\\.class")))
-            .importPackages("node", "kv", "bench", "format");
+            .importPackages("node", "kv", "sim", "bench", "format");
 
     private static DescribedPredicate<JavaClass> in(List<String> names) {
         var folders = names.stream().filter(name -> !name.startsWith("class ")).toArray(String[]::new);
@@ -313,8 +312,8 @@ class DependencyTest {
         return type.getEnclosingClass().map(DependencyTest::outermost).orElse(type);
     }
 
-    private static final DescribedPredicate<JavaClass> NOT_OURS =
-            DescribedPredicate.not(JavaClass.Predicates.resideInAnyPackage("node..", "kv..", "bench..", "format.."));
+    private static final DescribedPredicate<JavaClass> NOT_OURS = DescribedPredicate.not(
+            JavaClass.Predicates.resideInAnyPackage("node..", "kv..", "sim..", "bench..", "format.."));
 
     @ParameterizedTest
     @EnumSource
@@ -335,12 +334,12 @@ class DependencyTest {
         classes().should().resideInAnyPackage(known.toArray(String[]::new)).check(OURS);
     }
 
-    /** A check goes from cli through run, world, history, checker and explain to report. No stage calls a later one. */
+    /** A check goes from cli through run, the simulator, history, checker and explain to report. No stage calls a later one. */
     @Test
     void runsDoNotDependOnExplanationsOrReports() {
         noClasses()
                 .that()
-                .resideInAnyPackage("bench.run", "bench.world..", "bench.history", "bench.checker..")
+                .resideInAnyPackage("bench.run", "bench.history", "bench.checker..")
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage("bench.explain..", "bench.report..", "bench.check", "bench.cli")
@@ -348,7 +347,18 @@ class DependencyTest {
     }
 
     @Test
+    void theSimulatorDependsOnTheKernelAlone() {
+        classes()
+                .that()
+                .resideInAPackage("sim..")
+                .should()
+                .onlyDependOnClassesThat(in(List.of("sim..", "node")).or(NOT_OURS))
+                .check(OURS);
+    }
+
+    @Test
     void packagesFormNoCycle() {
+        slices().matching("sim.(**)").should().beFreeOfCycles().check(OURS);
         slices().matching("bench.(**)").should().beFreeOfCycles().check(OURS);
     }
 

@@ -32,8 +32,7 @@ class DeterminismTest {
             "bench.run.ProcessRun",
             "bench.run.Seeds",
             "bench.source.Thrashing",
-            "bench.source.Watchdog",
-            "bench.world.ProcessHost");
+            "bench.source.Watchdog");
 
     private static final DescribedPredicate<JavaClass> SIMULATED = resideInAnyPackage(
                     "node",
@@ -42,7 +41,7 @@ class DeterminismTest {
                     "bench.checker..",
                     "bench.workload..",
                     "bench.source..",
-                    "bench.world..",
+                    "sim..",
                     "bench.run..")
             .and(DescribedPredicate.describe(
                     "are not of the real-time parts",
@@ -64,7 +63,7 @@ class DeterminismTest {
 
     private static final JavaClasses OURS = new ClassFileImporter()
             .withImportOption(location -> !location.matches(Pattern.compile(".*Test(\\$.*)?\\.class")))
-            .importPackages("node", "kv", "bench");
+            .importPackages("node", "kv", "sim", "bench");
 
     private static JavaClass outermost(JavaClass type) {
         return type.getEnclosingClass().map(DeterminismTest::outermost).orElse(type);

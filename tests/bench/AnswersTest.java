@@ -12,7 +12,6 @@ import bench.run.Trial;
 import bench.source.NodeSource;
 import bench.source.SourceProblem;
 import bench.workload.Workloads;
-import bench.world.faults.Fault;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
@@ -20,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import sim.fault.Fault;
 
 /** The answers we stand behind pass, and leave nothing to be warned of. */
 final class AnswersTest {

@@ -10,7 +10,6 @@ import bench.check.Target;
 import bench.run.Excuse;
 import bench.run.Limits;
 import bench.run.Stage;
-import bench.world.faults.Fault;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import sim.fault.Fault;
 import site.Course;
 
 class StageTest {

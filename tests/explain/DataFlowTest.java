@@ -16,7 +16,6 @@ import bench.run.Simulation;
 import bench.run.Trial;
 import bench.source.NodeSource;
 import bench.source.SourceProblem;
-import bench.trace.Trace;
 import bench.workload.Workload;
 import bench.workload.Workloads;
 import java.io.IOException;
@@ -30,6 +29,7 @@ import node.Node;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import sim.event.Trace;
 
 /** Each test breaks the path of a value at one point. The statements of its node start at line 2. */
 class DataFlowTest {

@@ -7,14 +7,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import bench.explain.graph.EventGraph;
 import bench.explain.graph.TracedMessage;
 import bench.history.History;
-import bench.trace.Trace;
-import bench.world.faults.Act;
-import bench.world.faults.Effect;
-import bench.world.faults.Fault;
 import java.util.List;
 import node.Json;
 import node.Message;
 import org.junit.jupiter.api.Test;
+import sim.event.Trace;
+import sim.fault.Act;
+import sim.fault.Effect;
+import sim.fault.Fault;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Happens-before follows deliveries and the order of events at one node, and nothing else. */
@@ -31,18 +31,19 @@ class EventGraphTest {
     private static EventGraph graph() {
         var trace = Trace.withoutStates();
         trace.keepTimeBy(() -> 0);
-        Message request = send(trace, "n0", "n1", "{\"type\": \"ping\", \"msg_id\": 1}");
-        trace.lost(send(trace, "n0", "n2", "{\"type\": \"ping\", \"msg_id\": 2}"), LOSS);
-        trace.received(request, "n1");
-        send(trace, "n1", "n0", "{\"type\": \"pong\", \"in_reply_to\": 1}");
+        Message request = send(trace, 0, "n0", "n1", "{\"type\": \"ping\", \"msg_id\": 1}");
+        send(trace, 1, "n0", "n2", "{\"type\": \"ping\", \"msg_id\": 2}");
+        trace.lost(1, LOSS);
+        trace.received(0, request, "n1");
+        send(trace, 2, "n1", "n0", "{\"type\": \"pong\", \"in_reply_to\": 1}");
         trace.ended();
-        send(trace, "n2", "n0", "{\"type\": \"hello\"}");
+        send(trace, 3, "n2", "n0", "{\"type\": \"hello\"}");
         return EventGraph.of(new History<>(List.of()), trace);
     }
 
-    private static Message send(Trace trace, String src, String dest, String body) {
+    private static Message send(Trace trace, int number, String src, String dest, String body) {
         var message = new Message(src, dest, (ObjectNode) Json.MAPPER.readTree(body));
-        trace.sent(message, message);
+        trace.sent(number, message);
         return message;
     }
 

@@ -13,7 +13,6 @@ import bench.run.Simulation;
 import bench.run.Trial;
 import bench.source.NodeSource;
 import bench.source.SourceProblem;
-import bench.trace.Trace;
 import bench.workload.Workloads;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -23,6 +22,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import sim.event.Trace;
 
 /** Each test breaks the handler of an echo node in one way. Its statements start at line 13. */
 class FailedRequestsTest {

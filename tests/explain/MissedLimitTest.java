@@ -15,7 +15,6 @@ import bench.run.Simulation;
 import bench.run.Trial;
 import bench.source.NodeSource;
 import bench.source.SourceProblem;
-import bench.trace.Trace;
 import bench.workload.Workloads;
 import java.nio.file.Path;
 import java.util.List;
@@ -25,6 +24,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import sim.event.Trace;
 
 /** Each node is correct, but sends too many messages or is too slow for one reason. */
 class MissedLimitTest {

@@ -20,8 +20,6 @@ import bench.shrink.Shrinker;
 import bench.source.NodeSource;
 import bench.source.Nodes;
 import bench.source.SourceProblem;
-import bench.trace.Place;
-import bench.trace.Trace;
 import bench.workload.Workloads;
 import java.nio.file.Path;
 import java.util.List;
@@ -35,6 +33,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import sim.event.Place;
+import sim.event.Trace;
 
 /** Each test puts one slip into a solution, and checks what the judge says about that line. */
 class SuspectLinesTest {

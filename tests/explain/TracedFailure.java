@@ -5,9 +5,9 @@ import bench.explain.finding.Finding;
 import bench.explain.graph.EventGraph;
 import bench.explain.graph.FailedRun;
 import bench.run.Outcome;
-import bench.trace.Trace;
 import java.util.Optional;
 import java.util.function.Function;
+import sim.event.Trace;
 
 /** A failed run, and the analysis that a test applies to it. */
 record TracedFailure(Anomaly anomaly, Outcome outcome, Trace trace, Function<FailedRun, Optional<Finding>> analysis) {

@@ -11,12 +11,8 @@ import bench.run.Simulation;
 import bench.run.Stage;
 import bench.run.Trial;
 import bench.run.Verdict;
-import bench.source.NodeSource;
 import bench.source.SourceProblem;
-import bench.trace.Event;
-import bench.trace.Trace;
 import bench.workload.Workloads;
-import bench.world.faults.Fault;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -25,6 +21,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import sim.event.Event;
+import sim.event.Trace;
+import sim.fault.Fault;
 
 /** What the answers survive, and that the faults they survive did strike. */
 class ChapterTest {
@@ -47,7 +46,7 @@ class ChapterTest {
         var words =
                 Stream.concat(Stream.of("--faults", faults), Stream.of(more)).toList();
         var options = Arguments.parse(official, words);
-        var nodes = NodeSource.read(Cluster.fileOf(stage)).load();
+        var nodes = Solutions.load(stage);
         var trial = new Trial(options, Limits.NONE);
         return Simulation.run(nodes, Workloads.named(options.workload()), strict ? trial.strict() : trial, seed);
     }
@@ -81,7 +80,7 @@ class ChapterTest {
     @ParameterizedTest
     @ValueSource(strings = {"3d-hardened", "3e-hardened"})
     void repairIsATenthOfTheMessagesAtMost(String stage) throws SourceProblem {
-        var nodes = NodeSource.read(Cluster.fileOf(stage)).load();
+        var nodes = Solutions.load(stage);
         var official = stageOf(stage).runs().getFirst().with(List.of());
         var trace = Trace.withoutStates();
         Simulation.run(nodes, Workloads.named("broadcast"), official, 1, trace);
@@ -108,7 +107,7 @@ class ChapterTest {
     }
 
     private static long serverMessages(String stage, String nemesis, long seed) throws SourceProblem {
-        var nodes = NodeSource.read(Cluster.fileOf(stage)).load();
+        var nodes = Solutions.load(stage);
         var trial = stageOf(stage).runs().getFirst().with(List.of("--nemesis", nemesis));
         var outcome = Simulation.run(nodes, Workloads.named("broadcast"), trial, seed);
         return outcome.stats().serverMessages();
@@ -118,7 +117,7 @@ class ChapterTest {
     @EnumSource
     void eachFaultStrikesOnItsOwnAndTheSameTwice(Fault fault) throws SourceProblem {
         var stage = switch (fault) {
-            case SERVICE_TIMEOUT, CRASH -> "4-hardened";
+            case SERVICE_TIMEOUT, CRASH, POWER_LOSS -> "4-hardened";
             default -> "3c-hardened";
         };
         var once = run(stage, fault.word(), 7, "--nemesis", "");

@@ -4,9 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import bench.source.SourceProblem;
-import bench.world.faults.Act;
-import bench.world.faults.Cut;
-import bench.world.faults.Fault;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -16,10 +13,19 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import node.Node;
 import node.RpcError;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import sim.Cluster;
+import sim.Simulator;
+import sim.engine.Latency;
+import sim.fault.Act;
+import sim.fault.Cut;
+import sim.fault.Effect;
+import sim.fault.Fault;
 
 /**
  * Nodes of 5c and 5c-majority that end and begin anew while messages are late, cut off and overtaken, several at a time. Messages
@@ -29,33 +35,37 @@ import org.junit.jupiter.params.provider.MethodSource;
 final class LogRestartsTest {
     private static final Duration CHAOS = Duration.ofSeconds(25);
 
+    @AutoClose
+    private Simulator simulator;
+
     /** One run: what it draws depends on the seed only. */
     private static final class Run {
         private final Random random;
-        private final Cluster cluster;
+        private final Cluster<Node> cluster;
+        private final StageClient client;
         private final Set<Long> given = new HashSet<>();
         private final Set<Long> givenAgain = new TreeSet<>();
         private final List<List<List<Long>>> polls = new ArrayList<>();
         private boolean isOver;
 
-        Run(String answer, int seed) throws SourceProblem {
-            random = new Random(seed);
+        Run(Simulator simulator, String answer) throws SourceProblem {
+            random = new Random(simulator.seed());
             int latencyMillis = 30 * random.nextInt(4);
-            var options = "--node-count %d --latency %d --latency-dist exponential"
-                    .formatted(2 + random.nextInt(3), latencyMillis);
-            cluster = new Cluster(answer, options, seed);
+            simulator.latency(new Latency(latencyMillis, Latency.Distribution.EXPONENTIAL));
+            cluster = simulator.cluster(2 + random.nextInt(3), Solutions.load(answer));
+            client = StageClient.connect(cluster, answer);
         }
 
         private void send(String id) {
-            long offset = cluster.send(id, random.nextInt());
+            long offset = client.append(id, random.nextInt());
             if (!given.add(offset)) givenAgain.add(offset);
         }
 
         /** Does it again and again until the chaos is over, whether it succeeds or not. */
         private void repeat(int mostMillis, Runnable task) {
-            cluster.client.go(() -> {
+            client.go(() -> {
                 while (!isOver) {
-                    cluster.client.sleep(Duration.ofMillis(1 + random.nextInt(mostMillis)));
+                    client.sleep(Duration.ofMillis(1 + random.nextInt(mostMillis)));
                     try {
                         task.run();
                     } catch (RpcError e) {
@@ -66,34 +76,33 @@ final class LogRestartsTest {
         }
 
         void go() {
-            var ids = cluster.ids;
-            var world = cluster.lab.world;
-            ids.forEach(cluster::begin);
+            var ids = cluster.nodeIds();
+            var faults = cluster.engine().faults();
             for (var id : ids) {
                 repeat(60, () -> send(id));
-                repeat(400, () -> polls.add(cluster.poll(id, 0)));
+                repeat(400, () -> polls.add(client.poll(id, 0)));
             }
-            repeat(3_000, () -> cluster.beginAnew(ids.get(random.nextInt(ids.size()))));
+            repeat(3_000, () -> cluster.restart(ids.get(random.nextInt(ids.size()))));
             repeat(1_500, () -> {
                 var act = random.nextBoolean()
                         ? new Act(Fault.PARTITION, 0, Cut.realPartition(ids, random))
-                        : Cluster.spike(random.nextInt(900));
-                world.begin(act);
-                cluster.client.sleep(Duration.ofMillis(random.nextInt(2_500)));
-                world.end(act);
+                        : new Act(Fault.SPIKE, 0, new Effect.Spike(random.nextInt(900) * 1_000_000L));
+                faults.begin(act);
+                client.sleep(Duration.ofMillis(random.nextInt(2_500)));
+                faults.end(act);
             });
-            cluster.client.sleep(CHAOS);
+            cluster.runFor(CHAOS);
             isOver = true;
-            cluster.client.sleep(CHAOS);
+            cluster.runFor(CHAOS);
             ids.forEach(this::send); // the memories that had the others may all be gone
-            cluster.client.sleep(Duration.ofSeconds(2));
+            cluster.runFor(Duration.ofSeconds(2));
         }
 
         List<List<Long>> log(String id) {
             var log = new ArrayList<List<Long>>();
-            for (var page = cluster.poll(id, 0);
+            for (var page = client.poll(id, 0);
                     !page.isEmpty();
-                    page = cluster.poll(id, log.getLast().getFirst() + 1)) log.addAll(page);
+                    page = client.poll(id, log.getLast().getFirst() + 1)) log.addAll(page);
             return log;
         }
     }
@@ -106,13 +115,14 @@ final class LogRestartsTest {
     @ParameterizedTest
     @MethodSource("runs")
     void leaveOneLogInOneOrder(String answer, int seed) throws SourceProblem {
-        var run = new Run(answer, seed);
-        run.cluster.lab.run(() -> {
+        simulator = new Simulator(seed);
+        var run = new Run(simulator, answer);
+        run.cluster.execute(() -> {
             run.go();
             var log = run.log("n0");
             assertFalse(log.isEmpty());
             assertEquals(Set.of(), run.givenAgain);
-            for (var id : run.cluster.ids) assertEquals(log, run.log(id), id);
+            for (var id : run.cluster.nodeIds()) assertEquals(log, run.log(id), id);
             for (var poll : run.polls) {
                 var later = new LinkedHashSet<>(log);
                 poll.forEach(later::remove);

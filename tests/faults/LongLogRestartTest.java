@@ -7,9 +7,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import node.Request;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import sim.Simulator;
 
 /** A log that is longer than the longest message which the network takes. */
 final class LongLogRestartTest {
@@ -24,10 +26,13 @@ final class LongLogRestartTest {
 
     private record PollOk(Map<String, List<List<Object>>> msgs) {}
 
-    private static int count(Cluster cluster, String id) {
+    @AutoClose
+    private final Simulator simulator = new Simulator(1);
+
+    private static int count(StageClient client, String id) {
         int count = 0;
         for (long offset = 0; ; ) {
-            var answer = cluster.client.rpc(id, new Poll(Map.of("k", offset)));
+            var answer = client.rpc(id, new Poll(Map.of("k", offset)));
             var page = answer.msgs().getOrDefault("k", List.of());
             if (page.isEmpty()) return count;
             count += page.size();
@@ -39,22 +44,22 @@ final class LongLogRestartTest {
     @ParameterizedTest
     @ValueSource(strings = {"5c-hardened", "5c-majority"})
     void outlivesAllNodesOneAfterTheOther(String answer) throws SourceProblem {
-        var cluster = new Cluster(answer, "--node-count 3", 1);
-        cluster.lab.run(() -> {
-            cluster.beginAll();
+        var cluster = simulator.cluster(3, Solutions.load(answer));
+        var client = StageClient.connect(cluster, answer);
+        cluster.execute(() -> {
             long offset = 0;
             for (int i = 1; i <= MESSAGES; i++) {
-                offset = cluster.client.rpc("n0", new Send("k", TEXT)).offset();
-                if (i % 1000 == 0) cluster.commit("n1", offset);
+                offset = client.rpc("n0", new Send("k", TEXT)).offset();
+                if (i % 1000 == 0) client.commit("n1", offset);
             }
-            for (var id : cluster.ids) {
-                cluster.client.sleep(Duration.ofSeconds(3));
-                cluster.beginAnew(id);
+            for (var id : cluster.nodeIds()) {
+                cluster.runFor(Duration.ofSeconds(3));
+                cluster.restart(id);
             }
-            cluster.client.sleep(Duration.ofSeconds(3));
-            for (var id : cluster.ids) assertEquals(MESSAGES, count(cluster, id), id);
-            for (var id : cluster.ids) assertEquals(offset, cluster.committed(id), id);
+            cluster.runFor(Duration.ofSeconds(3));
+            for (var id : cluster.nodeIds()) assertEquals(MESSAGES, count(client, id), id);
+            for (var id : cluster.nodeIds()) assertEquals(offset, client.committed(id), id);
         });
-        assertEquals(List.of(), List.copyOf(cluster.lab.world.failures()));
+        assertEquals(List.of(), List.copyOf(cluster.engine().incidents().failures()));
     }
 }

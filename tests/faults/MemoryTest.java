@@ -14,35 +14,42 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import node.Node;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import sim.Cluster;
+import sim.Simulator;
 
 /** A log takes room for what was sent to it, and none for what was read. */
 final class MemoryTest {
     private static final int MESSAGES = 200;
 
+    @AutoClose
+    private final Simulator simulator = new Simulator(1);
+
     @ParameterizedTest
     @ValueSource(strings = {"5b", "5c-hardened", "5c-majority"})
     void toReadAndCommitEachMessageLeavesNothingBehind(String answer) throws SourceProblem {
-        var cluster = new Cluster(answer, "--node-count 3", 1);
-        cluster.lab.run(() -> {
-            cluster.beginAll();
+        var cluster = simulator.cluster(3, Solutions.load(answer));
+        var client = StageClient.connect(cluster, answer);
+        cluster.execute(() -> {
             var offsets = new ArrayList<Long>();
-            for (int i = 0; i < MESSAGES; i++) offsets.add(cluster.send(cluster.ids.get(i % 3), i));
-            cluster.commit("n1", offsets.stream().min(Long::compare).orElseThrow());
+            for (int i = 0; i < MESSAGES; i++)
+                offsets.add(client.append(cluster.nodeIds().get(i % 3), i));
+            client.commit("n1", offsets.stream().min(Long::compare).orElseThrow());
             long unread = entriesAtRest(cluster);
             assertTrue(unread >= MESSAGES, "the messages themselves are not counted: " + unread);
             for (long offset : offsets.stream().sorted().toList()) {
-                assertEquals(offset, cluster.poll("n1", offset).getFirst().getFirst());
-                cluster.commit("n1", offset);
+                assertEquals(offset, client.poll("n1", offset).getFirst().getFirst());
+                client.commit("n1", offset);
             }
             assertEquals(unread, entriesAtRest(cluster));
         });
     }
 
-    private static long entriesAtRest(Cluster cluster) {
-        cluster.client.sleep(Duration.ofSeconds(10));
-        return cluster.latestLives.values().stream()
+    private static long entriesAtRest(Cluster<Node> cluster) {
+        cluster.runFor(Duration.ofSeconds(10));
+        return cluster.nodes().stream()
                 .mapToLong(node -> entries(node, node, Collections.newSetFromMap(new IdentityHashMap<>())))
                 .sum();
     }

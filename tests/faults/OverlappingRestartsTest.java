@@ -5,53 +5,61 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import bench.source.SourceProblem;
-import bench.world.faults.Act;
-import bench.world.faults.Cut;
-import bench.world.faults.Fault;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import node.Node;
 import node.RpcError;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import sim.Cluster;
+import sim.SentMessage;
+import sim.Simulator;
+import sim.fault.Act;
+import sim.fault.Cut;
+import sim.fault.Fault;
 
 /** Nodes with logs that begin anew while others do, and do not hear each other at the wrong moments. */
 final class OverlappingRestartsTest {
     private static final String MAJORITY = "5c-majority";
 
-    private static Cluster cluster(String answer, int nodes) throws SourceProblem {
-        return new Cluster(answer, "--latency 10 --node-count " + nodes, 1);
+    @AutoClose
+    private final Simulator simulator = new Simulator(1);
+
+    private Cluster<Node> cluster(String answer, int nodes) throws SourceProblem {
+        return simulator.latency(Duration.ofMillis(10)).cluster(nodes, Solutions.load(answer));
     }
 
-    private static void pass(Cluster cluster, int millis) {
-        cluster.client.sleep(Duration.ofMillis(millis));
+    private static void pass(Cluster<Node> cluster, int millis) {
+        cluster.runFor(Duration.ofMillis(millis));
     }
 
     /** Until this is ended, none of {@code deaf} hears {@code sender}. */
-    private static Act silence(Cluster cluster, String sender, String... deaf) {
+    private static Act silence(Cluster<Node> cluster, String sender, String... deaf) {
         var deafTo = new TreeMap<String, Set<String>>();
         for (var receiver : deaf) deafTo.put(receiver, Set.of(sender));
         var act = new Act(Fault.ONE_WAY, 0, new Cut(deafTo));
-        cluster.lab.world.begin(act);
+        cluster.engine().faults().begin(act);
         return act;
     }
 
-    private static Act cutOff(Cluster cluster, String node) {
-        var act = new Act(Fault.PARTITION, 0, Cut.off(node, cluster.ids));
-        cluster.lab.world.begin(act);
+    private static Act cutOff(Cluster<Node> cluster, String node) {
+        var act = new Act(Fault.PARTITION, 0, Cut.off(node, cluster.nodeIds()));
+        cluster.engine().faults().begin(act);
         return act;
     }
 
     /** What all have in the end begins with what one has shown before. */
-    private static void assertLogsBeginWith(List<List<Long>> shown, Cluster cluster) {
-        for (var id : cluster.ids) {
-            var log = cluster.poll(id, 0);
+    private static void assertLogsBeginWith(List<List<Long>> shown, Cluster<Node> cluster, StageClient client) {
+        for (var id : cluster.nodeIds()) {
+            var log = client.poll(id, 0);
             assertTrue(log.size() >= shown.size(), id + " has " + log);
             assertEquals(shown, log.subList(0, shown.size()), id);
-            assertEquals(cluster.poll("n0", 0), log, id);
+            assertEquals(client.poll("n0", 0), log, id);
         }
     }
 
@@ -60,30 +68,30 @@ final class OverlappingRestartsTest {
     @CsvSource({"n0, n1, n2", "n0, n2, n1", "n1, n0, n2", "n1, n2, n0", "n2, n0, n1", "n2, n1, n0"})
     void showNothingWhileAnEarlierMessageIsOnItsWay(String a, String b, String c) throws SourceProblem {
         var cluster = cluster(MAJORITY, 3);
-        var world = cluster.lab.world;
-        cluster.lab.run(() -> {
-            cluster.beginAll();
+        var client = StageClient.connect(cluster, MAJORITY);
+        var faults = cluster.engine().faults();
+        cluster.execute(() -> {
             pass(cluster, 1_000);
             var toA = silence(cluster, c, a);
-            long first = cluster.send(c, 1);
+            long first = client.append(c, 1);
             pass(cluster, 200);
-            cluster.send(a, 2);
+            client.append(a, 2);
             pass(cluster, 1_200); // c has had no answer of a yet, and so tries again after two seconds
             var toC = silence(cluster, b, c);
-            cluster.beginAnew(b);
+            cluster.restart(b);
             pass(cluster, 200);
-            world.end(toC);
-            cluster.client.go(() -> cluster.send(c, 3));
-            world.end(toA);
+            faults.end(toC);
+            client.go(() -> client.append(c, 3));
+            faults.end(toA);
             pass(cluster, 1_300); // a has the first message now
             var fromA = silence(cluster, a, c);
-            cluster.beginAnew(c);
+            cluster.restart(c);
             pass(cluster, 2_000);
-            var shown = cluster.poll(b, 0);
-            world.end(fromA);
+            var shown = client.poll(b, 0);
+            faults.end(fromA);
             pass(cluster, 5_000);
-            assertLogsBeginWith(shown, cluster);
-            assertEquals(List.of(first, 1L), cluster.poll(b, 0).getFirst());
+            assertLogsBeginWith(shown, cluster, client);
+            assertEquals(List.of(first, 1L), client.poll(b, 0).getFirst());
         });
     }
 
@@ -92,27 +100,26 @@ final class OverlappingRestartsTest {
     @ValueSource(ints = {10, 15, 20, 25, 30, 35, 40})
     void believeNoAnswerOfAnEndedLife(int afterMillis) throws SourceProblem {
         var cluster = cluster(MAJORITY, 3);
-        var world = cluster.lab.world;
-        cluster.lab.run(() -> {
-            cluster.beginAll();
+        var client = StageClient.connect(cluster, MAJORITY);
+        var faults = cluster.engine().faults();
+        cluster.execute(() -> {
             pass(cluster, 1_000);
             var cut = cutOff(cluster, "n0");
-            for (int msg = 0; msg < 10; msg++) cluster.send("n1", msg);
-            cluster.client.go(() -> cluster.send("n0", 10));
+            for (int msg = 0; msg < 10; msg++) client.append("n1", msg);
+            client.go(() -> client.append("n0", 10));
             pass(cluster, 50);
-            world.end(cut);
-            cluster.beginAnew("n1");
+            faults.end(cut);
+            cluster.restart("n1");
             pass(cluster, afterMillis);
-            var spike = Cluster.spike(1_500);
-            world.begin(spike);
+            var spike = cluster.network().delay(SentMessage::isBetweenServers, Duration.ofMillis(1_500));
             pass(cluster, 10);
-            world.end(spike);
+            spike.cancel();
             pass(cluster, 10);
-            cluster.beginAnew("n0");
+            cluster.restart("n0");
             pass(cluster, 1_000);
-            var shown = cluster.poll("n2", 0);
+            var shown = client.poll("n2", 0);
             pass(cluster, 5_000);
-            assertLogsBeginWith(shown, cluster);
+            assertLogsBeginWith(shown, cluster, client);
         });
     }
 
@@ -121,29 +128,29 @@ final class OverlappingRestartsTest {
     @ValueSource(ints = {85, 90, 150, 300, 400})
     void showWhatAMajorityHas(int afterMillis) throws SourceProblem {
         var cluster = cluster(MAJORITY, 5);
-        var world = cluster.lab.world;
-        cluster.lab.run(() -> {
-            cluster.beginAll();
+        var client = StageClient.connect(cluster, MAJORITY);
+        var faults = cluster.engine().faults();
+        cluster.execute(() -> {
             pass(cluster, 1_000);
             var cut = silence(cluster, "n0", "n2", "n3", "n4");
-            cluster.client.go(() -> cluster.send("n0", 1));
+            client.go(() -> client.append("n0", 1));
             pass(cluster, 300); // n1 tells the others what time it is
-            world.end(cut);
-            cluster.beginAnew("n0");
+            faults.end(cut);
+            cluster.restart("n0");
             pass(cluster, afterMillis);
-            world.begin(cut);
-            var shown = pollOrNothing(cluster, "n0");
-            List.of("n0", "n1").forEach(world::remove);
-            world.end(cut);
-            List.of("n0", "n1").forEach(cluster::begin);
+            faults.begin(cut);
+            var shown = pollOrNothing(client, "n0");
+            List.of("n0", "n1").forEach(cluster::crash);
+            faults.end(cut);
+            List.of("n0", "n1").forEach(cluster::restart);
             pass(cluster, 5_000);
-            assertLogsBeginWith(shown, cluster);
+            assertLogsBeginWith(shown, cluster, client);
         });
     }
 
-    private static List<List<Long>> pollOrNothing(Cluster cluster, String id) {
+    private static List<List<Long>> pollOrNothing(StageClient client, String id) {
         try {
-            return cluster.poll(id, 0);
+            return client.poll(id, 0);
         } catch (RpcError e) {
             return List.of(); // it does not serve yet
         }
@@ -154,32 +161,32 @@ final class OverlappingRestartsTest {
     @CsvSource({"n0, n1, n2", "n0, n2, n1", "n1, n0, n2", "n1, n2, n0", "n2, n0, n1", "n2, n1, n0"})
     void keepNoPromiseOfAnEarlierEpoch(String a, String b, String c) throws SourceProblem {
         var cluster = cluster("5c-hardened", 3);
-        var world = cluster.lab.world;
-        cluster.lab.run(() -> {
-            cluster.beginAll();
+        var client = StageClient.connect(cluster, "5c-hardened");
+        var faults = cluster.engine().faults();
+        cluster.execute(() -> {
             pass(cluster, 5_000);
             var fromA = silence(cluster, a, c);
-            cluster.send(a, 1);
+            client.append(a, 1);
             pass(cluster, 500);
-            cluster.send(b, 2);
+            client.append(b, 2);
             pass(cluster, 1_000);
-            world.remove(a);
-            world.end(fromA);
+            cluster.crash(a);
+            faults.end(fromA);
             var fromB = silence(cluster, b, a);
-            cluster.begin(a);
+            cluster.restart(a);
             pass(cluster, 8_000);
-            cluster.beginAnew(c);
+            cluster.restart(c);
             pass(cluster, 8_000);
             var cuts = List.of(fromB, silence(cluster, c, a), silence(cluster, c, b));
-            cluster.beginAnew(b);
+            cluster.restart(b);
             for (var cut : cuts) {
-                world.end(cut);
+                faults.end(cut);
                 pass(cluster, 10_000);
             }
-            var last = List.of(cluster.send(a, 3), 3L);
+            var last = List.of(client.append(a, 3), 3L);
             pass(cluster, 1_000);
-            assertEquals(last, cluster.poll(a, 0).getLast());
-            assertLogsBeginWith(cluster.poll(a, 0), cluster);
+            assertEquals(last, client.poll(a, 0).getLast());
+            assertLogsBeginWith(client.poll(a, 0), cluster, client);
         });
     }
 
@@ -188,32 +195,32 @@ final class OverlappingRestartsTest {
     @CsvSource({"n1, n0, n2, n3", "n1, n0, n3, n2", "n2, n0, n3, n1", "n3, n0, n1, n2"})
     void missNothingThatGoesRound(String a, String b, String c, String d) throws SourceProblem {
         var cluster = cluster("5c-hardened", 4);
-        var world = cluster.lab.world;
-        cluster.lab.run(() -> {
-            cluster.beginAll();
+        var client = StageClient.connect(cluster, "5c-hardened");
+        var faults = cluster.engine().faults();
+        cluster.execute(() -> {
             pass(cluster, 1_000);
             var fromA = silence(cluster, a, c, d);
-            var sent = List.of(List.of(cluster.send(a, 1), 1L));
+            var sent = List.of(List.of(client.append(a, 1), 1L));
             pass(cluster, 500);
-            world.remove(a);
-            world.remove(c);
-            world.end(fromA);
+            cluster.crash(a);
+            cluster.crash(c);
+            faults.end(fromA);
             var fromB = silence(cluster, b, a, c);
-            cluster.begin(a);
-            cluster.begin(c);
+            cluster.restart(a);
+            cluster.restart(c);
             pass(cluster, 500); // c tells a that it has nothing
             var fromC = silence(cluster, c, a);
-            world.end(fromB);
+            faults.end(fromB);
             fromB = silence(cluster, b, a);
             pass(cluster, 3_000); // b tells c
             var cut = cutOff(cluster, c);
-            cluster.beginAnew(b);
-            world.end(fromB);
-            world.end(fromC);
+            cluster.restart(b);
+            faults.end(fromB);
+            faults.end(fromC);
             pass(cluster, 5_000); // and now b has nothing either
-            world.end(cut);
+            faults.end(cut);
             pass(cluster, 10_000);
-            for (var id : cluster.ids) assertEquals(sent, cluster.poll(id, 0), id);
+            for (var id : cluster.nodeIds()) assertEquals(sent, client.poll(id, 0), id);
         });
     }
 
@@ -222,27 +229,27 @@ final class OverlappingRestartsTest {
     @ValueSource(strings = {"a", "a b"})
     void whoHasForgottenACommitCountsForNoMajority(String keys) throws SourceProblem {
         var cluster = cluster(MAJORITY, 5);
+        var client = StageClient.connect(cluster, MAJORITY);
         var offsets = new TreeMap<String, Long>();
         for (var key : keys.split(" ")) offsets.put(key, 7L);
         var isAcknowledged = new AtomicBoolean();
-        cluster.lab.run(() -> {
-            cluster.beginAll();
+        cluster.execute(() -> {
             pass(cluster, 1_000);
             var toTheRest = silence(cluster, "n0", "n3", "n4");
             var toN2 = silence(cluster, "n0", "n2");
-            cluster.client.go(() -> {
-                cluster.commit("n0", offsets, Duration.ofMinutes(1));
+            client.go(() -> {
+                client.commit("n0", offsets, Duration.ofMinutes(1));
                 isAcknowledged.set(true);
             });
             pass(cluster, 300);
             silence(cluster, "n0", "n1");
             silence(cluster, "n2", "n1");
-            cluster.beginAnew("n1");
+            cluster.restart("n1");
             pass(cluster, 300);
-            cluster.lab.world.end(toN2);
+            cluster.engine().faults().end(toN2);
             pass(cluster, 2_000);
             assertFalse(isAcknowledged.get());
-            cluster.lab.world.end(toTheRest);
+            cluster.engine().faults().end(toTheRest);
             pass(cluster, 2_200);
             assertTrue(isAcknowledged.get());
         });

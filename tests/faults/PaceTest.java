@@ -6,13 +6,18 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import bench.source.SourceProblem;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import sim.Simulator;
 
 /** Stage 6 saves messages by waiting where there is little to tell. This is how long. (What it saves: score.TargetsTest.) */
 final class PaceTest {
     private record Written(int key, double atMillis) {}
+
+    @AutoClose
+    private final Simulator simulator = new Simulator(1);
 
     @ParameterizedTest(name = "{0}: {1} writes, and {2} ms of rest")
     @CsvSource(delimiter = '|', textBlock = """
@@ -26,20 +31,21 @@ final class PaceTest {
         """)
     void theOldestWriteThatAPeerLacksFollowsTheLoad(
             String answer, int writes, int restMillis, int leastMillis, int mostMillis) throws SourceProblem {
-        var cluster = new Cluster(answer, "--node-count 2", 1);
-        cluster.lab.run(() -> {
-            cluster.beginAll();
-            cluster.client.sleep(Duration.ofSeconds(1));
+        var cluster = simulator.cluster(2, Solutions.load(answer));
+        var client = StageClient.connect(cluster, answer);
+        cluster.execute(() -> {
+            cluster.runFor(Duration.ofSeconds(1));
             var unseen = new ArrayDeque<Written>();
             double oldestMillis = 0;
             for (int key = 1; key <= 100; key++) {
-                for (int i = 0; i < writes; i++) cluster.write("n0", key, i);
-                unseen.add(new Written(key, cluster.lab.millis()));
-                cluster.client.sleep(Duration.ofMillis(restMillis));
-                while (!unseen.isEmpty() && cluster.read("n1", unseen.peek().key()) != null) unseen.remove();
+                for (int i = 0; i < writes; i++) client.write("n0", key, i);
+                unseen.add(new Written(key, cluster.elapsed().toNanos() / 1e6));
+                cluster.runFor(Duration.ofMillis(restMillis));
+                while (!unseen.isEmpty() && client.read("n1", unseen.peek().key()) != null) unseen.remove();
                 if (!unseen.isEmpty())
                     oldestMillis = Math.max(
-                            oldestMillis, cluster.lab.millis() - unseen.peek().atMillis());
+                            oldestMillis,
+                            cluster.elapsed().toNanos() / 1e6 - unseen.peek().atMillis());
             }
             assertTrue(leastMillis <= oldestMillis && oldestMillis <= mostMillis, oldestMillis + " ms");
         });
@@ -48,14 +54,14 @@ final class PaceTest {
     @ParameterizedTest
     @ValueSource(strings = {"6b-hardened", "6c-hardened"})
     void aWriteAfterASilenceWaitsAPeriodForEachPeer(String answer) throws SourceProblem {
-        var cluster = new Cluster(answer, "--node-count 5", 1);
-        cluster.lab.run(() -> {
-            cluster.beginAll();
+        var cluster = simulator.cluster(5, Solutions.load(answer));
+        var client = StageClient.connect(cluster, answer);
+        cluster.execute(() -> {
             for (int key = 1; key <= 5; key++) {
-                cluster.client.sleep(Duration.ofMillis(5_030));
-                cluster.write("n0", key, 1);
-                cluster.client.sleep(Duration.ofMillis(410));
-                for (var id : cluster.ids) assertEquals(1, cluster.read(id, key), id);
+                cluster.runFor(Duration.ofMillis(5_030));
+                client.write("n0", key, 1);
+                cluster.runFor(Duration.ofMillis(410));
+                for (var id : cluster.nodeIds()) assertEquals(1, client.read(id, key), id);
             }
         });
     }
@@ -64,14 +70,14 @@ final class PaceTest {
     @ParameterizedTest
     @ValueSource(strings = {"6b-hardened", "6c-hardened"})
     void manyNodesThatHaveJustBegunDoNotAllTellEachOtherAtOnce(String answer) throws SourceProblem {
-        var cluster = new Cluster(answer, "--node-count 21", 1);
-        cluster.lab.run(() -> {
-            cluster.beginAll();
-            cluster.client.sleep(Duration.ofMillis(200));
-            long before = cluster.serverMessages();
-            cluster.write("n0", 1, 1);
-            cluster.client.sleep(Duration.ofSeconds(1));
-            long sent = cluster.serverMessages() - before;
+        var cluster = simulator.cluster(21, Solutions.load(answer));
+        var client = StageClient.connect(cluster, answer);
+        cluster.execute(() -> {
+            cluster.runFor(Duration.ofMillis(200));
+            long before = cluster.engine().network().traffic().servers();
+            client.write("n0", 1, 1);
+            cluster.runFor(Duration.ofSeconds(1));
+            long sent = cluster.engine().network().traffic().servers() - before;
             assertTrue(sent <= 2 * 10 * 21, sent + " messages: more than one a period and node, and its answer");
         });
     }

@@ -8,8 +8,6 @@ import bench.run.Limits;
 import bench.run.Outcome;
 import bench.run.Simulation;
 import bench.run.Trial;
-import bench.trace.Event;
-import bench.trace.Trace;
 import bench.workload.Workloads;
 import java.time.Duration;
 import java.util.List;
@@ -18,6 +16,8 @@ import java.util.function.Supplier;
 import node.Node;
 import node.Request;
 import org.junit.jupiter.api.Test;
+import sim.event.Event;
+import sim.event.Trace;
 import tools.jackson.databind.JsonNode;
 
 /** What goes wrong does so while operations are begun, and what it has left behind is cleared away. */

@@ -10,8 +10,6 @@ import bench.run.Stage;
 import bench.run.Trial;
 import bench.source.NodeSource;
 import bench.source.SourceProblem;
-import bench.trace.Event;
-import bench.trace.Trace;
 import bench.workload.Client;
 import bench.workload.Generator;
 import bench.workload.Options;
@@ -25,6 +23,8 @@ import java.util.random.RandomGenerator;
 import node.Loop;
 import node.Message;
 import node.Node;
+import sim.event.Event;
+import sim.event.Trace;
 
 /**
  * A stage's run in simulation, in which each node gets hostile lines besides.

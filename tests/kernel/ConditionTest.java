@@ -8,14 +8,21 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import node.Condition;
+import node.Node;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import sim.Cluster;
+import sim.Simulator;
 
 /** All times are virtual. */
 final class ConditionTest {
     private static final Duration SECOND = Duration.ofSeconds(1);
 
-    private final Lab lab = new Lab("", 1);
-    private final Lab.Member node = lab.settle("c1");
+    @AutoClose
+    private final Simulator simulator = new Simulator(1);
+
+    private final Cluster<Node> cluster = simulator.cluster(1, () -> new Node() {});
+    private final Node node = cluster.node("n0");
     private final Condition changed = new Condition(node);
     private final List<String> events = new ArrayList<>();
     private int tokens;
@@ -28,12 +35,12 @@ final class ConditionTest {
     }
 
     private void record(String event) {
-        events.add(event + " at " + Math.round(lab.millis() / 1000));
+        events.add(event + " at " + cluster.elapsed().toSeconds());
     }
 
     @Test
     void doesNotYieldIfThePredicateAlreadyHolds() {
-        lab.run(() -> {
+        cluster.execute(() -> {
             node.go(() -> record("other task"));
             changed.await(() -> true);
             assertTrue(changed.await(() -> true, SECOND));
@@ -43,7 +50,7 @@ final class ConditionTest {
 
     @Test
     void wakesEachWaiterWhenItsOwnPredicateHolds() {
-        lab.run(() -> {
+        cluster.execute(() -> {
             for (int needed : List.of(3, 1, 2)) {
                 node.go(() -> {
                     changed.await(() -> tokens >= needed);
@@ -58,7 +65,7 @@ final class ConditionTest {
 
     @Test
     void aWaiterKeepsWaitingIfAnEarlierOneHasTakenTheToken() {
-        lab.run(() -> {
+        cluster.execute(() -> {
             for (var name : List.of("first", "second")) {
                 node.go(() -> {
                     changed.await(() -> tokens > 0);
@@ -75,7 +82,7 @@ final class ConditionTest {
 
     @Test
     void returnsTrueAsSoonAsThePredicateHoldsAndItsTimerEndsNoLaterWait() {
-        lab.run(() -> {
+        cluster.execute(() -> {
             List.of(1, 5).forEach(this::addTokenAfter);
             assertTrue(changed.await(() -> tokens == 1, Duration.ofSeconds(3)));
             record("one token");
@@ -87,7 +94,7 @@ final class ConditionTest {
 
     @Test
     void returnsFalseAfterTheTimeout() {
-        lab.run(() -> {
+        cluster.execute(() -> {
             addTokenAfter(1);
             assertFalse(changed.await(() -> tokens == 2, Duration.ofSeconds(3)));
             record("gave up");
@@ -97,7 +104,7 @@ final class ConditionTest {
 
     @Test
     void doesNotYieldIfTheTimeoutIsNotPositive() {
-        lab.run(() -> {
+        cluster.execute(() -> {
             node.go(() -> record("other task"));
             assertFalse(changed.await(() -> false, Duration.ZERO));
             assertFalse(changed.await(() -> false, SECOND.negated()));

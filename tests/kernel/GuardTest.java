@@ -11,7 +11,6 @@ import bench.run.Outcome;
 import bench.run.Simulation;
 import bench.run.Trial;
 import bench.run.Verdict;
-import bench.source.Guard;
 import bench.source.NodeSource;
 import bench.source.SourceProblem;
 import bench.workload.Workloads;
@@ -35,6 +34,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import sim.runtime.NodeCode;
 
 /** A node in the simulation may do anything: it is named, and the bench lives on. */
 @Isolated
@@ -370,9 +370,10 @@ class GuardTest {
                 .limit(100);
         assertEquals(
                 Optional.of("calls itself"),
-                Guard.origin(Stream.concat(Stream.of("a record"), cycle.flatMap(calls -> calls))));
-        assertEquals(Optional.of("threw"), Guard.origin(Stream.of("threw", "a tree", "a tree", "a tree", "a handler")));
-        assertEquals(Optional.empty(), Guard.origin(Stream.of()));
+                NodeCode.origin(Stream.concat(Stream.of("a record"), cycle.flatMap(calls -> calls))));
+        assertEquals(
+                Optional.of("threw"), NodeCode.origin(Stream.of("threw", "a tree", "a tree", "a tree", "a handler")));
+        assertEquals(Optional.empty(), NodeCode.origin(Stream.of()));
     }
 
     // ---- sources ----

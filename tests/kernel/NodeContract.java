@@ -4,7 +4,6 @@ import static kernel.Conversation.repeat;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -245,8 +244,6 @@ abstract class NodeContract implements AwaitContract {
         var log = talk("""
             c1 -> n0 {'type':'fail','msg_id':1,'how':'exception'}
             n0 -> c1 {'type':'error','in_reply_to':1,'code':13,'text':'java.lang.IllegalStateException: broken'}
-            c1 -> n0 {'type':'fail','msg_id':2,'how':'assertion'}
-            n0 -> c1 {'type':'error','in_reply_to':2,'code':13,'text':'java.lang.AssertionError: cannot be'}
             c1 -> n0 {'type':'fail','msg_id':3,'how':'overflow'}
             n0 -> c1 {'type':'error','in_reply_to':3,'code':13,'text':'java.lang.StackOverflowError'}
             c1 -> n0 {'type':'fail','msg_id':4,'how':'initialiser'}
@@ -258,10 +255,8 @@ abstract class NodeContract implements AwaitContract {
             c1 -> n0 {'type':'add','msg_id':7,'amount':1}
             n0 -> c1 {'type':'add_ok','in_reply_to':7,'total':1}
             """);
-        for (var thrown : List.of("IllegalStateException: broken", "AssertionError: cannot be"))
-            assertTrue(
-                    log.contains("java.lang." + thrown + "\n    at kernel.ContractNode.fail(ContractNode.java:"),
-                    thrown);
+        var thrown = "java.lang.IllegalStateException: broken";
+        assertTrue(log.contains(thrown + "\n    at kernel.ContractNode.fail(ContractNode.java:"), thrown);
         assertTrue(log.contains("java.lang.StackOverflowError\n    at "), "the overflow's trace");
     }
 

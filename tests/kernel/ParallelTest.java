@@ -6,14 +6,22 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import node.Node;
 import node.Parallel;
 import node.RpcError;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import sim.Cluster;
+import sim.Simulator;
 
 /** Times are virtual. */
 class ParallelTest {
-    private final Lab lab = new Lab("", 1);
-    private final Lab.Member node = lab.settle("n0");
+    @AutoClose
+    private final Simulator simulator = new Simulator(1);
+
+    private final Cluster<Node> cluster = simulator.cluster(1, () -> new Node() {});
+    private final Node node = cluster.node("n0");
+    private final Duration start = cluster.elapsed();
 
     private String waitAndName(int millis) {
         node.sleep(Duration.ofMillis(millis));
@@ -23,20 +31,20 @@ class ParallelTest {
     @Test
     void tasksOverlapAndResultsKeepTheOrderOfTheItems() {
         var results = new ArrayList<String>();
-        lab.run(() -> results.addAll(Parallel.map(node, List.of(30, 10, 20), this::waitAndName)));
+        cluster.execute(() -> results.addAll(Parallel.map(node, List.of(30, 10, 20), this::waitAndName)));
         assertEquals(List.of("30 ms", "10 ms", "20 ms"), results);
-        assertEquals(30, lab.millis(), 0.01);
+        assertEquals(Duration.ofMillis(30), cluster.elapsed().minus(start));
     }
 
     @Test
     void noItemsGiveNoResults() {
-        lab.run(() -> assertEquals(List.of(), Parallel.map(node, List.<Integer>of(), this::waitAndName)));
+        cluster.execute(() -> assertEquals(List.of(), Parallel.map(node, List.<Integer>of(), this::waitAndName)));
     }
 
     @Test
     void theCallerGetsAFailedTasksErrorAndTheOtherTasksFinish() {
         var finished = new ArrayList<String>();
-        lab.run(() -> {
+        cluster.execute(() -> {
             var error = assertThrows(
                     RpcError.class,
                     () -> Parallel.forEach(node, List.of(0, 10), millis -> {
@@ -53,7 +61,7 @@ class ParallelTest {
 
     @Test
     void aFailedAssertionInATaskDoesNotLeaveTheCallerWaiting() {
-        lab.run(() -> {
+        cluster.execute(() -> {
             var error = assertThrows(
                     IllegalStateException.class,
                     () -> Parallel.forEach(node, List.of(1), item -> {

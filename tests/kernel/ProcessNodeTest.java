@@ -216,4 +216,17 @@ class ProcessNodeTest extends NodeContract {
             assertEquals(1, node.endOfStdin());
         }
     }
+
+    /** In the simulator, it fails the run instead. */
+    @Test
+    void aFailedAssertionIsError13AndTheNodeLivesOn() {
+        var log = talk("""
+            c1 -> n0 {'type':'fail','msg_id':1,'how':'assertion'}
+            n0 -> c1 {'type':'error','in_reply_to':1,'code':13,'text':'java.lang.AssertionError: cannot be'}
+            c1 -> n0 {'type':'add','msg_id':2,'amount':1}
+            n0 -> c1 {'type':'add_ok','in_reply_to':2,'total':1}
+            """);
+        var thrown = "java.lang.AssertionError: cannot be";
+        assertTrue(log.contains(thrown + "\n    at kernel.ContractNode.fail(ContractNode.java:"), thrown);
+    }
 }

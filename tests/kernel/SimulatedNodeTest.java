@@ -1,16 +1,25 @@
 package kernel;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import bench.trace.Event;
-import bench.trace.Trace;
-import bench.world.Envelope;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import node.Loop;
 import node.Message;
+import sim.engine.Engine;
+import sim.engine.Envelope;
+import sim.engine.Latency;
+import sim.engine.SimulatedServer;
+import sim.engine.TimedTransport;
+import sim.engine.VirtualTime;
+import sim.event.Event;
+import sim.event.Trace;
+import sim.runtime.Randomness;
 
 /** The contract, kept in the simulation. */
 class SimulatedNodeTest extends NodeContract {
@@ -20,16 +29,26 @@ class SimulatedNodeTest extends NodeContract {
 
         private final ContractNode node = new ContractNode();
         private final Trace trace = new Trace();
-        private final Lab lab = new Lab("--node-count 3", 1, trace);
+        private final Randomness randomness = new Randomness(1);
+        private final VirtualTime time = new VirtualTime(randomness.stream("ties"), trace);
         private int seen; // of the trace
 
+        /** Drives an engine, because a cluster would send init itself, and would fail at the node's exceptions. */
         String run(String lines) {
-            lab.world.settle("n0", node);
-            lab.run(() -> {
+            var config = new Engine.Config(1, List.of("n0", "n1", "n2"));
+            var engine = new Engine(config, time, TimedTransport.simulated(time, Latency.NONE, randomness), trace);
+            var log = new ArrayList<String>();
+            engine.onLog((id, line) -> log.add(id + ": " + line));
+            engine.addServer("n0", new SimulatedServer<>(engine, "n0", () -> node));
+            engine.start("n0");
+            time.after(0, () -> {
                 play(lines);
                 assertEquals(Optional.empty(), next());
+                time.close();
             });
-            return String.join("\n", lab.world.log());
+            assertDoesNotThrow(time::run);
+            engine.flushLogs();
+            return String.join("\n", log);
         }
 
         /** What the node has sent, and nobody has looked at yet. */
@@ -42,8 +61,8 @@ class SimulatedNodeTest extends NodeContract {
         }
 
         private void pause(long nanos) {
-            Loop.Await<Void> passed = lab.time.await(this);
-            lab.time.after(nanos, () -> passed.complete(null));
+            Loop.Await<Void> passed = time.await(this);
+            time.after(nanos, () -> passed.complete(null));
             passed.get();
         }
 
@@ -51,7 +70,7 @@ class SimulatedNodeTest extends NodeContract {
         void tell(String line) {
             var bytes = line.getBytes(StandardCharsets.UTF_8);
             var message = Envelope.seal(Message.parse(bytes, 0, bytes.length)).message();
-            lab.time.after(1, () -> node.receive(message));
+            time.after(1, () -> node.receive(message));
             pause(2);
         }
 
@@ -68,7 +87,7 @@ class SimulatedNodeTest extends NodeContract {
 
         @Override
         long nanoTime() {
-            return lab.time.nanoTime();
+            return time.nanoTime();
         }
 
         @Override

@@ -6,9 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import bench.run.Outcome;
 import bench.source.Nodes;
 import bench.source.SourceProblem;
-import bench.world.faults.Act;
-import bench.world.faults.Effect;
-import bench.world.faults.Fault;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -18,6 +15,8 @@ import node.Node;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import sim.Cluster;
+import sim.Simulator;
 
 /** In the simulator, the JDK's clocks and randomness are the node's own. */
 class SubstitutesTest {
@@ -104,18 +103,13 @@ class SubstitutesTest {
                 });
             }
             """);
-        var lab = new Lab("--node-count 1", 1);
-        lab.world.start("n0", nodes);
-        Lab.Member client = lab.settle("c0");
+        try (var simulator = new Simulator(1)) {
+            Cluster<Node> cluster = simulator.cluster(1, nodes);
+            cluster.skewClock("n0", Duration.ofHours(-1));
+            cluster.runFor(Duration.ofSeconds(3));
 
-        lab.run(() -> {
-            client.rpc("n0", new Node.Init("n0", List.of("n0")));
-            lab.world.begin(new Act(
-                    Fault.CLOCK, 0, new Effect.Clock("n0", Duration.ofHours(-1).toNanos())));
-            client.sleep(Duration.ofSeconds(3));
-        });
-
-        assertEquals(List.of(), nodes.hazards());
-        assertEquals(List.of("n0: [2025-12-31T23:00:02Z]", "n0: PT2S"), lab.world.log());
+            assertEquals(List.of(), nodes.hazards());
+            assertEquals(List.of("n0: [2025-12-31T23:00:02Z]", "n0: PT2S"), cluster.log());
+        }
     }
 }

@@ -3,9 +3,7 @@ package bench.source;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import bench.source.Guard.NodeEnded;
 import bench.source.Watchdog.Seen;
-import bench.world.VirtualTime;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,6 +14,8 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import sim.engine.VirtualTime;
+import sim.runtime.NodeEnded;
 
 /** What the watchdog does when it has looked often enough. Here it looks as fast as it can. */
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)

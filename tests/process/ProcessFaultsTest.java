@@ -15,10 +15,8 @@ import bench.run.ProcessFaults;
 import bench.run.ProcessRun;
 import bench.run.Trial;
 import bench.run.Verdict;
-import bench.trace.Event;
 import bench.workload.Options;
 import bench.workload.Workloads;
-import bench.world.faults.Fault;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,6 +31,8 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
+import sim.event.Event;
+import sim.fault.Fault;
 
 /** Faults, liveness and slow starts, with nodes that are real processes. */
 @Isolated
@@ -81,7 +81,7 @@ class ProcessFaultsTest {
     void allLeavesOutTheFaultsThatOnlyTheSimulatorHas() {
         Trial all = ProcessFaults.restrict(trial("--faults all"), List.of("--faults", "all"));
         assertEquals(
-                EnumSet.complementOf(EnumSet.of(Fault.SLOW, Fault.CLOCK)),
+                EnumSet.complementOf(EnumSet.of(Fault.SLOW, Fault.CLOCK, Fault.POWER_LOSS)),
                 all.options().faults());
         var refusal = assertThrows(
                 IllegalArgumentException.class,

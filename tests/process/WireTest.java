@@ -4,15 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import bench.backend.WireListener;
 import bench.run.Arguments;
 import bench.run.Limits;
 import bench.run.Outcome;
 import bench.run.ProcessRun;
 import bench.run.Trial;
 import bench.run.Verdict;
-import bench.trace.Event;
-import bench.trace.Trace;
-import bench.trace.WireListener;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -23,6 +21,8 @@ import node.Message;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import sim.event.Event;
+import sim.event.Trace;
 import tools.jackson.databind.JsonNode;
 
 /** What a process receives, and what the trace and a listener see of its run. */
@@ -123,11 +123,12 @@ class WireTest {
         trace.keepTimeBy(() -> 0);
         for (int i = 0; i < 1_000; i++) {
             var message = new Message("n0", "n1", Json.MAPPER.createObjectNode().put("type", "gossip"));
-            trace.sent(message, message);
-            trace.delivered(message, "n1");
+            trace.sent(i, message);
+            trace.delivered(i, message, "n1");
         }
         assertFalse(trace.isComplete());
         assertTrue(trace.events().size() > 2 && trace.events().size() < 100);
-        assertEquals(new Event.Received(0, 0, 1, "n1"), trace.events().get(1));
+        var first = ((Event.Sent) trace.events().getFirst()).content();
+        assertEquals(new Event.Received(0, 0, first, 1, "n1"), trace.events().get(1));
     }
 }

@@ -14,11 +14,6 @@ import bench.run.Script;
 import bench.run.Simulation;
 import bench.run.Trial;
 import bench.workload.Workloads;
-import bench.world.Chooser;
-import bench.world.Mishap;
-import bench.world.Scheduler;
-import bench.world.Scheduler.Happened;
-import bench.world.Step.Passing;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -38,6 +33,12 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import sim.event.Recorder;
+import sim.explore.Chooser;
+import sim.explore.Mishap;
+import sim.explore.Scheduler;
+import sim.explore.Scheduler.Happened;
+import sim.explore.Step.Passing;
 import tools.jackson.core.type.TypeReference;
 
 /**
@@ -160,7 +161,7 @@ class ExplorerTest {
         }
 
         Scheduler scheduler(Chooser chooser) {
-            return new Scheduler(chooser, mishap(), null);
+            return new Scheduler(chooser, mishap(), Recorder.NONE);
         }
 
         Optional<History<?>> run(Scheduler scheduler) {

@@ -11,7 +11,6 @@ import bench.run.Trial;
 import bench.source.NodeSource;
 import bench.source.Nodes;
 import bench.source.SourceProblem;
-import bench.world.faults.Fault;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
@@ -21,6 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import sim.fault.Fault;
 
 /** Which failure a search finds, and that it finds none where a node only looks like a wrong one. */
 @Tag("long")

@@ -3,12 +3,12 @@ package bench.search;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import bench.world.Step;
-import bench.world.Step.Begin;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
+import sim.explore.Step;
+import sim.explore.Step.Begin;
 
 /** What PCT promises of runs at random. */
 final class PctTest {

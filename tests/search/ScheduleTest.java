@@ -4,12 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import bench.world.Mishap;
-import bench.world.Step.Arrival;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import sim.explore.Mishap;
+import sim.explore.Step.Arrival;
 
 /** The names of schedules: what is told can be given. */
 final class ScheduleTest {

@@ -9,13 +9,13 @@ import bench.run.Simulation;
 import bench.run.Trial;
 import bench.source.NodeSource;
 import bench.source.SourceProblem;
-import bench.trace.Event;
-import bench.trace.Trace;
 import bench.workload.Workloads;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import sim.event.Event;
+import sim.event.Trace;
 
 /** The checker's sentences and the timeline use the same name for the same client. */
 class ClientNamesTest {

@@ -17,7 +17,6 @@ import bench.run.Verdict;
 import bench.shrink.Shrinker;
 import bench.source.NodeSource;
 import bench.source.SourceProblem;
-import bench.trace.Trace;
 import bench.workload.Workloads;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -29,6 +28,7 @@ import node.Node;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import sim.event.Trace;
 
 /** A failure becomes small, stays what it was, and always becomes the same. */
 class ShrinkerTest {

@@ -12,8 +12,6 @@ import bench.run.Simulation;
 import bench.run.Trial;
 import bench.source.NodeSource;
 import bench.source.SourceProblem;
-import bench.trace.Event;
-import bench.trace.Trace;
 import bench.workload.Options;
 import bench.workload.Workloads;
 import java.nio.file.Path;
@@ -30,6 +28,8 @@ import node.Node;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import sim.event.Event;
+import sim.event.Trace;
 
 /** A run that is seen, and one whose clients follow a script, are the same run. */
 class TraceTest {

@@ -13,12 +13,8 @@ import bench.run.Verdict;
 import bench.source.NodeSource;
 import bench.source.Nodes;
 import bench.source.SourceProblem;
-import bench.trace.Event;
-import bench.trace.Trace;
 import bench.workload.Options;
 import bench.workload.Workloads;
-import bench.world.World;
-import bench.world.faults.Fault;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
@@ -27,6 +23,10 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import sim.event.Event;
+import sim.event.Trace;
+import sim.fault.Fault;
+import sim.service.Services;
 
 /**
  * Runs each variant under every fault in its {@code // survives:} header, one fault at a time. The runs are smaller
@@ -98,14 +98,14 @@ final class SurvivalTest {
                 .map(event -> ((Event.Sent) event).content())
                 .filter(message -> isNode(message.src()))
                 .map(message -> message.dest())
-                .filter(receiver -> isNode(receiver) || World.SERVICES.contains(receiver));
+                .filter(receiver -> isNode(receiver) || Services.IDS.contains(receiver));
     }
 
     private static boolean canStrike(Fault fault, List<String> receivers) {
         return switch (fault) {
-            case SLOW, PAUSE, CRASH, CLOCK -> true;
+            case SLOW, PAUSE, CRASH, CLOCK, POWER_LOSS -> true;
             case PARTITION -> receivers.stream().anyMatch(SurvivalTest::isNode);
-            case SERVICE_TIMEOUT -> receivers.stream().anyMatch(World.SERVICES::contains);
+            case SERVICE_TIMEOUT -> receivers.stream().anyMatch(Services.IDS::contains);
             case ONE_WAY, LINK, LOSS, DUPLICATION, REORDERING, SPIKE -> !receivers.isEmpty();
         };
     }

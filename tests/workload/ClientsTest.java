@@ -55,7 +55,6 @@ class ClientsTest {
 
         /** @param more what a read is answered with, besides the {@code answer} */
         Parrot(String workload, String answer, Map<String, JsonNode> more) {
-            initialise("n0", List.of("n0"));
             var json = Json.MAPPER.readTree(answer);
             var fields = new LinkedHashMap<>(more);
             fields.put(workload.equals("broadcast") ? "messages" : "value", json);

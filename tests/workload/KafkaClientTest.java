@@ -58,7 +58,6 @@ class KafkaClientTest {
         private boolean refusesCommits;
 
         Broker() {
-            initialise("n0", List.of("n0"));
             on(Send.class, m -> {
                 asked.add("send " + m.key() + " " + m.msg());
                 return new SendOk(41);

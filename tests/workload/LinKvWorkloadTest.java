@@ -114,7 +114,6 @@ class LinKvWorkloadTest {
         private String value = "7";
 
         Shelf() {
-            initialise("n0", List.of("n0"));
             on(Read.class, m -> {
                 if (value == null) throw new RpcError(RpcError.KEY_DOES_NOT_EXIST, "no such key");
                 return new ReadOk(Json.MAPPER.readTree(value));

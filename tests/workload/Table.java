@@ -6,13 +6,11 @@ import bench.workload.Options;
 import bench.workload.Options.Topology;
 import bench.workload.Workload;
 import bench.workload.Workloads;
-import bench.world.Randomness;
-import bench.world.VirtualTime;
-import bench.world.World;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Consumer;
 import node.Node;
+import sim.Simulator;
 
 /** One node and one client, face to face on a network of their own. */
 final class Table {
@@ -38,21 +36,10 @@ final class Table {
 
     /** Lets a client of the workload talk to {@code node}, which is known as n0. What {@code talk} throws comes out here. */
     static <A> void talk(Workload<A> workload, Options options, Node node, Consumer<Client<A>> talk) {
-        var randomness = new Randomness(1);
-        var time = new VirtualTime(randomness.stream("ties"));
-        var world = new World(time, options, randomness);
-        world.settle("n0", node);
-        var client = workload.client(options);
-        world.settle("c0", client);
-        client.join("c0");
-        time.after(0, () -> {
-            talk.accept(client);
-            time.close();
-        });
-        try {
-            time.run();
-        } catch (InterruptedException e) {
-            throw new IllegalStateException(e);
+        try (var simulator = new Simulator(1)) {
+            var cluster = simulator.cluster(1, () -> node);
+            var client = cluster.addClient(workload.client(options));
+            cluster.execute(() -> talk.accept(client));
         }
     }
 }

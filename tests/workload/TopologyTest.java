@@ -23,7 +23,6 @@ class TopologyTest {
         private Map<String, List<String>> topology;
 
         Told() {
-            initialise("n0", List.of("n0"));
             on(Topology.class, m -> {
                 topology = m.topology();
                 return new TopologyOk();

@@ -162,7 +162,6 @@ class TxnWorkloadTest {
         private record TxnOk(JsonNode txn) {}
 
         Parrot(String answer) {
-            initialise("n0", List.of("n0"));
             on(Txn.class, m -> new TxnOk(Json.MAPPER.readTree(answer)));
         }
     }

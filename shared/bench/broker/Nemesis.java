@@ -1,13 +1,13 @@
 package bench.broker;
 
 import bench.checker.Anomaly;
-import bench.world.Randomness;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
+import sim.runtime.Randomness;
 
 /** Plays one {@link Scenario} at a time, and heals the cluster after each. */
 final class Nemesis {

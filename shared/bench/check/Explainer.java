@@ -18,7 +18,6 @@ import bench.run.Trial;
 import bench.run.Verdict;
 import bench.source.SourceProblem;
 import bench.support.LastWords;
-import bench.trace.Trace;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -27,6 +26,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
+import sim.event.Trace;
 
 /** Prints the explanations and traces of a {@link NodeCheck}, and shows its progress meanwhile. */
 public final class Explainer {

@@ -1,5 +1,6 @@
 package bench.check;
 
+import bench.backend.WireListener;
 import bench.run.Judge;
 import bench.run.Outcome;
 import bench.run.ProcessRun;
@@ -7,7 +8,6 @@ import bench.run.Simulation;
 import bench.run.Trial;
 import bench.store.NodeLogs;
 import bench.store.ResultsFolder;
-import bench.trace.WireListener;
 import bench.workload.Workload;
 import java.util.List;
 import java.util.Optional;

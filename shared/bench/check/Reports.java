@@ -8,12 +8,12 @@ import bench.run.Outcome;
 import bench.run.Simulation;
 import bench.source.NodeSource;
 import bench.source.SourceProblem;
-import bench.trace.Trace;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import node.Node;
+import sim.event.Trace;
 
 /** Gathers what the HTML report of a run shows. */
 public final class Reports {

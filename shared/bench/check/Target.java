@@ -8,7 +8,6 @@ import bench.support.Repository;
 import bench.support.Shell;
 import bench.support.Spelling;
 import bench.support.UserError;
-import bench.world.faults.Fault;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -18,6 +17,7 @@ import java.util.SplittableRandom;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import sim.fault.Fault;
 
 /**
  * Something to judge: a stage's answer, or any file with a node.

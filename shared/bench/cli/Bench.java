@@ -3,8 +3,6 @@ package bench.cli;
 import bench.process.TrialStart;
 import bench.run.Judge;
 import bench.source.Guard;
-import bench.source.Guard.NodeEnded;
-import bench.source.NodeOutput;
 import bench.source.SourceProblem;
 import bench.support.ExitCodes;
 import bench.support.Repository;
@@ -25,6 +23,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.TypeConversionException;
+import sim.runtime.NodeEnded;
+import sim.runtime.NodeOutput;
 
 /** The verbs. */
 @Command(

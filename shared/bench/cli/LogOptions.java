@@ -2,8 +2,8 @@ package bench.cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import bench.backend.WireListener;
 import bench.report.Excerpt;
-import bench.trace.WireListener;
 import java.io.PrintWriter;
 import node.Message;
 import picocli.CommandLine.Option;

@@ -2,8 +2,6 @@ package bench.cli;
 
 import bench.report.Excerpt;
 import bench.support.UserError;
-import bench.world.Envelope;
-import bench.world.World;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -14,6 +12,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
 import picocli.CommandLine.Option;
+import sim.engine.Envelope;
+import sim.service.Services;
 
 /** Jepsen's three ways to name the nodes. They add up, and {@code --node-count} overrides them all. */
 final class NodeNameOptions {
@@ -89,7 +89,7 @@ final class NodeNameOptions {
         if (Envelope.isClient(name)) {
             throw new UserError(problem + "names that start with c belong to clients");
         }
-        if (World.SERVICES.contains(name)) {
+        if (Services.IDS.contains(name)) {
             throw new UserError(problem + "that is the name of a service");
         }
     }

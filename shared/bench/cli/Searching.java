@@ -8,7 +8,6 @@ import bench.run.Trial;
 import bench.search.Limit;
 import bench.search.Search;
 import bench.support.UserError;
-import bench.world.faults.Fault;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.EnumSet;
@@ -18,6 +17,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import node.Node;
 import picocli.CommandLine.Option;
+import sim.fault.Fault;
 
 /** A check that decides what happens next instead of leaving it to chance. */
 final class Searching {
@@ -97,7 +97,7 @@ final class Searching {
 
     /** Who asks for all faults gets those that there are; in what was seen each has its row. */
     private static void requireStriking(Target target, Set<Fault> asked) {
-        var all = target.stage().map(Stage::chapter).orElse(EnumSet.allOf(Fault.class));
+        var all = target.stage().map(Stage::chapter).orElse(Fault.STANDARD);
         var others =
                 asked.stream().filter(fault -> !Search.FAULTS.contains(fault)).toList();
         if (asked.equals(all) || others.isEmpty()) return;

@@ -6,7 +6,6 @@ import bench.run.Outcome;
 import bench.run.Simulation;
 import bench.run.Trial;
 import bench.run.Verdict;
-import bench.source.NodeOutput;
 import bench.source.NodeSource;
 import bench.source.Nodes;
 import bench.source.SourceProblem;
@@ -18,6 +17,7 @@ import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TimeZone;
+import sim.runtime.NodeOutput;
 
 /** The JVM that a debugger attaches to. It reads one run from stdin, makes it, and prints how it ended. */
 public final class ReplayJvm {

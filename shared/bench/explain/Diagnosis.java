@@ -12,10 +12,10 @@ import bench.explain.graph.FailedRun;
 import bench.explain.graph.Phrases;
 import bench.explain.graph.TracedMessage;
 import bench.explain.lines.SuspectLines;
-import bench.trace.Event;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import sim.event.Event;
 
 /** Everything that is known about a failed run, before it is cut down to fit a screen. */
 record Diagnosis(FailedRun run, Finding finding, List<Experiment> experiments, SuspectLines suspects) {

@@ -2,10 +2,10 @@ package bench.explain;
 
 import bench.explain.finding.Overrun;
 import bench.explain.lines.SuspectLines.Quote;
-import bench.trace.Place;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.List;
+import sim.event.Place;
 
 /**
  * Why a run failed. The result JSON has it under the key {@code story}, and {@link ExplanationText} lays it out for a

@@ -20,11 +20,11 @@ import bench.run.Script;
 import bench.shrink.Shrinker;
 import bench.source.NodeSource;
 import bench.source.SourceProblem;
-import bench.trace.Trace;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import node.Node;
+import sim.event.Trace;
 
 /**
  * Explains the failure of a simulated node. It shrinks the run, replays it with probes, analyses the event graph, and

@@ -10,9 +10,6 @@ import bench.explain.graph.Phrases;
 import bench.explain.graph.TracedMessage;
 import bench.explain.graph.TracedOperation;
 import bench.history.Operation;
-import bench.trace.Event;
-import bench.world.faults.Act;
-import bench.world.faults.Cut;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -21,6 +18,9 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import sim.event.Event;
+import sim.fault.Act;
+import sim.fault.Cut;
 
 /**
  * The few events of a run that matter for a finding, one per line. A request and its reply share a line, unless an

@@ -6,13 +6,13 @@ import bench.explain.graph.FaultPhrases;
 import bench.explain.graph.Phrases;
 import bench.history.History;
 import bench.history.Op;
-import bench.trace.Event;
-import bench.trace.Place;
-import bench.trace.Trace;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import sim.event.Event;
+import sim.event.Place;
+import sim.event.Trace;
 
 /** The output of {@code --trace}: every event of a run, one per line. */
 public final class Transcript {
@@ -66,6 +66,10 @@ public final class Transcript {
             case Event.Unseen _ ->
                 "state changes are omitted from here on because the state is too large; try a shorter --time-limit";
             case Event.Logged logged -> logged.node() + " logs: " + logged.line() + at(logged.place());
+            case Event.Declared declared ->
+                declared.node() + " declares \"" + declared.name() + "\" to be " + declared.value()
+                        + at(declared.place());
+            case Event.Synced synced -> synced.node() + " has synced its disk";
             case Event.Awaits awaits -> task(awaits.node(), awaits.task()) + " awaits" + at(awaits.place());
             case Event.Signalled signalled ->
                 task(signalled.node(), signalled.task()) + " wakes task " + signalled.waiter();

@@ -7,9 +7,9 @@ import bench.explain.graph.FailedRun;
 import bench.explain.limits.MissedLimit;
 import bench.explain.lines.SuspectLines;
 import bench.run.Failure;
-import bench.trace.Trace;
 import java.util.List;
 import java.util.Optional;
+import sim.event.Trace;
 
 /**
  * Explains the failure of processes from the messages that the judge carried. Such a run cannot be repeated exactly, so

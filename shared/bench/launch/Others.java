@@ -1,11 +1,11 @@
 package bench.launch;
 
-import bench.world.service.LinKvService;
-import bench.world.service.LinTsoService;
-import bench.world.service.Service;
 import java.util.Map;
 import java.util.Optional;
 import node.Message;
+import sim.service.LinKvService;
+import sim.service.LinTsoService;
+import sim.service.Service;
 
 /**
  * All that a node in {@linkplain Training training} talks with: clients, services, and another node. That one is its mirror: it

@@ -9,7 +9,8 @@ import java.util.regex.Pattern;
 public final class JvmCommand {
     /** Other options, such as a debugger's, would not work twice. */
     private static final Pattern INHERITED_OPTION = Pattern.compile(
-            "-Xmx.*|-Xlog:.*|-XX:(AOTCache|SharedArchiveFile)=.*|-XX:.*GC.*|--enable-native-access=.*|-Dbench\\..*");
+            "-Xmx.*|-Xlog:.*|-XX:(AOTCache|SharedArchiveFile)=.*|-XX:.*GC.*|--enable-native-access=.*|-Dbench\\..*"
+                    + "|-XX:(NewRatio|FreqInlineSize|InlineSmallCode)=.*|-XX:.UseCompactObjectHeaders");
 
     private JvmCommand() {}
 

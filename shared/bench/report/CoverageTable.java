@@ -1,9 +1,9 @@
 package bench.report;
 
 import bench.search.Coverage;
-import bench.world.Scheduler;
 import java.io.PrintWriter;
 import java.util.Locale;
+import sim.explore.Scheduler;
 
 /** What a search has seen, and what not, for a person. */
 final class CoverageTable {

@@ -4,7 +4,6 @@ import bench.workload.Options;
 import bench.workload.Options.LatencyDist;
 import bench.workload.Options.Topology;
 import bench.workload.Workloads;
-import bench.world.faults.Fault;
 import java.lang.annotation.Annotation;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
@@ -27,6 +26,7 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.TypeConversionException;
+import sim.fault.Fault;
 
 /** Maelstrom's options, by Maelstrom's names and with Maelstrom's defaults. */
 public final class Arguments {
@@ -96,10 +96,11 @@ public final class Arguments {
             names = "--faults",
             paramLabel = "FAULTS",
             split = ",",
-            description = "More faults to inject: `all` for every fault that the stage must survive,"
-                    + " or a comma-separated list from ${COMPLETION-CANDIDATES}. These partitions are shorter than"
-                    + " those of --nemesis, and replace them. Processes cannot have slow or clock. Stage 7 has its"
-                    + " own list: kill, pause, kill-all, partition, reset, slow-disk, wipe, damage.",
+            description = "More faults to inject: `all` for every fault that the stage must survive, which leaves out"
+                    + " power-loss, or a comma-separated list from ${COMPLETION-CANDIDATES}. These partitions are"
+                    + " shorter than those of --nemesis, and replace them. Processes cannot have slow or clock."
+                    + " Stage 7 has its own list: kill, pause, kill-all, partition, reset, slow-disk, wipe,"
+                    + " damage.",
             completionCandidates = FaultNames.class)
     private List<String> faults = List.of();
 
@@ -288,7 +289,7 @@ public final class Arguments {
     }
 
     private Set<Fault> faults() {
-        if (faults.equals(List.of("all"))) return EnumSet.allOf(Fault.class);
+        if (faults.equals(List.of("all"))) return EnumSet.copyOf(Fault.STANDARD);
         var named = EnumSet.noneOf(Fault.class);
         for (var word : faults) {
             var fault = Fault.named(word);

@@ -9,8 +9,6 @@ import bench.workload.Client;
 import bench.workload.Generator;
 import bench.workload.Options;
 import bench.workload.Workload;
-import bench.world.Scheduler;
-import bench.world.World;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -20,16 +18,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import java.util.random.RandomGenerator;
 import node.Json;
 import node.RpcError;
+import sim.engine.Engine;
 
 /**
  * The client threads. Each does one operation at a time; the generator is asked for the next one whenever the rate allows it and
  * a thread is free. What they do and see becomes the history.
  */
 final class Crew<A> {
-    private final World world;
+    private final Engine engine;
     private final Workload<A> workload;
     private final Options options;
     private final Generator<A> generator;
@@ -49,9 +49,9 @@ final class Crew<A> {
     /**
      * What a script wants done.
      *
-     * @param isPatient whether time may pass before it begins
+     * @param starter is given the client's id and a task that begins the operation
      */
-    private record Order<A>(A action, boolean isPatient) {}
+    private record Order<A>(A action, BiConsumer<String, Runnable> starter) {}
 
     /** A thread: a succession of processes. */
     private final class Worker {
@@ -65,40 +65,40 @@ final class Crew<A> {
         Worker(int thread) {
             this.thread = thread;
             this.process = thread;
-            this.server = world.nodeIds().get(thread % world.nodeIds().size());
+            this.server = engine.nodeIds().get(thread % engine.nodeIds().size());
             open();
         }
 
         void open() {
             client = workload.client(options);
-            clientId = join(client, world.nodeIds().size() + thread);
+            clientId = join(client, engine.nodeIds().size() + thread);
         }
 
         void retire() {
             process += options.concurrency();
             if (client.isReusable()) return;
-            world.remove(clientId);
+            engine.clients().close(clientId);
             open();
         }
     }
 
-    Crew(World world, Workload<A> workload, Options options) {
-        this.world = world;
+    Crew(Engine engine, Workload<A> workload, Options options) {
+        this.engine = engine;
         this.workload = workload;
         this.options = options;
-        this.liveness = new Liveness(world, options.latencyMillis());
-        this.generator = workload.generator(options, world.randomness().stream("generator"));
-        this.random = world.randomness().stream("crew");
+        this.liveness = new Liveness(engine, options.latencyMillis());
+        this.generator = workload.generator(options, engine.randomness().stream("generator"));
+        this.random = engine.randomness().stream("crew");
         this.clientsOpened = new int[options.nodeCount() + options.concurrency()];
         Arrays.fill(clientsOpened, 0, options.nodeCount(), 1); // these have sent the init messages
         for (int thread = 0; thread < options.concurrency(); thread++) workers.add(new Worker(thread));
         free.set(0, workers.size());
-        this.beganNanos = world.loop().nanoTime();
+        this.beganNanos = engine.loop().nanoTime();
     }
 
     /** Of a client that tells {@code node} how to begin. */
     String nextClientId(String node) {
-        return nextClientId(world.nodeIds().indexOf(node));
+        return nextClientId(engine.nodeIds().indexOf(node));
     }
 
     /** Each thread, and each node, has numbers of its own: who else needs a new client, and when, makes no difference. */
@@ -108,43 +108,38 @@ final class Crew<A> {
 
     private String join(Client<A> client, int owner) {
         var id = nextClientId(owner);
-        world.settle(id, client);
-        client.join(id);
+        engine.clients().open(id, client);
         return id;
     }
 
     /** Tells {@code node}, by a client of its own, what the workload has to say before the first operation. */
     void setUp(String node) {
         var client = workload.client(options);
-        var id = join(client, world.nodeIds().indexOf(node));
+        var id = join(client, engine.nodeIds().indexOf(node));
         try {
             client.setUp(node);
         } finally {
-            world.remove(id);
+            engine.clients().close(id);
         }
     }
 
     /** Runs operations at the rate asked for until {@code limit} has passed and all have ended. */
     void work(Duration limit) {
-        var done = world.loop().<Void>await(this);
+        var done = engine.loop().<Void>await(this);
         dispatch(elapsedNanos() + limit.toNanos(), () -> done.complete(null));
         done.get();
     }
 
     /** Does what {@code script} says until {@code limit} has passed and all have ended. */
     void follow(Script script, Duration limit) {
-        var done = world.loop().<Void>await(this);
+        var done = engine.loop().<Void>await(this);
         follow(script, 0, elapsedNanos() + limit.toNanos(), () -> done.complete(null));
         done.get();
     }
 
-    /**
-     * Begins these operations when the scheduler wants them to.
-     *
-     * @param patiently whether time may pass before they do
-     */
-    void begin(List<Script.Cue> cues, boolean patiently) {
-        for (var cue : cues) take(cue, patiently);
+    /** Gives each operation to {@code starter} when its thread is free: the client's id, and a task that begins it. */
+    void begin(List<Script.Cue> cues, BiConsumer<String, Runnable> starter) {
+        for (var cue : cues) take(cue, starter);
     }
 
     /** Whether there are operations that have been given to threads and have not ended. */
@@ -157,21 +152,22 @@ final class Crew<A> {
         for (; next < script.cues().size(); next++) {
             var cue = script.cues().get(next);
             if (cue.timeNanos() > elapsedNanos()) break;
-            take(cue, false);
+            take(cue, (_, start) -> start.run());
         }
         int rest = next;
-        if (rest == script.cues().size()) world.loop().after(endNanos - elapsedNanos(), () -> whenAllAreFree(whenDone));
+        if (rest == script.cues().size())
+            engine.loop().after(endNanos - elapsedNanos(), () -> whenAllAreFree(whenDone));
         else
-            world.loop()
+            engine.loop()
                     .after(
                             script.cues().get(rest).timeNanos() - elapsedNanos(),
                             () -> follow(script, rest, endNanos, whenDone));
     }
 
-    private void take(Script.Cue cue, boolean isPatient) {
+    private void take(Script.Cue cue, BiConsumer<String, Runnable> starter) {
         var worker = workers.get(cue.thread());
         @SuppressWarnings("unchecked") // the script is of this workload
-        var order = new Order<>((A) cue.action(), isPatient);
+        var order = new Order<>((A) cue.action(), starter);
         if (free.get(worker.thread)) begin(worker, order);
         else worker.late.add(order);
     }
@@ -183,14 +179,12 @@ final class Crew<A> {
 
     private void begin(Worker worker, Order<A> order) {
         free.clear(worker.thread);
-        Runnable start = () -> start(worker, order.action, () -> goOn(worker));
-        if (world.loop() instanceof Scheduler scheduler) scheduler.offer(worker.clientId, order.isPatient, start);
-        else start.run();
+        order.starter.accept(worker.clientId, () -> start(worker, order.action, () -> goOn(worker)));
     }
 
     private void dispatch(long endNanos, Runnable whenDone) {
         if (options.rate() == 0) {
-            world.loop().after(endNanos - elapsedNanos(), whenDone);
+            engine.loop().after(endNanos - elapsedNanos(), whenDone);
         } else if (elapsedNanos() >= endNanos) {
             whenAllAreFree(whenDone);
         } else if (free.isEmpty()) {
@@ -200,7 +194,7 @@ final class Crew<A> {
             var action = generator.next(worker.process, elapsedNanos());
             start(worker, action, () -> release(worker));
             long pauseNanos = (long) (random.nextDouble() * 2e9 / options.rate());
-            world.loop().after(pauseNanos, () -> dispatch(endNanos, whenDone));
+            engine.loop().after(pauseNanos, () -> dispatch(endNanos, whenDone));
         }
     }
 
@@ -236,7 +230,7 @@ final class Crew<A> {
     void finish() {
         long quietEndNanos = elapsedNanos();
         finalPhase = ops.size();
-        var done = world.loop().<Void>await(this);
+        var done = engine.loop().<Void>await(this);
         free.clear();
         for (var worker : inSomeOrder()) finish(worker, quietEndNanos);
         whenAllAreFree(() -> done.complete(null));
@@ -245,7 +239,7 @@ final class Crew<A> {
 
     /** One that stays when threads are added or left out. */
     private List<Worker> inSomeOrder() {
-        var places = world.randomness().stream("final order");
+        var places = engine.randomness().stream("final order");
         var byPlace = new TreeMap<Long, Worker>();
         for (var worker : workers) byPlace.put(places.nextLong(), worker);
         return List.copyOf(byPlace.values());
@@ -258,7 +252,7 @@ final class Crew<A> {
             start(
                     worker,
                     action,
-                    () -> world.loop()
+                    () -> engine.loop()
                             .after(
                                     generator.finalPause(worker.process).toNanos(),
                                     () -> finish(worker, quietEndNanos)));
@@ -267,8 +261,8 @@ final class Crew<A> {
     private void start(Worker worker, A action, Runnable whenEnded) {
         free.clear(worker.thread);
         var invocation = record(worker, Op.Type.INVOKE, action, null);
-        if (world.trace() != null) world.trace().invoked(invocation.index(), worker.clientId, worker.server);
-        world.loop().after(0, () -> {
+        engine.recorder().invoked(invocation.index(), worker.clientId, worker.server);
+        engine.loop().after(0, () -> {
             invoke(worker, invocation);
             whenEnded.run();
         });
@@ -295,18 +289,20 @@ final class Crew<A> {
 
     private void invoke(Worker worker, Op<A> invocation) {
         var action = invocation.action();
-        long begunNanos = world.loop().nanoTime();
+        long begunNanos = engine.loop().nanoTime();
         try {
             record(worker, Op.Type.OK, worker.client.invoke(worker.server, action), null);
             liveness.record(worker.server, invocation, begunNanos, false);
         } catch (RpcError e) {
-            boolean timedOut = e.code() == RpcError.TIMEOUT && world.isWaitingFor(worker.clientId, worker.server);
+            boolean timedOut =
+                    e.code() == RpcError.TIMEOUT && engine.clients().isWaitingFor(worker.clientId, worker.server);
             liveness.record(worker.server, invocation, begunNanos, timedOut);
             if (e.isMalformedReply())
                 malformed = malformed != null ? malformed.again() : malformed(worker.server, invocation, e);
             boolean failed = e.isDefinite() && worker.client.believesErrors() || worker.client.changesNothing(action);
             record(worker, failed ? Op.Type.FAIL : Op.Type.INFO, action, Op.error(e));
-            if (world.wasOut(worker.server, begunNanos)) excused.merge(Json.typeOf(action.getClass()), 1L, Long::sum);
+            if (engine.faults().log().wasOut(worker.server, begunNanos))
+                excused.merge(Json.typeOf(action.getClass()), 1L, Long::sum);
             if (!failed) worker.retire();
         }
     }
@@ -320,12 +316,12 @@ final class Crew<A> {
         var op = new Op<>(ops.size(), elapsedNanos(), worker.process, type, action, error, worker.clientId);
         ops.add(op);
         generator.observe(op);
-        if (type != Op.Type.INVOKE && world.trace() != null) world.trace().completed(op.index(), worker.clientId);
+        if (type != Op.Type.INVOKE) engine.recorder().completed(op.index(), worker.clientId);
         return op;
     }
 
     private long elapsedNanos() {
-        return world.loop().nanoTime() - beganNanos;
+        return engine.loop().nanoTime() - beganNanos;
     }
 
     History<A> history() {

@@ -1,11 +1,9 @@
 package bench.run;
 
 import bench.workload.Options;
-import bench.world.Randomness;
-import bench.world.faults.Cut;
 import java.util.List;
-import java.util.random.RandomGenerator;
 import java.util.stream.LongStream;
+import sim.nemesis.JepsenPartitions;
 
 /**
  * Chooses the seeds to run when the user names none.
@@ -38,19 +36,7 @@ public final class DefaultSeeds {
         return options.partition() && options.nodeCount() > 1 && options.nodeCount() < ALWAYS_SEPARATED;
     }
 
-    /** Makes the same draws as the {@link Saboteur}: a partition, its duration, and the pause until the next one. */
     private static boolean separatesNodes(Options options, long seed) {
-        var nodes = options.nodeIds();
-        RandomGenerator random = new Randomness(seed).stream(Saboteur.NEMESIS_STREAM);
-        long startNanos = 0;
-        while (startNanos < options.timeLimit().toNanos()) {
-            if (Cut.partition(nodes, random).separatesSomebody()) {
-                return true;
-            }
-            long durationNanos = Saboteur.nemesisIntervalNanos(options, random);
-            long pauseNanos = Saboteur.nemesisIntervalNanos(options, random);
-            startNanos += durationNanos + pauseNanos;
-        }
-        return false;
+        return JepsenPartitions.separateNodes(seed, options.nodeIds(), options.nemesisInterval(), options.timeLimit());
     }
 }

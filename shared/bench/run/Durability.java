@@ -5,12 +5,6 @@ import bench.workload.Options;
 import bench.workload.ReadBack;
 import bench.workload.Workload;
 import bench.workload.Workloads;
-import bench.world.Randomness;
-import bench.world.VirtualTime;
-import bench.world.World;
-import bench.world.faults.Act;
-import bench.world.faults.Cut;
-import bench.world.faults.Fault;
 import com.fasterxml.jackson.annotation.JsonValue;
 import java.time.Duration;
 import java.util.List;
@@ -20,6 +14,12 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import node.Node;
 import node.RpcError;
+import sim.engine.Engine;
+import sim.event.Recorder;
+import sim.fault.Act;
+import sim.fault.Cut;
+import sim.fault.Effect;
+import sim.fault.Fault;
 
 /**
  * What an acknowledgement is worth: which crashes the write outlives, from the least to the most. Seeds do not tell: they seldom
@@ -58,27 +58,23 @@ public enum Durability {
         private static final Duration QUIET = Duration.ofSeconds(10);
         private static final int READS_A_NODE = 20; // seq-kv may show an old state to the first ones
 
-        private final Supplier<? extends Node> nodes;
         private final ReadBack<A> readBack;
-        private final World world;
+        private final Engine engine;
         private final Client<A> client;
         private boolean isShown;
 
         Experiment(Supplier<? extends Node> nodes, Workload<A> workload, Options options) {
-            this.nodes = nodes;
             readBack = workload.readBack().orElseThrow();
-            var randomness = new Randomness(1);
-            world = new World(new VirtualTime(randomness.stream("ties"), null), options, randomness);
+            engine = Engines.seeded(nodes, new Trial(workload, options, Limits.NONE), 1, Recorder.NONE);
             client = workload.client(options);
         }
 
         boolean outlives(Durability crash, int node) {
-            var writer = world.nodeIds().get(node);
-            Simulation.run(world, () -> {
-                world.settle("c0", client);
-                client.join("c0");
+            var writer = engine.nodeIds().get(node);
+            Engines.run(engine, () -> {
+                engine.clients().open("c0", client);
                 try {
-                    isShown = isShownAfter(writer, crash == ONE_CRASH ? List.of(writer) : world.nodeIds());
+                    isShown = isShownAfter(writer, crash == ONE_CRASH ? List.of(writer) : engine.nodeIds());
                 } catch (RpcError e) {
                     isShown = false; // it does not serve though nothing is cut: to a client that is a loss
                 }
@@ -87,38 +83,42 @@ public enum Durability {
         }
 
         private boolean isShownAfter(String writer, List<String> victims) {
-            begin(world.nodeIds());
-            var cut = new Act(Fault.PARTITION, 0, Cut.off(writer, world.nodeIds()));
-            world.begin(cut);
+            begin(engine.nodeIds());
+            var cut = new Act(Fault.PARTITION, 0, Cut.off(writer, engine.nodeIds()));
+            engine.faults().begin(cut);
             long number = 100_000; // which no sum reaches by the later writes
             try {
                 client.invoke(writer, readBack.write().apply(number));
             } catch (RpcError e) { // it acknowledges nothing alone
-                world.end(cut);
+                engine.faults().end(cut);
                 client.sleep(QUIET);
                 number *= 10; // nor by the first, which may have been made
                 client.invoke(writer, readBack.write().apply(number));
-                world.begin(cut);
+                engine.faults().begin(cut);
             }
-            victims.forEach(world::remove);
+            var crashes = victims.stream()
+                    .map(id -> new Act(Fault.CRASH, 0, new Effect.Crash(id)))
+                    .toList();
+            crashes.forEach(engine.faults()::begin);
             client.sleep(QUIET);
-            world.end(cut);
+            engine.faults().end(cut);
+            crashes.forEach(engine.faults()::end);
             begin(victims);
             long later = 0; // a new life may write over what it has not read
-            for (var id : world.nodeIds()) client.invoke(id, readBack.write().apply(++later));
+            for (var id : engine.nodeIds()) client.invoke(id, readBack.write().apply(++later));
             client.sleep(QUIET);
             return somebodyShows(number);
         }
 
         private void begin(List<String> ids) {
-            for (var id : ids) world.start(id, nodes);
-            for (var id : ids) client.rpc(id, new Node.Init(id, world.nodeIds()), QUIET);
+            ids.forEach(engine::start);
+            for (var id : ids) client.rpc(id, new Node.Init(id, engine.nodeIds()), QUIET);
             ids.forEach(client::setUp);
             client.sleep(QUIET);
         }
 
         private boolean somebodyShows(long number) {
-            for (var id : world.nodeIds())
+            for (var id : engine.nodeIds())
                 for (int i = 0; i < READS_A_NODE; i++)
                     for (var read : readBack.reads().apply(number))
                         if (readBack.shows().test(client.invoke(id, read), number)) return true;

@@ -1,7 +1,7 @@
 package bench.run;
 
-import bench.world.faults.Fault;
 import java.util.Set;
+import sim.fault.Fault;
 
 /**
  * A reason why a stage's solution need not survive some faults. No stage is excused from a fault of messages, since

@@ -5,8 +5,6 @@ import bench.history.History;
 import bench.history.Op;
 import bench.history.Operation;
 import bench.workload.Workload;
-import bench.world.Randomness;
-import bench.world.World;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -14,6 +12,9 @@ import java.util.function.Supplier;
 import node.Loop;
 import node.Node;
 import node.RealTimeLoop;
+import sim.engine.Engine;
+import sim.engine.SimulatedServer;
+import sim.event.Recorder;
 
 /**
  * Runs a workload in real time against servers that have their own network and their own protocol. The clients, the
@@ -74,7 +75,7 @@ public final class ExternalRun<A> {
     private final Workload<A> workload;
     private final Trial trial;
     private final long seed;
-    private final World world;
+    private final Engine engine;
     private Crew<A> clients;
 
     private ExternalRun(Servers servers, Workload<A> workload, Trial trial, long seed) {
@@ -82,7 +83,7 @@ public final class ExternalRun<A> {
         this.workload = workload;
         this.trial = trial;
         this.seed = seed;
-        this.world = new World(loop, trial.options(), new Randomness(seed));
+        this.engine = Engines.realTime(loop, trial, seed, Recorder.NONE);
     }
 
     /** Runs and judges one seed. The outcome counts no messages, because the judge cannot see them. */
@@ -113,10 +114,11 @@ public final class ExternalRun<A> {
     }
 
     private void play() {
-        for (var id : world.nodeIds()) {
-            world.settle(id, servers.adapter(id, calls));
+        for (var id : engine.nodeIds()) {
+            engine.addServer(id, new SimulatedServer<Node>(engine, id, () -> servers.adapter(id, calls)));
+            engine.start(id);
         }
-        clients = new Crew<>(world, workload, trial.options());
+        clients = new Crew<>(engine, workload, trial.options());
         var timeLimit = trial.options().timeLimit();
         var faults = calls.run(() -> servers.injectFaults(timeLimit));
         clients.work(timeLimit);

@@ -10,7 +10,6 @@ import bench.source.Reserve;
 import bench.workload.JepsenModel;
 import bench.workload.Options;
 import bench.workload.Workload;
-import bench.world.World;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -99,38 +98,44 @@ public final class Judge {
                 : opinion;
     }
 
-    static <A> Outcome judge(long seed, World world, Workload<A> workload, Trial trial, Play<A> play) {
-        var history = play.history().with(world.installations());
+    static <A> Outcome judge(long seed, WorkloadRun<A> run) {
+        var engine = run.engine();
+        var workload = run.workload();
+        var trial = run.trial();
+        var history = run.history();
         long invocations = count(history, Op.Type.INVOKE);
         long oks = count(history, Op.Type.OK);
-        var traffic = world.network().traffic();
+        var traffic = engine.network().traffic();
         var findings = workload.checker(trial.options()).check(history);
 
         var anomalies = new ArrayList<Anomaly>();
-        for (var failure : world.failures()) {
+        for (var failure : engine.incidents().failures()) {
             anomalies.add(
-                    world.isRunaway(failure)
-                            ? new Symptom.Runaway().fails(Outcome.NODE_FAILURE, failure)
-                            : Anomaly.fails(Outcome.NODE_FAILURE, 1, failure));
+                    switch (failure.reason()) {
+                        case MISCONDUCT -> Anomaly.fails(Outcome.NODE_FAILURE, 1, failure.text());
+                        case RUNAWAY -> new Symptom.Runaway().fails(Outcome.NODE_FAILURE, failure.text());
+                        case INVARIANT -> new Symptom.BrokenInvariant().fails(Outcome.NODE_FAILURE, failure.text());
+                    });
         }
-        play.malformed().ifPresent(anomalies::add);
+        run.malformed().ifPresent(anomalies::add);
         boolean isSound = anomalies.isEmpty(); // else more follows from what is wrong already
-        if (!play.wasCutShort()) anomalies.addAll(findings.anomalies()); // else nodes had no time to agree
-        world.warnings()
+        if (!run.wasCutShort()) anomalies.addAll(findings.anomalies()); // else nodes had no time to agree
+        engine.incidents()
+                .warnings()
                 .forEach((warning, count) -> anomalies.add(Anomaly.warns(warning.type(), count, warning.text())));
         var remarks = List.<String>of();
         if (isSound && trial.schedule().isEmpty()) { // a few operations may well all fail
-            anomalies.addAll(beyondTheChecker(history, trial.options(), play.excused()));
+            anomalies.addAll(beyondTheChecker(history, trial.options(), run.excused()));
             anomalies.addAll(trial.limits()
                     .check((double) traffic.servers() / Math.max(1, invocations), findings.stableLatencyMillis()));
             boolean mayBeHeldUp =
-                    world.network().damage().hasHeldUp() || trial.options().latencyMillis() > SHORT_HOP_MILLIS;
+                    engine.faults().log().hasHeldUp() || trial.options().latencyMillis() > SHORT_HOP_MILLIS;
             if (mayBeHeldUp) remarks = asRemarks(mostlyUnanswered(history));
             else anomalies.addAll(mostlyUnanswered(history));
-            play.unresponsive(reportedAsFailing(history, !mayBeHeldUp)).ifPresent(anomalies::add);
-            remarks = Stream.concat(remarks.stream(), play.remarks().stream()).toList();
+            run.unresponsive(reportedAsFailing(history, !mayBeHeldUp)).ifPresent(anomalies::add);
+            remarks = Stream.concat(remarks.stream(), run.remarks().stream()).toList();
         }
-        var spared = play.spared();
+        var spared = IdleFaults.reason(engine, trial).orElse(null);
         var vacuous = spared != null
                 ? spared
                 : traffic.neverArrived() ? "no message between nodes arrived" : findings.vacuous();
@@ -151,10 +156,12 @@ public final class Judge {
                         oks,
                         traffic.all(),
                         traffic.servers(),
-                        traffic.busiest(world.nodeIds()),
+                        traffic.busiest(engine.nodeIds()),
                         waitedNanos(history),
                         traffic.serversByType()),
-                List.copyOf(world.log()));
+                run.log(),
+                Optional.empty(),
+                run.appliedFaults());
     }
 
     private static long waitedNanos(History<?> history) {

@@ -3,7 +3,6 @@ package bench.run;
 import bench.checker.Anomaly;
 import bench.checker.Evidence;
 import bench.history.Op;
-import bench.world.World;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -13,6 +12,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import sim.engine.Engine;
 
 /**
  * Finds nodes that leave clients waiting although no fault is active, separately for each type of operation.
@@ -60,28 +60,28 @@ public final class Liveness {
         }
     }
 
-    private final World world;
+    private final Engine engine;
     private final double latencyMillis;
     private final Map<Key, Tally> tallies = new LinkedHashMap<>();
 
-    Liveness(World world, double latencyMillis) {
-        this.world = world;
+    Liveness(Engine engine, double latencyMillis) {
+        this.engine = engine;
         this.latencyMillis = latencyMillis;
     }
 
     /**
      * Records an operation that has just ended. An error counts as a reply.
      *
-     * @param startNanos when it began, on the world's clock
+     * @param startNanos when it began, on the engine's clock
      */
     void record(String node, Op<?> invocation, long startNanos, boolean timedOut) {
         Tally tally = tallies.computeIfAbsent(new Key(node, invocation.f()), _ -> new Tally());
         tally.total++;
         if (!timedOut) {
             tally.lastReplyIndex = Math.max(tally.lastReplyIndex, invocation.index());
-        } else if (!world.wasDisturbedSince(startNanos - RECOVERY.toNanos())) {
+        } else if (!engine.faults().log().wasDisturbedSince(startNanos - RECOVERY.toNanos())) {
             tally.timeouts.add(invocation);
-            tally.waitedNanos += world.loop().nanoTime() - startNanos;
+            tally.waitedNanos += engine.loop().nanoTime() - startNanos;
         }
     }
 

@@ -2,10 +2,11 @@ package bench.run;
 
 import bench.checker.Anomaly;
 import bench.history.History;
-import bench.trace.Trace;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import sim.event.Trace;
+import sim.fault.FaultSchedule;
 
 /**
  * One run of one seed, judged.
@@ -13,15 +14,22 @@ import java.util.Optional;
  * @param opinion what is to be said of it
  * @param log what the nodes wrote, a line an entry
  * @param trace what the judge saw on the wire in a run of processes; empty for any other run
+ * @param faults those that had an effect; {@link Trial#with(FaultSchedule)} repeats them
  */
 public record Outcome(
-        long seed, History<?> history, Judge.Opinion opinion, Stats stats, List<String> log, Optional<Trace> trace) {
+        long seed,
+        History<?> history,
+        Judge.Opinion opinion,
+        Stats stats,
+        List<String> log,
+        Optional<Trace> trace,
+        FaultSchedule faults) {
     /** The type of an anomaly that no history shows: a node did what none may do. */
     public static final String NODE_FAILURE = "node failure";
 
     /** A run without a trace. */
     public Outcome(long seed, History<?> history, Judge.Opinion opinion, Stats stats, List<String> log) {
-        this(seed, history, opinion, stats, log, Optional.empty());
+        this(seed, history, opinion, stats, log, Optional.empty(), FaultSchedule.EMPTY);
     }
 
     /**
@@ -91,16 +99,16 @@ public record Outcome(
     /** Returns this run with {@code kept} as its only anomalies. */
     public Outcome withOnly(List<Anomaly> kept) {
         var narrowed = new Judge.Opinion(opinion.findings(), kept, opinion.vacuous(), opinion.remarks());
-        return new Outcome(seed, history, narrowed, stats, log, trace);
+        return new Outcome(seed, history, narrowed, stats, log, trace, faults);
     }
 
     /** This run, of which {@code anomaly} is to be said as well. */
     public Outcome with(Anomaly anomaly) {
-        return new Outcome(seed, history, opinion.with(anomaly), stats, log, trace);
+        return new Outcome(seed, history, opinion.with(anomaly), stats, log, trace, faults);
     }
 
     /** Returns this run with {@code recorded} as its trace. */
     Outcome with(Trace recorded) {
-        return new Outcome(seed, history, opinion, stats, log, Optional.of(recorded));
+        return new Outcome(seed, history, opinion, stats, log, Optional.of(recorded), faults);
     }
 }

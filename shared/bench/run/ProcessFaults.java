@@ -2,11 +2,11 @@ package bench.run;
 
 import bench.process.Children;
 import bench.workload.Options;
-import bench.world.faults.Fault;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import sim.fault.Fault;
 
 /** Knows which faults the judge can inject into processes. */
 public final class ProcessFaults {

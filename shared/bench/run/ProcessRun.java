@@ -1,36 +1,41 @@
 package bench.run;
 
+import bench.backend.DataDirectories;
+import bench.backend.ProcessNode;
+import bench.backend.WireListener;
 import bench.checker.Anomaly;
 import bench.history.Op;
 import bench.process.Children;
-import bench.trace.Trace;
-import bench.trace.WireListener;
 import bench.workload.Workload;
-import bench.world.ProcessNode;
-import bench.world.Randomness;
-import bench.world.World;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import node.RealTimeLoop;
+import sim.engine.Clients;
+import sim.engine.Engine;
+import sim.event.Recorder;
+import sim.event.Trace;
+import sim.nemesis.Nemesis;
 
 /** Runs a trial in real time, on nodes that are processes. Everything else is as in {@link Simulation}. */
 public final class ProcessRun<A> {
     private static final long LOOK_EVERY_NANOS = 200_000_000;
     private static final long LATE_MILLIS = 20;
+    private static final String INIT_TIMEOUT_ADVICE =
+            ". Check that it is not stuck, ends each message with a newline, and flushes stdout";
     private static final long MAX_TRACE_BYTES = 200_000_000;
 
     private final RealTimeLoop loop;
-    private final World world;
-    private final Play<A> play;
+    private final Engine engine;
+    private final WorkloadRun<A> workloadRun;
     private final List<ProcessNode> nodes = new ArrayList<>();
     private final SlowStart slowStart = new SlowStart(nodes);
     private long latestNanos; // how much later than asked for the bench's own timer went off
 
-    private ProcessRun(RealTimeLoop loop, World world, Workload<A> workload, Trial trial) {
+    private ProcessRun(RealTimeLoop loop, Engine engine, Workload<A> workload, Trial trial) {
         this.loop = loop;
-        this.world = world;
-        this.play = new Play<>(world, workload, trial, this::startAgain);
+        this.engine = engine;
+        this.workloadRun = new WorkloadRun<>(engine, workload, trial, INIT_TIMEOUT_ADVICE);
     }
 
     /**
@@ -59,36 +64,37 @@ public final class ProcessRun<A> {
             List<String> command, Workload<A> workload, Trial trial, long seed, WireListener listener) {
         long limitBytes = Math.min(MAX_TRACE_BYTES, Runtime.getRuntime().maxMemory() / 8);
         var trace = Trace.fromWire(limitBytes);
+        trace.subscribe(listener::observe);
         return run(command, workload, trial, seed, listener, trace).map(outcome -> outcome.with(trace));
     }
 
     /** As {@link #run}, but records no trace, which would slow down a measurement of throughput. */
     public static <A> Outcome untraced(List<String> command, Workload<A> workload, Trial trial, long seed) {
-        var outcome = run(command, workload, trial, seed, WireListener.NONE, null);
+        var outcome = run(command, workload, trial, seed, WireListener.NONE, Recorder.NONE);
         Children.requireToLive();
         return outcome.orElseThrow();
     }
 
     private static <A> Optional<Outcome> run(
-            List<String> command, Workload<A> workload, Trial trial, long seed, WireListener listener, Trace trace) {
+            List<String> command,
+            Workload<A> workload,
+            Trial trial,
+            long seed,
+            WireListener listener,
+            Recorder recorder) {
         var loop = new RealTimeLoop(() -> {});
-        if (trace != null) {
-            trace.keepTimeBy(loop::nanoTime);
-        }
-        var world = new World(loop, trial.options(), new Randomness(seed), trace);
-        world.network().listen(listener);
-        var run = new ProcessRun<>(loop, world, workload, trial);
-        var play = run.play;
+        var run = new ProcessRun<>(loop, Engines.realTime(loop, trial, seed, recorder), workload, trial);
+        var disks = new DataDirectories();
         Optional<Anomaly> lateInit = Optional.empty();
         try {
-            if (run.start(command, listener)) {
+            if (run.start(command, disks, listener)) {
                 loop.submit(List.of(() -> run.watch(0), () -> {
-                    loop.after(Play.INIT_TIMEOUT.toNanos() / 2, run.slowStart::sample);
-                    play.run();
+                    loop.after(Clients.INIT_TIMEOUT.toNanos() / 2, run.slowStart::sample);
+                    run.workloadRun.run(run::runOperations);
                     loop.close();
                 }));
                 loop.run();
-                lateInit = play.hasInitTimedOut() ? run.slowStart.warning() : Optional.empty();
+                lateInit = run.workloadRun.hasInitTimedOut() ? run.slowStart.warning() : Optional.empty();
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -96,28 +102,32 @@ public final class ProcessRun<A> {
         } finally {
             loop.close();
             ProcessNode.shutDown(run.nodes);
+            disks.close();
         }
         if (Children.areEnding()) {
             return Optional.empty();
         }
-        var outcome = explainSilence(run.excuse(Judge.judge(seed, world, workload, trial, play)));
+        var outcome = explainSilence(run.excuse(Judge.judge(seed, run.workloadRun)));
         return Optional.of(lateInit.map(outcome::with).orElse(outcome));
     }
 
-    private boolean start(List<String> command, WireListener listener) {
-        for (var id : world.nodeIds()) {
-            nodes.add(new ProcessNode(world, loop, id, command, listener, play::isWorker));
-            nodes.getLast().start();
-            if (!world.failures().isEmpty()) {
+    private boolean start(List<String> command, DataDirectories disks, WireListener listener) {
+        for (var id : engine.nodeIds()) {
+            nodes.add(new ProcessNode(engine, loop, id, command, disks, listener, workloadRun::isWorker));
+            engine.addServer(id, nodes.getLast());
+            engine.start(id);
+            if (engine.incidents().hasFailures()) {
                 return false;
             }
         }
         return true;
     }
 
-    /** Has no effect unless the node has been killed. */
-    private void startAgain(String id) {
-        nodes.get(world.nodeIds().indexOf(id)).start();
+    /** Faults of nodes end on time, or the last clients of a stopped process would wait for five real seconds. */
+    private void runOperations() {
+        Nemesis nemesis = workloadRun.startFaults();
+        loop.after(workloadRun.trial().options().timeLimit().toNanos(), nemesis::endNodeFaults);
+        workloadRun.runOperations(nemesis);
     }
 
     /**
@@ -128,8 +138,8 @@ public final class ProcessRun<A> {
     private void watch(long lateNanos) {
         if (lateNanos < LOOK_EVERY_NANOS) nodes.forEach(ProcessNode::checkProgress);
         long dueNanos = loop.nanoTime() + LOOK_EVERY_NANOS;
-        boolean isAtWork = play.isAtWork(); // to start nodes makes any machine busy
-        if (!world.failures().isEmpty()) loop.close();
+        boolean isAtWork = workloadRun.crew() != null; // to start nodes makes any machine busy
+        if (engine.incidents().hasFailures()) loop.close();
         else
             loop.after(LOOK_EVERY_NANOS, () -> {
                 long nowLateNanos = loop.nanoTime() - dueNanos;

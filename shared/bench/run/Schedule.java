@@ -1,9 +1,5 @@
 package bench.run;
 
-import bench.trace.Trace;
-import bench.world.Mishap;
-import bench.world.Scheduler;
-import bench.world.Step.Arrival;
 import java.time.Duration;
 import java.util.List;
 import java.util.TreeMap;
@@ -11,6 +7,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import sim.event.Recorder;
+import sim.explore.Mishap;
+import sim.explore.Scheduler;
+import sim.explore.Step.Arrival;
 
 /**
  * A run in which chance has no part but in what operations there are: a few of them, and every choice of what happens next.
@@ -71,7 +71,7 @@ public record Schedule(int nodes, int operations, Mishap mishap, List<Integer> c
     }
 
     /** What happens in a run of this schedule. */
-    Scheduler scheduler(Trace trace) {
+    Scheduler scheduler(Recorder recorder) {
         var left = choices.iterator();
         return new Scheduler(
                 possible -> {
@@ -79,7 +79,7 @@ public record Schedule(int nodes, int operations, Mishap mishap, List<Integer> c
                     return choice < possible.size() ? choice : 0;
                 },
                 mishap,
-                trace);
+                recorder);
     }
 
     /** As {@link #parse} reads it: of 2 nodes and 3 operations {@code 2x3/late-n0-n1-2/7:1}, the eighth choice being 1. */

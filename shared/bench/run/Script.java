@@ -3,9 +3,9 @@ package bench.run;
 import bench.history.History;
 import bench.workload.Options;
 import bench.workload.Workload;
-import bench.world.Randomness;
 import java.util.ArrayList;
 import java.util.List;
+import sim.runtime.Randomness;
 
 /**
  * What the clients of a run do, where it is not left to the workload's generator from moment to moment: what they did in a run

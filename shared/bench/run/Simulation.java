@@ -1,17 +1,9 @@
 package bench.run;
 
 import bench.checker.Anomaly;
-import bench.source.Guard.NodeEnded;
 import bench.source.Hazard;
-import bench.source.NodeOutput;
 import bench.source.Nodes;
-import bench.source.Watchdog;
-import bench.trace.Trace;
 import bench.workload.Workload;
-import bench.world.Randomness;
-import bench.world.Scheduler;
-import bench.world.VirtualTime;
-import bench.world.World;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -19,6 +11,9 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import node.Loop;
 import node.Node;
+import sim.event.Recorder;
+import sim.event.Trace;
+import sim.explore.Scheduler;
 
 /** Runs a trial in virtual time: the same nodes, options and seed give the same history, byte for byte, anywhere. */
 public final class Simulation {
@@ -66,13 +61,19 @@ public final class Simulation {
             long seed,
             Trace trace,
             Consumer<Loop> beforeItBegins) {
-        var randomness = new Randomness(seed);
-        var loop = trial.schedule().isEmpty()
-                ? new VirtualTime(randomness.stream("ties"), trace)
-                : trial.schedule().get().scheduler(trace);
-        beforeItBegins.accept(loop);
-        return Judge.withinMemory(
-                        seed, workload, trial, () -> Optional.of(run(nodes, workload, trial, randomness, loop, trace)))
+        Recorder recorder = trace == null ? Recorder.NONE : trace;
+        return Judge.withinMemory(seed, workload, trial, () -> {
+                    if (trial.schedule().isPresent()) {
+                        var scheduler = trial.schedule().get().scheduler(recorder);
+                        beforeItBegins.accept(scheduler);
+                        return Optional.of(runScheduled(nodes, workload, trial, seed, scheduler, recorder));
+                    }
+                    var engine = Engines.seeded(nodes, trial, seed, recorder);
+                    beforeItBegins.accept(engine.loop());
+                    var run = new WorkloadRun<>(engine, workload, trial, "");
+                    Engines.run(engine, () -> run.run(() -> run.runOperations(run.startFaults())));
+                    return Optional.of(Judge.judge(seed, run));
+                })
                 .orElseThrow();
     }
 
@@ -84,54 +85,22 @@ public final class Simulation {
     public static <A> Optional<Outcome> explore(
             Supplier<? extends Node> nodes, Workload<A> workload, Trial trial, long seed, Scheduler scheduler) {
         return Judge.withinMemory(seed, workload, trial, () -> {
-            var outcome = run(nodes, workload, trial, new Randomness(seed), scheduler, null);
+            var outcome = runScheduled(nodes, workload, trial, seed, scheduler, Recorder.NONE);
             return scheduler.wasAbandoned() ? Optional.empty() : Optional.of(outcome);
         });
     }
 
-    private static <A> Outcome run(
+    private static <A> Outcome runScheduled(
             Supplier<? extends Node> nodes,
             Workload<A> workload,
             Trial trial,
-            Randomness randomness,
-            Loop loop,
-            Trace trace) {
-        var world = new World(loop, trial.options(), randomness, trace);
-        if (trial.areStoresCurrent()) world.keepStoresCurrent();
-        var play = new Play<>(world, workload, trial, id -> settle(world, id, nodes));
-        run(world, play::run);
-        return Judge.judge(randomness.seed(), world, workload, trial, play);
-    }
-
-    /** Lets the world's time pass until {@code task} is done, or a node has ended the run. */
-    static void run(World world, Runnable task) {
-        var loop = world.loop();
-        loop.after(0, () -> {
-            task.run();
-            loop.close();
-        });
-        Watchdog.watch(loop);
-        try {
-            loop.run();
-        } catch (NodeEnded e) {
-            world.fail("a node " + e.getMessage(), e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IllegalStateException("interrupted while simulating", e);
-        } finally {
-            Watchdog.forget(loop);
-        }
-    }
-
-    private static void settle(World world, String id, Supplier<? extends Node> nodes) {
-        var printed = new NodeOutput.Lines(line -> world.log(id, line));
-        try {
-            world.start(id, () -> NodeOutput.<Node, RuntimeException>into(printed, nodes::get));
-            printed.endBegun();
-        } catch (NodeEnded e) { // as none did that was made before
-            world.fail(id + " could not be constructed: " + e.getMessage());
-            world.loop().close();
-        }
+            long seed,
+            Scheduler scheduler,
+            Recorder recorder) {
+        var engine = Engines.scheduled(nodes, trial, seed, scheduler, recorder);
+        var run = new WorkloadRun<>(engine, workload, trial, "");
+        Engines.run(engine, () -> run.run(() -> new Waves<>(run, scheduler).run()));
+        return Judge.judge(seed, run);
     }
 
     /**

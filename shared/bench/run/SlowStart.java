@@ -1,7 +1,7 @@
 package bench.run;
 
+import bench.backend.ProcessNode;
 import bench.checker.Anomaly;
-import bench.world.ProcessNode;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.LinkedHashMap;

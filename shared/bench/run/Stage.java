@@ -1,10 +1,10 @@
 package bench.run;
 
-import bench.world.faults.Fault;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import sim.fault.Fault;
 
 /**
  * A stage of the course and its official runs.
@@ -134,7 +134,7 @@ public record Stage(
 
     /** Returns the faults that a solution must survive, which are those that {@code --faults all} injects. */
     public Set<Fault> chapter() {
-        Set<Fault> faults = EnumSet.allOf(Fault.class);
+        Set<Fault> faults = EnumSet.copyOf(Fault.STANDARD);
         excuse.ifPresent(reason -> faults.removeAll(reason.faults()));
         faults.addAll(extraFaults);
         return faults;

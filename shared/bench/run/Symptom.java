@@ -9,6 +9,9 @@ public sealed interface Symptom {
     /** A node looped, blocked, flooded the network or filled the memory, so every re-run takes seconds. */
     record Runaway() implements Symptom {}
 
+    /** A node failed an assertion, or contradicted what a node had declared. */
+    record BrokenInvariant() implements Symptom {}
+
     /**
      * No operation of one kind succeeded.
      *

@@ -3,9 +3,12 @@ package bench.run;
 import bench.workload.Options;
 import bench.workload.Workload;
 import bench.workload.Workloads;
-import bench.world.faults.Act;
 import java.util.Optional;
 import java.util.Set;
+import sim.fault.Act;
+import sim.fault.FaultRates;
+import sim.fault.FaultSchedule;
+import sim.fault.RandomFaults;
 
 /**
  * A run that is to be made, and what is asked of it.
@@ -14,6 +17,7 @@ import java.util.Set;
  * @param options the size of the run and its faults; their workload name is always that of {@code workload}
  * @param script what the clients do; empty where the workload's generator decides
  * @param schedule what happens when; empty where that is left to chance
+ * @param faults the faults to apply; empty if they are drawn from the options
  * @param spared what does not go wrong, though by chance it would
  * @param areStoresCurrent whether seq-kv and lww-kv show nothing but their newest state
  * @param strictness which anomalies fail the run
@@ -24,6 +28,7 @@ public record Trial(
         Limits limits,
         Optional<Script> script,
         Optional<Schedule> schedule,
+        Optional<FaultSchedule> faults,
         Set<Act> spared,
         boolean areStoresCurrent,
         Strictness strictness) {
@@ -43,23 +48,32 @@ public record Trial(
 
     /** Creates a random run of any workload. */
     public Trial(Workload<?> workload, Options options, Limits limits) {
-        this(workload, options, limits, Optional.empty(), Optional.empty(), Set.of(), false, Strictness.DEFAULT);
+        this(
+                workload,
+                options,
+                limits,
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Set.of(),
+                false,
+                Strictness.DEFAULT);
     }
 
     /** Returns this trial with another workload, which need not be a built-in one. */
     public Trial with(Workload<?> workload) {
-        return new Trial(workload, options, limits, script, schedule, spared, areStoresCurrent, strictness);
+        return new Trial(workload, options, limits, script, schedule, faults, spared, areStoresCurrent, strictness);
     }
 
     /** This trial on another scale, or of other faults. It keeps its workload. */
     public Trial with(Options options) {
-        return new Trial(workload, options, limits, script, schedule, spared, areStoresCurrent, strictness);
+        return new Trial(workload, options, limits, script, schedule, faults, spared, areStoresCurrent, strictness);
     }
 
     /** This trial, with these operations only. */
     public Trial with(Script script) {
         return new Trial(
-                workload, options, limits, Optional.of(script), schedule, spared, areStoresCurrent, strictness);
+                workload, options, limits, Optional.of(script), schedule, faults, spared, areStoresCurrent, strictness);
     }
 
     /** This trial, with nothing left to chance and as many nodes as the schedule has; two clients may ask each at once. */
@@ -67,17 +81,51 @@ public record Trial(
         int nodes = schedule.nodes();
         var calm = options.scaledTo(nodes, 2 * nodes, options.rate(), options.timeLimit())
                 .struckBy(false, Set.of());
-        return new Trial(workload, calm, limits, script, Optional.of(schedule), spared, areStoresCurrent, strictness);
+        return new Trial(
+                workload,
+                calm,
+                limits,
+                script,
+                Optional.of(schedule),
+                Optional.empty(),
+                spared,
+                areStoresCurrent,
+                strictness);
+    }
+
+    /** Returns this trial with exactly these faults, whichever its options name. */
+    public Trial with(FaultSchedule faults) {
+        return new Trial(
+                workload,
+                options,
+                limits,
+                script,
+                schedule,
+                Optional.of(faults),
+                Set.of(),
+                areStoresCurrent,
+                strictness);
+    }
+
+    /** Returns what the faults are drawn from if the trial has no schedule of them. */
+    public RandomFaults randomFaults() {
+        return new RandomFaults(
+                options.faults(),
+                FaultRates.DEFAULT,
+                options.nemesisFaults(),
+                options.partition(),
+                options.nemesisInterval(),
+                spared);
     }
 
     /** This trial, in which all of these do not go wrong. */
     public Trial sparing(Set<Act> acts) {
-        return new Trial(workload, options, limits, script, schedule, acts, areStoresCurrent, strictness);
+        return new Trial(workload, options, limits, script, schedule, faults, acts, areStoresCurrent, strictness);
     }
 
     /** This trial, with stores that show no old state. */
     public Trial withCurrentStores() {
-        return new Trial(workload, options, limits, script, schedule, spared, true, strictness);
+        return new Trial(workload, options, limits, script, schedule, faults, spared, true, strictness);
     }
 
     /** This trial, in which warnings fail. */
@@ -87,7 +135,7 @@ public record Trial(
 
     /** This trial, judged more or less strictly. */
     public Trial with(Strictness strictness) {
-        return new Trial(workload, options, limits, script, schedule, spared, areStoresCurrent, strictness);
+        return new Trial(workload, options, limits, script, schedule, faults, spared, areStoresCurrent, strictness);
     }
 
     public boolean isStrict() {

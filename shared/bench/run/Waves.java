@@ -1,15 +1,13 @@
 package bench.run;
 
-import bench.workload.Workload;
-import bench.world.Mishap;
-import bench.world.Scheduler;
-import bench.world.World;
-import bench.world.faults.Act;
-import bench.world.faults.Cut;
-import bench.world.faults.Effect;
-import bench.world.faults.Fault;
 import java.util.List;
-import java.util.function.Consumer;
+import sim.engine.Engine;
+import sim.explore.Mishap;
+import sim.explore.Scheduler;
+import sim.fault.Act;
+import sim.fault.Cut;
+import sim.fault.Effect;
+import sim.fault.Fault;
 
 /**
  * The work of a run in which a scheduler decides what happens next: a few operations, when the nodes have found together. Where
@@ -19,31 +17,31 @@ import java.util.function.Consumer;
 final class Waves<A> {
     private static final long TIME_TO_BEGIN_NANOS = 2_000_000_000L;
 
-    private final World world;
+    private final WorkloadRun<A> run;
+    private final Engine engine;
     private final Crew<A> crew;
     private final Scheduler scheduler;
     private final Schedule schedule;
     private final List<Script.Cue> cues;
-    private final Consumer<String> restart;
     private boolean oneIsComing;
 
-    /** @param restart brings a node back that has crashed */
-    Waves(World world, Crew<A> crew, Workload<A> workload, Trial trial, Scheduler scheduler, Consumer<String> restart) {
-        this.world = world;
-        this.crew = crew;
+    Waves(WorkloadRun<A> run, Scheduler scheduler) {
+        this.run = run;
+        this.engine = run.engine();
+        this.crew = run.crew();
         this.scheduler = scheduler;
-        this.restart = restart;
+        var trial = run.trial();
         this.schedule = trial.schedule().orElseThrow();
-        long seed = world.randomness().seed();
+        long seed = engine.randomness().seed();
         this.cues = trial.script()
-                .orElseGet(() -> Script.draw(workload, trial.options(), seed, schedule.operations()))
+                .orElseGet(() -> Script.draw(run.workload(), trial.options(), seed, schedule.operations()))
                 .cues();
     }
 
     /** Awaits the end of all that is to be explored. */
     void run() {
-        var silent = world.loop().<Void>await(this);
-        world.loop().after(TIME_TO_BEGIN_NANOS, () -> {
+        var silent = engine.loop().<Void>await(this);
+        engine.loop().after(TIME_TO_BEGIN_NANOS, () -> {
             scheduler.explore(() -> oneIsComing || crew.isBusy(), () -> silent.complete(null));
             begin();
         });
@@ -51,30 +49,34 @@ final class Waves<A> {
     }
 
     private void begin() {
-        long now = world.loop().nanoTime();
+        long now = engine.loop().nanoTime();
         switch (schedule.mishap()) {
-            case Mishap.CutOff(var node) -> suffer(new Act(Fault.PARTITION, now, Cut.off(node, world.nodeIds())));
+            case Mishap.CutOff(var node) -> suffer(new Act(Fault.PARTITION, now, Cut.off(node, engine.nodeIds())));
             case Mishap.Crashed(var node) -> suffer(new Act(Fault.CRASH, now, new Effect.Crash(node)));
-            case Mishap.None _, Mishap.Late _, Mishap.Lost _ -> crew.begin(cues, false);
+            case Mishap.None _, Mishap.Late _, Mishap.Lost _ -> offer(cues, false);
         }
     }
 
     private void suffer(Act act) {
-        crew.begin(wave(0), false);
+        offer(wave(0), false);
         scheduler.offer(
                 () -> {
-                    world.begin(act);
+                    engine.faults().begin(act);
                     oneIsComing = true;
-                    world.loop().after(schedule.timeToNotice().toNanos(), () -> {
+                    engine.loop().after(schedule.timeToNotice().toNanos(), () -> {
                         oneIsComing = false;
-                        crew.begin(wave(1), false);
+                        offer(wave(1), false);
                     });
                 },
                 () -> {
-                    world.end(act);
-                    if (act.effect() instanceof Effect.Crash(var node)) restart.accept(node);
-                    crew.begin(wave(2), true);
+                    engine.faults().end(act).forEach(run::restart);
+                    offer(wave(2), true);
                 });
+    }
+
+    /** @param isPatient whether time may pass before the operations begin */
+    private void offer(List<Script.Cue> operations, boolean isPatient) {
+        crew.begin(operations, (client, start) -> scheduler.offer(client, isPatient, start));
     }
 
     private List<Script.Cue> wave(int number) {

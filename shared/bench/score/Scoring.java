@@ -9,11 +9,11 @@ import bench.run.Verdict;
 import bench.source.NodeSource;
 import bench.source.SourceProblem;
 import bench.workload.Options;
-import bench.world.faults.Fault;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import sim.fault.Fault;
 
 /**
  * Measures answers on the same seeds.
@@ -40,7 +40,7 @@ public record Scoring(int seeds, int faultSeeds, boolean isQuick, Runnable whenO
     /** How many runs an answer takes. */
     public int runs(Stage stage) {
         return stage.runs().size() * seeds
-                + Fault.values().length * faultSeeds(first(stage).options());
+                + Fault.STANDARD.size() * faultSeeds(first(stage).options());
     }
 
     private static Trial first(Stage stage) {
@@ -104,7 +104,7 @@ public record Scoring(int seeds, int faultSeeds, boolean isQuick, Runnable whenO
         boolean hasCuts = stage.runs().getLast().with(List.of()).options().partition();
         var faults = new EnumMap<Verdict, List<String>>(Verdict.class);
         for (var verdict : Verdict.values()) faults.put(verdict, new ArrayList<>());
-        for (var fault : Fault.values()) {
+        for (var fault : Fault.STANDARD) {
             var trial = faultTrial(stage.runs().getLast(), fault);
             var verdict = sampling.verdict(nodes, trial, faultSeeds(trial.options()));
             boolean isSuspected =

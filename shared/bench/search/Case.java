@@ -8,11 +8,6 @@ import bench.run.Simulation;
 import bench.run.Trial;
 import bench.run.Verdict;
 import bench.workload.Workload;
-import bench.world.Chooser;
-import bench.world.Envelope;
-import bench.world.Mishap;
-import bench.world.Scheduler;
-import bench.world.Step.Arrival;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -22,6 +17,12 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import node.Node;
+import sim.engine.Envelope;
+import sim.event.Recorder;
+import sim.explore.Chooser;
+import sim.explore.Mishap;
+import sim.explore.Scheduler;
+import sim.explore.Step.Arrival;
 
 /** A few operations and one mishap, of which every order is to be seen. Used by one thread at a time. */
 final class Case {
@@ -143,7 +144,7 @@ final class Case {
     }
 
     private Scheduler run(Chooser chooser) {
-        var scheduler = new Scheduler(chooser, schedule.mishap(), null);
+        var scheduler = new Scheduler(chooser, schedule.mishap(), Recorder.NONE);
         var outcome = Simulation.explore(nodes, workload, trial, seed, scheduler);
         runs++;
         if (scheduler.wasAbandoned() && scheduler.wasTooLong()) endless++;

@@ -1,11 +1,11 @@
 package bench.search;
 
 import bench.run.Schedule;
-import bench.world.Mishap;
-import bench.world.Scheduler;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import sim.explore.Mishap;
+import sim.explore.Scheduler;
 
 /**
  * What was seen of all cases of one size in which the same kind of thing goes wrong.

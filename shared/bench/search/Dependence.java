@@ -1,15 +1,15 @@
 package bench.search;
 
-import bench.world.Envelope;
-import bench.world.Mishap;
-import bench.world.Step;
-import bench.world.Step.Arrival;
-import bench.world.Step.Begin;
-import bench.world.Step.Draw;
-import bench.world.Step.Passing;
-import bench.world.Step.Relent;
-import bench.world.Step.Strike;
-import bench.world.Step.Timer;
+import sim.engine.Envelope;
+import sim.explore.Mishap;
+import sim.explore.Step;
+import sim.explore.Step.Arrival;
+import sim.explore.Step.Begin;
+import sim.explore.Step.Draw;
+import sim.explore.Step.Passing;
+import sim.explore.Step.Relent;
+import sim.explore.Step.Strike;
+import sim.explore.Step.Timer;
 
 /**
  * Which steps may change places without anybody noticing: Mazurkiewicz's independence. Two steps at different places are

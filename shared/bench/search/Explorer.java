@@ -1,11 +1,5 @@
 package bench.search;
 
-import bench.world.Chooser;
-import bench.world.Mishap;
-import bench.world.Scheduler;
-import bench.world.Scheduler.Happened;
-import bench.world.Step;
-import bench.world.Step.Draw;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collections;
@@ -15,6 +9,12 @@ import java.util.PriorityQueue;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import sim.explore.Chooser;
+import sim.explore.Mishap;
+import sim.explore.Scheduler;
+import sim.explore.Scheduler.Happened;
+import sim.explore.Step;
+import sim.explore.Step.Draw;
 
 /**
  * Goes through all orders of steps, but of those that differ only in the order of independent steps through one. Stateless: every

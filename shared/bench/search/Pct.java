@@ -1,15 +1,15 @@
 package bench.search;
 
-import bench.world.Chooser;
-import bench.world.Step;
-import bench.world.Step.Begin;
-import bench.world.Step.Timer;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.random.RandomGenerator;
+import sim.explore.Chooser;
+import sim.explore.Step;
+import sim.explore.Step.Begin;
+import sim.explore.Step.Timer;
 
 /**
  * Chooses at random, but so that what needs few things in their order is likely: every step has a priority, the highest one comes

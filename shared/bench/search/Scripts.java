@@ -8,10 +8,6 @@ import bench.run.Trial;
 import bench.run.Verdict;
 import bench.workload.Options;
 import bench.workload.Workload;
-import bench.world.Chooser;
-import bench.world.Mishap;
-import bench.world.Scheduler;
-import bench.world.Step.Begin;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -23,6 +19,11 @@ import java.util.function.BooleanSupplier;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import sim.event.Recorder;
+import sim.explore.Chooser;
+import sim.explore.Mishap;
+import sim.explore.Scheduler;
+import sim.explore.Step.Begin;
 
 /** Which operations are searched: of the many that a workload may draw, those that are the likeliest to show something. */
 final class Scripts {
@@ -163,7 +164,7 @@ final class Scripts {
             while (other < possible.size() && possible.get(other) instanceof Begin) other++;
             return other < possible.size() ? other : 0;
         };
-        var scheduler = new Scheduler(chooser, new Mishap.None(), null);
+        var scheduler = new Scheduler(chooser, new Mishap.None(), Recorder.NONE);
         var workload = trial.workload();
         var outcome = Simulation.explore(subject.nodes(), workload, trial, seed, scheduler);
         runs++;

@@ -8,8 +8,6 @@ import bench.run.Simulation;
 import bench.run.Trial;
 import bench.shrink.DeltaDebugging;
 import bench.workload.Workload;
-import bench.world.Mishap;
-import bench.world.faults.Fault;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumSet;
@@ -27,6 +25,8 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import node.Node;
+import sim.explore.Mishap;
+import sim.fault.Fault;
 
 /**
  * Looks for a failure among all that may happen at small sizes: few nodes, few operations, and one thing that goes wrong. It goes

@@ -8,15 +8,9 @@ import bench.run.Script;
 import bench.run.Script.Cue;
 import bench.run.Symptom;
 import bench.run.Trial;
-import bench.trace.Event;
-import bench.trace.Trace;
-import bench.trace.Undisturbed;
 import bench.workload.Options;
 import bench.workload.Options.LatencyDist;
 import bench.workload.Workload;
-import bench.world.Mishap;
-import bench.world.faults.Act;
-import bench.world.faults.Fault;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -28,6 +22,12 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import sim.event.Event;
+import sim.event.Trace;
+import sim.event.Undisturbed;
+import sim.explore.Mishap;
+import sim.fault.Act;
+import sim.fault.Fault;
 
 /**
  * Finds the smallest run that it can in which a node fails as it did in a large one: the same anomaly, with fewer nodes, less
@@ -403,6 +403,7 @@ public final class Shrinker {
                 trial.limits(),
                 Optional.of(new Script(cues)),
                 Optional.empty(),
+                trial.faults(),
                 trial.spared(),
                 trial.areStoresCurrent(),
                 trial.strictness());

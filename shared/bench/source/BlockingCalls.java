@@ -2,7 +2,6 @@ package bench.source;
 
 import static bench.source.Replaces.Kind.INSTANCE;
 
-import bench.source.Guard.NodeEnded;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -11,6 +10,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import sim.runtime.NodeEnded;
 
 /**
  * The JDK's calls that block until another thread acts. No other task of a node runs meanwhile, so such a wait can never

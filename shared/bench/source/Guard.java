@@ -29,7 +29,6 @@ import java.lang.constant.MethodHandleDesc;
 import java.lang.constant.MethodTypeDesc;
 import java.lang.ref.WeakReference;
 import java.lang.reflect.AccessFlag;
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -39,6 +38,8 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import sim.runtime.NodeCode;
+import sim.runtime.NodeEnded;
 
 /**
  * Keeps a node under test from taking the bench down with it. Its classes are changed as they are loaded: every method, every
@@ -52,11 +53,8 @@ public final class Guard {
     private static final MethodTypeDesc NOTHING = MethodTypeDesc.of(ConstantDescs.CD_void);
     private static final int DETOUR_FLAGS = ClassFile.ACC_PRIVATE | ClassFile.ACC_STATIC | ClassFile.ACC_SYNTHETIC;
 
-    /** How often a line stands in the trace of an endless recursion, of which the JVM keeps 1024 frames. */
-    private static final int ENDLESS = 50;
-
     /** The name of the class loader of nodes under test, by which their frames are known in a stack trace. */
-    public static final String LOADER = "nodes under test";
+    public static final String LOADER = NodeCode.LOADER;
 
     /**
      * What a thread was told to stop for. It may end without coming to a further step, and must not keep its run in memory.
@@ -73,29 +71,6 @@ public final class Guard {
     private static volatile boolean anyStopped;
 
     private Guard() {}
-
-    /** Thrown in a node that has to end. No node catches it by accident, since it is no exception. */
-    public static final class NodeEnded extends Error {
-        private final boolean isRunaway;
-
-        public NodeEnded(String why) {
-            this(why, false);
-        }
-
-        private NodeEnded(String why, boolean isRunaway) {
-            super(why, null, false, true);
-            this.isRunaway = isRunaway;
-        }
-
-        /** Ends a node that would otherwise loop, block or send forever. Detecting that takes seconds. */
-        public static NodeEnded runaway(String why) {
-            return new NodeEnded(why, true);
-        }
-
-        public boolean isRunaway() {
-            return isRunaway;
-        }
-    }
 
     /** Lets the node that runs on {@code thread} end at its next step, and at every further one should it catch that. */
     public static synchronized void stop(Thread thread) {
@@ -149,31 +124,10 @@ public final class Guard {
         throw new NodeEnded(what);
     }
 
-    /** What a node has thrown, in words: its own, unless it throws once more when it is asked for them. */
-    public static String told(Throwable thrown) {
-        try {
-            return thrown.toString();
-        } catch (Exception | StackOverflowError e) {
-            return thrown.getClass().getName();
-        }
-    }
-
     /** The place in a node's own code that a stack trace leads to. */
     public static Optional<StackTraceElement> place(StackTraceElement[] trace) {
-        return origin(Stream.of(trace)
+        return NodeCode.origin(Stream.of(trace)
                 .filter(frame -> LOADER.equals(frame.getClassLoaderName()) && frame.getLineNumber() > 0));
-    }
-
-    /**
-     * Of the places in a stack trace the first, where something went wrong. But where one comes again and again, it is that one:
-     * it recurses without end, and what it calls has only found the stack full.
-     */
-    public static <T> Optional<T> origin(Stream<T> places) {
-        var counts = new LinkedHashMap<T, Integer>();
-        places.forEach(place -> counts.merge(place, 1, Integer::sum));
-        return counts.entrySet().stream()
-                .max(Comparator.comparing(place -> place.getValue() < ENDLESS ? 0 : place.getValue()))
-                .map(Map.Entry::getKey);
     }
 
     /**

@@ -1,9 +1,9 @@
 package bench.source;
 
-import bench.source.Guard.NodeEnded;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import sim.runtime.NodeEnded;
 
 /** The monitors and {@code Lock}s that the tasks of one node hold. A task keeps its thread while it awaits. */
 final class HeldLocks {

@@ -1,6 +1,5 @@
 package bench.source;
 
-import bench.source.Guard.NodeEnded;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -26,6 +25,9 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import node.Node;
+import sim.runtime.NodeCode;
+import sim.runtime.NodeEnded;
+import sim.runtime.NodeOutput;
 
 /**
  * A node's source file, as JBang sees it: Java with directives in comments.
@@ -362,7 +364,7 @@ public record NodeSource(Path file, String text, Optional<CompiledNode> compiled
     private SourceProblem problem(Throwable thrown) {
         boolean isStatic = thrown instanceof ExceptionInInitializerError;
         var cause = isStatic && thrown.getCause() != null ? thrown.getCause() : thrown;
-        var what = cause instanceof NodeEnded ended ? ended.getMessage() : "throws " + Guard.told(cause);
+        var what = cause instanceof NodeEnded ended ? ended.getMessage() : "throws " + NodeCode.describe(cause);
         var hint = cause instanceof NullPointerException ? KNOWS_NOTHING_YET : "";
         return new SourceProblem(file + place(cause.getStackTrace()) + ": the node's "
                 + (isStatic ? "static initialiser " : "constructor ") + what + hint);
@@ -393,6 +395,7 @@ public record NodeSource(Path file, String text, Optional<CompiledNode> compiled
             super(Guard.LOADER, compiled.map(CompiledNode::loader).orElse(NodeSource.class.getClassLoader()));
             this.classes = classes;
             this.compiled = compiled;
+            setDefaultAssertionStatus(true);
         }
 
         Class<?> named(String name) {

@@ -15,61 +15,20 @@ import java.lang.classfile.instruction.ReturnInstruction;
 import java.lang.constant.ClassDesc;
 import java.lang.constant.ConstantDescs;
 import java.lang.constant.MethodTypeDesc;
+import sim.runtime.Probes;
 
 /**
  * Tells of every step that may change something, and of every answer that is given back, which line took it, and which fields
  * were looked at. Classes are changed to do so as they are loaded, and only for runs that are to be explained.
  */
-public final class Probe {
-    /** Learns of steps, and of looks at fields. */
-    public interface Listener {
-        void stepped(String file, int line);
-
-        void looked(String field);
-
-        /** Called before the code of a line runs. */
-        void reached(String file, int line);
-    }
-
-    private static final ClassDesc SELF = ClassDesc.of(Probe.class.getName());
+final class Probe {
+    private static final ClassDesc SELF = ClassDesc.of(Probes.class.getName());
     private static final MethodTypeDesc FILE_AND_LINE =
             MethodTypeDesc.of(ConstantDescs.CD_void, ConstantDescs.CD_String, ConstantDescs.CD_int);
 
     private static final MethodTypeDesc NAME = MethodTypeDesc.of(ConstantDescs.CD_void, ConstantDescs.CD_String);
 
-    private static final ThreadLocal<Listener> listener = new ThreadLocal<>();
-
     private Probe() {}
-
-    /** From now on tells {@code listener} of the steps that this thread takes. */
-    public static void listen(Listener listener) {
-        Probe.listener.set(listener);
-    }
-
-    /** Tells nobody any more of this thread's steps. */
-    public static void forget() {
-        listener.remove();
-    }
-
-    /** Called by code under test after each step. */
-    public static void stepped(String file, int line) {
-        var listening = listener.get();
-        if (listening != null) listening.stepped(file, line);
-    }
-
-    /** Called by code under test before the code of each line. */
-    public static void reached(String file, int line) {
-        Listener listening = listener.get();
-        if (listening != null) {
-            listening.reached(file, line);
-        }
-    }
-
-    /** Called by code under test when it looks at a field. */
-    public static void looked(String field) {
-        var listening = listener.get();
-        if (listening != null) listening.looked(field);
-    }
 
     static ClassTransform in(ClassModel type) {
         boolean isRecord = type.superclass()

@@ -13,6 +13,7 @@ import java.util.Date;
 import java.util.GregorianCalendar;
 import java.util.Locale;
 import java.util.TimeZone;
+import sim.runtime.NodeEnvironment;
 
 /** The JDK's clocks as a simulated node sees them. Its time zone is UTC, so that a run is the same on every machine. */
 public final class SimulatedClocks {

@@ -5,6 +5,7 @@ import static bench.source.Replaces.Kind.INSTANCE;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Lock;
+import sim.runtime.NodeEnvironment;
 
 /**
  * Java's locks as a simulated node sees them. A node runs one task at a time, so a task that blocks on a lock keeps the
@@ -85,6 +86,6 @@ public final class SimulatedLocks {
     }
 
     private static HeldLocks held() {
-        return NodeEnvironment.current().locks();
+        return NodeEnvironment.current().attachment(HeldLocks.class, HeldLocks::new);
     }
 }

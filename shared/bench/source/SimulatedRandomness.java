@@ -9,6 +9,7 @@ import java.util.Random;
 import java.util.SplittableRandom;
 import java.util.UUID;
 import java.util.random.RandomGenerator;
+import sim.runtime.NodeEnvironment;
 
 /** The JDK's sources of randomness as a simulated node sees them: they all draw from the node's {@code random()}. */
 public final class SimulatedRandomness {

@@ -2,6 +2,7 @@ package bench.source;
 
 import java.security.SecureRandom;
 import java.security.SecureRandomSpi;
+import sim.runtime.NodeEnvironment;
 
 /** A {@code SecureRandom} that draws from the calling node's generator. It can be replayed, so it is not secure. */
 final class SimulatedSecureRandom extends SecureRandom {

@@ -1,6 +1,7 @@
 package bench.source;
 
 import java.util.Random;
+import sim.runtime.NodeEnvironment;
 
 /** Takes the place of {@code ThreadLocalRandom} in a simulated node, and draws from the calling node's generator. */
 public final class SimulatedThreadLocalRandom extends Random {

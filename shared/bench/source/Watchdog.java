@@ -14,6 +14,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import jdk.management.VirtualThreadSchedulerMXBean;
 import node.Loop;
+import sim.runtime.NodeEnded;
 
 /**
  * Looks now and then whether nodes get on, and stops one that has kept its loop for too long. How long that is depends on the
@@ -209,7 +210,7 @@ public final class Watchdog {
             case WAITING, TIMED_WAITING -> Hazard.WAITING.toString();
             default -> "seems to be in an infinite loop and cannot be stopped";
         };
-        loop.abandon(Guard.NodeEnded.runaway(what + place.orElse("")));
+        loop.abandon(NodeEnded.runaway(what + place.orElse("")));
         var processors = ManagementFactory.getPlatformMXBean(VirtualThreadSchedulerMXBean.class);
         processors.setParallelism(processors.getParallelism() + 1); // it keeps one for itself
     }

@@ -2,7 +2,7 @@ package bench.store;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import bench.trace.WireListener;
+import bench.backend.WireListener;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;

@@ -1,10 +1,10 @@
 package bench.workload;
 
-import bench.world.faults.Fault;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
+import sim.fault.Fault;
 
 /**
  * What a run is to be, in Maelstrom's words.

@@ -12,12 +12,12 @@ import bench.run.Script;
 import bench.run.Trial;
 import bench.run.Verdict;
 import bench.shrink.Shrinker;
-import bench.world.Mishap;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.LongStream;
+import sim.explore.Mishap;
 
 /**
  * Tests what a failure needs by removing it and running again: the faults, a store's stale values, or the overlap of

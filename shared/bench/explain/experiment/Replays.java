@@ -6,10 +6,10 @@ import bench.run.Trial;
 import bench.shrink.Shrinker;
 import bench.source.NodeSource;
 import bench.source.SourceProblem;
-import bench.trace.Trace;
 import java.util.function.Supplier;
 import node.Loop;
 import node.Node;
+import sim.event.Trace;
 
 /** Makes the simulated runs that an explanation needs. */
 public final class Replays {

@@ -1,6 +1,6 @@
 package bench.explain.finding;
 
-import bench.trace.Place;
+import sim.event.Place;
 
 /**
  * What one type of message costs.

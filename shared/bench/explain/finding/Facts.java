@@ -2,12 +2,12 @@ package bench.explain.finding;
 
 import bench.explain.graph.EventGraph;
 import bench.explain.graph.TracedTask;
-import bench.trace.Place;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedSet;
+import sim.event.Place;
 
 /** Builds a {@link Finding}. Events and lines rank in the order in which they are added, except for links. */
 public final class Facts {

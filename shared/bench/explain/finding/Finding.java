@@ -1,8 +1,8 @@
 package bench.explain.finding;
 
-import bench.trace.Place;
 import java.util.List;
 import java.util.Optional;
+import sim.event.Place;
 
 /**
  * What an analysis found in the event graph.

@@ -7,9 +7,9 @@ import bench.explain.graph.Phrases;
 import bench.explain.graph.TracedMessage;
 import bench.explain.graph.TracedTask;
 import bench.explain.graph.Words;
-import bench.trace.Event;
 import java.util.Optional;
 import node.RpcError;
+import sim.event.Event;
 
 /** An exception skips the rest of its task, so it may be why a value went no further. */
 final class Exceptions {

@@ -9,7 +9,6 @@ import bench.explain.graph.FaultPhrases;
 import bench.explain.graph.TracedMessage;
 import bench.explain.graph.TracedTask;
 import bench.explain.graph.Words;
-import bench.trace.Event;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -18,6 +17,7 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import sim.event.Event;
 
 /** Explains why a value never reached the node {@code target}: every copy was dropped, or none was sent. */
 record Transport(Memory memory, Value value, ForwardSlice trail, String target, Facts facts) {

@@ -9,11 +9,11 @@ import bench.explain.graph.EventGraph;
 import bench.explain.graph.TracedMessage;
 import bench.explain.graph.TracedTask;
 import bench.explain.graph.Words;
-import bench.trace.Event;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import node.RpcError;
+import sim.event.Event;
 
 /** Explains a reply that contains something wrong, by working backwards from it. */
 record WrongValue(Memory memory, BackwardSlice read, Facts facts) {

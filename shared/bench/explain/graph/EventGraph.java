@@ -2,12 +2,6 @@ package bench.explain.graph;
 
 import bench.history.History;
 import bench.history.Operation;
-import bench.trace.Event;
-import bench.trace.Place;
-import bench.trace.Trace;
-import bench.world.faults.Act;
-import bench.world.faults.Cut;
-import bench.world.faults.Effect;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collections;
@@ -20,6 +14,12 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import sim.event.Event;
+import sim.event.Place;
+import sim.event.Trace;
+import sim.fault.Act;
+import sim.fault.Cut;
+import sim.fault.Effect;
 
 /**
  * The events of a traced run, ordered by happens-before. An event's id is its index in the trace, so an event has a
@@ -108,6 +108,7 @@ public final class EventGraph {
             case Event.Changed changed -> Optional.ofNullable(changed.place());
             case Event.Awaits awaits -> awaits.place();
             case Event.Logged logged -> logged.place();
+            case Event.Declared declared -> declared.place();
             case Event.Threw threw -> threw.frames().stream().findFirst();
             case Event.Ended ended -> ended.place();
             default -> Optional.empty();
@@ -183,7 +184,7 @@ public final class EventGraph {
     public Optional<Integer> crash(String node, int after, int before) {
         return IntStream.range(after, Math.min(before, size()))
                 .filter(id -> event(id) instanceof Event.Began began
-                        && began.act().effect().equals(new Effect.Crash(node)))
+                        && began.act().effect().crashes(node))
                 .boxed()
                 .findFirst();
     }
@@ -234,6 +235,8 @@ public final class EventGraph {
                 addStep(event, ended.task());
             }
             case Event.Logged logged -> link(event, logged.node(), null, null);
+            case Event.Declared declared -> link(event, declared.node(), null, null);
+            case Event.Synced synced -> link(event, synced.node(), null, null);
             default -> link(event, null, null, null);
         }
     }

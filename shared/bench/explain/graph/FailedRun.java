@@ -1,10 +1,10 @@
 package bench.explain.graph;
 
 import bench.checker.Anomaly;
-import bench.trace.Event;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import sim.event.Event;
 
 /**
  * The input of every analysis.

@@ -1,12 +1,12 @@
 package bench.explain.graph;
 
-import bench.world.faults.Act;
-import bench.world.faults.Cut;
-import bench.world.faults.Effect;
-import bench.world.faults.Fault;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import sim.fault.Act;
+import sim.fault.Cut;
+import sim.fault.Effect;
+import sim.fault.Fault;
 
 /** Puts faults into words. */
 public final class FaultPhrases {
@@ -25,6 +25,7 @@ public final class FaultPhrases {
             case PAUSE -> "pause";
             case CRASH -> "crash";
             case CLOCK -> "clock jump";
+            case POWER_LOSS -> "power loss";
         };
     }
 
@@ -37,6 +38,7 @@ public final class FaultPhrases {
             case Effect.Slow slow -> slow.node() + " is slow";
             case Effect.Pause(String node) -> node + " is paused";
             case Effect.Crash(String node) -> node + " crashes";
+            case Effect.PowerLoss _ -> "power loss: all nodes crash";
             case Effect.Clock(String node, long offsetNanos) ->
                 node + "'s clock is " + Phrases.time(Math.abs(offsetNanos)) + (offsetNanos > 0 ? " ahead" : " behind");
         };
@@ -60,6 +62,7 @@ public final class FaultPhrases {
             case Effect.Slow slow -> slow.node() + " is back to normal speed";
             case Effect.Pause(String node) -> node + " resumes";
             case Effect.Crash(String node) -> node + " restarts";
+            case Effect.PowerLoss _ -> "all nodes restart";
             case Effect.Clock clock -> clock.node() + "'s clock is correct again";
         };
     }
@@ -72,6 +75,7 @@ public final class FaultPhrases {
                         .map(groups -> "dropped by the partition " + groups)
                         .orElse("dropped by a partition: " + message.src() + " cannot reach " + message.dest());
             case Effect.Crash(String node) -> node + " is down";
+            case Effect.PowerLoss _ -> message.dest() + " is down";
             default -> "lost in the network";
         };
     }
@@ -81,6 +85,7 @@ public final class FaultPhrases {
         return switch (act.effect()) {
             case Cut _ -> "the partition dropped it";
             case Effect.Crash(String node) -> node + " was down";
+            case Effect.PowerLoss _ -> "the power was off";
             default -> "the network lost it";
         };
     }

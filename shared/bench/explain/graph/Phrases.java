@@ -1,7 +1,6 @@
 package bench.explain.graph;
 
 import bench.history.Operation;
-import bench.trace.Event;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -11,6 +10,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import node.Json;
+import sim.event.Event;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 

@@ -1,12 +1,12 @@
 package bench.explain.graph;
 
-import bench.trace.Place;
-import bench.world.faults.Act;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import node.Message;
+import sim.event.Place;
+import sim.fault.Act;
 import tools.jackson.databind.node.ObjectNode;
 
 /** A message of a traced run, and what became of it. Events are named by their ids in the {@link EventGraph}. */

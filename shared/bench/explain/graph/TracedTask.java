@@ -1,13 +1,13 @@
 package bench.explain.graph;
 
-import bench.trace.Event;
-import bench.trace.Place;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
+import sim.event.Event;
+import sim.event.Place;
 
 /**
  * What an endpoint does because of one message or one timer, across all its awaits. The judge cannot see into a

@@ -12,7 +12,6 @@ import bench.explain.graph.Phrases;
 import bench.explain.graph.TracedMessage;
 import bench.explain.graph.TracedTask;
 import bench.explain.graph.Words;
-import bench.trace.Place;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -23,6 +22,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import sim.event.Place;
 
 /** Says where the messages between servers go: by type, by line, and by what they achieve. */
 final class MessageCosts {

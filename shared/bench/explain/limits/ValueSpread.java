@@ -4,13 +4,13 @@ import bench.explain.graph.Endpoints;
 import bench.explain.graph.EventGraph;
 import bench.explain.graph.Phrases;
 import bench.explain.graph.TracedMessage;
-import bench.trace.Event;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import sim.event.Event;
 import tools.jackson.databind.JsonNode;
 
 /**

@@ -1,7 +1,6 @@
 package bench.explain.lines;
 
 import bench.explain.graph.FailedRun;
-import bench.trace.Place;
 import java.lang.classfile.MethodModel;
 import java.lang.classfile.Opcode;
 import java.lang.classfile.instruction.InvokeInstruction;
@@ -11,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import sim.event.Place;
 
 /** Rates the lines that ran by what they did in the run. */
 final class Coverage {

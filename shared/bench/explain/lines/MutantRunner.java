@@ -3,7 +3,6 @@ package bench.explain.lines;
 import bench.run.Outcome;
 import bench.run.Simulation;
 import bench.run.Trial;
-import bench.source.Guard.NodeEnded;
 import bench.source.Mutants;
 import bench.source.NodeSource;
 import bench.source.SourceProblem;
@@ -11,6 +10,7 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import node.Loop;
+import sim.runtime.NodeEnded;
 
 /** Runs mutants. It counts their work in tasks of the event loop, so that limits mean the same on any machine. */
 final class MutantRunner implements Mutants.Controller {

@@ -1,8 +1,8 @@
 package bench.explain.lines;
 
-import bench.trace.Place;
 import java.lang.classfile.CodeBuilder;
 import java.util.function.Consumer;
+import sim.event.Place;
 
 /**
  * One small change to a node's code.

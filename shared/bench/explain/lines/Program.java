@@ -3,7 +3,6 @@ package bench.explain.lines;
 import bench.source.Compilation;
 import bench.source.NodeSource;
 import bench.source.SourceProblem;
-import bench.trace.Place;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassModel;
 import java.lang.classfile.constantpool.MemberRefEntry;
@@ -20,6 +19,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import sim.event.Place;
 
 /** A node's compiled classes beside its source text. */
 final class Program {

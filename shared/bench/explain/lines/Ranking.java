@@ -2,12 +2,12 @@ package bench.explain.lines;
 
 import bench.explain.limits.MissedLimit;
 import bench.explain.lines.SuspectLines.Clues;
-import bench.trace.Place;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import sim.event.Place;
 
 /** Merges lists of suspect lines by reciprocal rank fusion: a line that several lists name rises. */
 final class Ranking {

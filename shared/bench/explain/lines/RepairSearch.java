@@ -8,7 +8,6 @@ import bench.run.Limits;
 import bench.run.Outcome;
 import bench.run.Trial;
 import bench.run.Verdict;
-import bench.trace.Place;
 import bench.workload.Options;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -16,6 +15,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import sim.event.Place;
 
 /**
  * Mutation-based fault localisation: a line is suspect if a small change to it makes the failure go away. A mutant

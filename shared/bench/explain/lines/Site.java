@@ -1,7 +1,6 @@
 package bench.explain.lines;
 
 import bench.explain.lines.Mutation.Kind;
-import bench.trace.Place;
 import java.lang.classfile.Attributes;
 import java.lang.classfile.ClassModel;
 import java.lang.classfile.CodeBuilder;
@@ -18,6 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
+import sim.event.Place;
 
 /**
  * One instruction of a node, and its mutations. An operator names the source text that it changes, and {@link #offer}

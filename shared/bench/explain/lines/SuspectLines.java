@@ -6,11 +6,11 @@ import bench.run.Failure;
 import bench.run.Judge;
 import bench.source.NodeSource;
 import bench.source.SourceProblem;
-import bench.trace.Place;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
+import sim.event.Place;
 
 /**
  * The source lines to look at after a simulated run has failed.

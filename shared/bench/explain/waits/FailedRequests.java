@@ -11,8 +11,6 @@ import bench.explain.graph.Words;
 import bench.run.Liveness;
 import bench.run.Outcome;
 import bench.run.Symptom;
-import bench.trace.Event;
-import bench.trace.Undisturbed;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -20,6 +18,8 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import sim.event.Event;
+import sim.event.Undisturbed;
 
 /**
  * Explains failures in which a request got no reply, an error, or a reply that breaks the protocol, or in which a node

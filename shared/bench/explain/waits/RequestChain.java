@@ -10,7 +10,6 @@ import bench.explain.graph.Phrases;
 import bench.explain.graph.TracedMessage;
 import bench.explain.graph.TracedTask;
 import bench.explain.graph.Words;
-import bench.trace.Event;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -19,6 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import sim.event.Event;
 
 /**
  * Follows a failed request to its handler, from there to what the handler waited for, and so on. The chain ends at an

@@ -3,10 +3,10 @@ package bench.explain.waits;
 import bench.explain.graph.EventGraph;
 import bench.explain.graph.TracedMessage;
 import bench.explain.graph.TracedTask;
-import bench.trace.Event;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import sim.event.Event;
 
 /**
  * One await of a task.

@@ -7,10 +7,6 @@ import bench.explain.graph.FaultPhrases;
 import bench.history.History;
 import bench.history.Op;
 import bench.report.html.RunData.Kind;
-import bench.trace.Event;
-import bench.trace.Place;
-import bench.world.faults.Act;
-import bench.world.faults.Effect;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -19,6 +15,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import node.Message;
+import sim.event.Event;
+import sim.event.Place;
+import sim.fault.Act;
+import sim.fault.Effect;
 
 /** Turns a run's trace and history into the events of its report. */
 final class EventEncoder {
@@ -105,6 +105,11 @@ final class EventEncoder {
             }
             case Event.Logged logged ->
                 add(Kind.LOG, event, logged.node(), texts.add(logged.line()), place(logged.place()));
+            case Event.Declared declared -> {
+                int text = texts.add("declares \"" + declared.name() + "\" to be " + declared.value());
+                add(Kind.LOG, event, declared.node(), text, place(declared.place()));
+            }
+            case Event.Synced synced -> add(Kind.LOG, event, synced.node(), texts.add("has synced its disk"), NONE);
             case Event.Threw threw -> {
                 int text = texts.add(threw.type() + (threw.message().isEmpty() ? "" : ": " + threw.message()));
                 addAtServer(
@@ -179,9 +184,7 @@ final class EventEncoder {
     }
 
     private void addFault(Kind kind, Event event, Act act) {
-        if (act.effect() instanceof Effect.Crash crash) {
-            changes.forget(crash.node());
-        }
+        crashedBy(act).forEach(changes::forget);
         steps.add(new RunData.Step(kind, micros(event), NONE, faults.add(act), NONE));
     }
 
@@ -241,12 +244,23 @@ final class EventEncoder {
     }
 
     List<RunData.Fault> faults() {
-        return faults.values().stream().map(EventEncoder::fault).toList();
+        return faults.values().stream().map(this::fault).toList();
     }
 
-    private static RunData.Fault fault(Act act) {
-        List<String> nodes = act.effect() instanceof Effect.OfNode effect ? List.of(effect.node()) : List.of();
+    private RunData.Fault fault(Act act) {
+        List<String> nodes = act.effect() instanceof Effect.OfNode effect ? List.of(effect.node()) : crashedBy(act);
         return new RunData.Fault(
-                FaultPhrases.begin(act), FaultPhrases.end(act), nodes, act.effect() instanceof Effect.Crash);
+                FaultPhrases.begin(act),
+                FaultPhrases.end(act),
+                nodes,
+                !crashedBy(act).isEmpty());
+    }
+
+    /** Returns the nodes that a fault keeps down, of those that have appeared so far. */
+    private List<String> crashedBy(Act act) {
+        return endpoints.values().stream()
+                .map(RunData.Endpoint::name)
+                .filter(id -> Endpoints.isNode(id) && act.effect().crashes(id))
+                .toList();
     }
 }

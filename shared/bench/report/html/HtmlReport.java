@@ -9,8 +9,6 @@ import bench.run.Outcome;
 import bench.run.Verdict;
 import bench.source.NodeSource;
 import bench.support.Repository;
-import bench.trace.Event;
-import bench.trace.Trace;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.ArrayList;
@@ -19,6 +17,8 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.Stream;
+import sim.event.Event;
+import sim.event.Trace;
 import tools.jackson.core.json.JsonWriteFeature;
 import tools.jackson.databind.json.JsonMapper;
 

@@ -3,10 +3,10 @@ package bench.report.html;
 import bench.explain.Explanation;
 import bench.run.Outcome;
 import bench.source.NodeSource;
-import bench.trace.Trace;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import sim.event.Trace;
 
 /**
  * One run, with everything that its report shows.

@@ -2,13 +2,13 @@ package bench.report.html;
 
 import static bench.report.html.RunData.NONE;
 
-import bench.trace.Event;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import sim.event.Event;
 
 /** Encodes the changes to the nodes' fields. */
 final class StateChanges {

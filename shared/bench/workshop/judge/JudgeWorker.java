@@ -2,7 +2,6 @@ package bench.workshop.judge;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import bench.source.NodeOutput;
 import bench.source.Watchdog;
 import java.io.BufferedReader;
 import java.io.FileDescriptor;
@@ -20,6 +19,7 @@ import java.util.TimeZone;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import sim.runtime.NodeOutput;
 
 /** The process in which a {@link WarmJudge} runs learners' code. It exits when its stdin is closed. */
 public final class JudgeWorker {

@@ -1,5 +1,6 @@
 package bench.workshop.judge;
 
+import bench.backend.WireListener;
 import bench.check.NodeCheck;
 import bench.check.ProcessRunner;
 import bench.check.SideBySide;
@@ -8,7 +9,6 @@ import bench.run.Trial;
 import bench.source.SourceProblem;
 import bench.store.ResultsFolder;
 import bench.support.UserError;
-import bench.trace.WireListener;
 import bench.workshop.exercise.Exercise;
 import java.util.ArrayList;
 import java.util.List;

@@ -5,12 +5,12 @@ import bench.run.DefaultSeeds;
 import bench.run.Limits;
 import bench.run.Trial;
 import bench.workload.Options;
-import bench.world.faults.Fault;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import sim.fault.Fault;
 
 /**
  * How one of a stage's runs is judged in each step. The plan depends only on the run's options, so a verdict is the

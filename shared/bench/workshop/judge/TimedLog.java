@@ -3,9 +3,9 @@ package bench.workshop.judge;
 import bench.explain.graph.EventGraph;
 import bench.explain.graph.Phrases;
 import bench.report.Excerpt;
-import bench.trace.Event;
 import java.util.ArrayList;
 import java.util.List;
+import sim.event.Event;
 
 /** What the nodes logged in a traced run, with the times that the explanation's timeline uses. */
 final class TimedLog {

@@ -1,0 +1,186 @@
+package bench.run;
+
+import bench.checker.Anomaly;
+import bench.history.History;
+import bench.workload.Options;
+import bench.workload.Workload;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import node.Loop;
+import node.RpcError;
+import sim.engine.Engine;
+import sim.fault.FaultSchedule;
+import sim.nemesis.Nemesis;
+
+/**
+ * One run of a workload on any backend, in Maelstrom's phases: init, set-up, operations under faults, a quiet period,
+ * and the final operations.
+ */
+final class WorkloadRun<A> {
+    private static final Duration QUIET_PERIOD = Duration.ofSeconds(10);
+
+    /** From this latency on, a message may take as long as a client waits. */
+    private static final double HIGH_LATENCY_MILLIS = 500;
+
+    private final Engine engine;
+    private final Workload<A> workload;
+    private final Trial trial;
+    private final RunLog log;
+    private final String initTimeoutAdvice;
+    private Crew<A> crew;
+    private long mainPhaseStartNanos;
+    private List<String> remarks = List.of();
+    private boolean hasInitTimedOut;
+    private boolean isComplete;
+
+    /** The advice is appended to the message about a node that does not reply to {@code init}. */
+    WorkloadRun(Engine engine, Workload<A> workload, Trial trial, String initTimeoutAdvice) {
+        this.engine = engine;
+        this.workload = workload;
+        this.trial = trial;
+        this.log = new RunLog(engine);
+        this.initTimeoutAdvice = initTimeoutAdvice;
+    }
+
+    /** Runs all phases, as one task of the engine's loop. The main phase is usually {@link #runOperations}. */
+    void run(Runnable mainPhase) {
+        engine.startAll(this::failToInitialise);
+        if (engine.incidents().hasFailures()) {
+            return;
+        }
+        crew = new Crew<>(engine, workload, trial.options());
+        try {
+            engine.nodeIds().forEach(crew::setUp);
+        } catch (RpcError e) {
+            failToSetUp(e);
+            return;
+        }
+        mainPhaseStartNanos = engine.loop().nanoTime();
+        mainPhase.run();
+        if (crew.hasFinalPhase()) {
+            var growth = engine.network().measureGrowth(QUIET_PERIOD);
+            sleep(QUIET_PERIOD);
+            remarks = growth.remark().stream().toList();
+            crew.finish();
+        }
+        isComplete = true;
+    }
+
+    private void failToInitialise(String node, RpcError error) {
+        boolean isTimeout = error.code() == RpcError.TIMEOUT;
+        hasInitTimedOut |= isTimeout;
+        String advice = isTimeout ? initTimeoutAdvice : "";
+        engine.incidents().fail(node + " could not be initialised: " + error.getMessage() + advice);
+    }
+
+    private void failToSetUp(RpcError error) {
+        String text = "the workload could not be set up: " + error.getMessage()
+                + "; every node must reply to this setup message, even if it ignores the contents";
+        if (error.code() == RpcError.TIMEOUT && trial.options().latencyMillis() >= HIGH_LATENCY_MILLIS) {
+            text += ". The message may also be queued behind a slow one, as in Maelstrom: try a lower --latency";
+        }
+        engine.incidents().fail(text);
+    }
+
+    /** Returns a nemesis that has started the trial's faults. */
+    Nemesis startFaults() {
+        var nemesis = new Nemesis(engine, this::restart);
+        if (trial.faults().isPresent()) {
+            nemesis.start(trial.faults().get());
+        } else {
+            nemesis.start(trial.randomFaults(), trial.options().timeLimit());
+        }
+        return nemesis;
+    }
+
+    /** Runs the clients' operations until the time limit, waits for the last of them, and ends the faults. */
+    void runOperations(Nemesis nemesis) {
+        Options options = trial.options();
+        if (trial.script().isPresent()) {
+            crew.follow(trial.script().get(), options.timeLimit());
+        } else {
+            crew.work(options.timeLimit());
+        }
+        nemesis.stop();
+    }
+
+    /** Starts a crashed node, and repeats the messages that it got before the first operation. */
+    void restart(String node) {
+        engine.restart(node, crew.nextClientId(node), () -> crew.setUp(node));
+    }
+
+    private void sleep(Duration duration) {
+        Loop.Await<Void> passed = engine.loop().await(this);
+        engine.loop().after(duration.toNanos(), () -> passed.complete(null));
+        passed.get();
+    }
+
+    Engine engine() {
+        return engine;
+    }
+
+    Workload<A> workload() {
+        return workload;
+    }
+
+    Trial trial() {
+        return trial;
+    }
+
+    /** Returns the clients, or null before all nodes are initialised. */
+    Crew<A> crew() {
+        return crew;
+    }
+
+    /** Whether a node's failure ended the run before the clients had their last replies. */
+    boolean wasCutShort() {
+        return !isComplete && engine.incidents().hasFailures();
+    }
+
+    boolean hasInitTimedOut() {
+        return hasInitTimedOut;
+    }
+
+    /** Whether {@code clientId} runs operations at present, as opposed to setting up a node. */
+    boolean isWorker(String clientId) {
+        return crew != null && crew.isWorker(clientId);
+    }
+
+    /** Returns observations about the run that do not affect its verdict. */
+    List<String> remarks() {
+        return remarks;
+    }
+
+    /** See {@link Liveness#anomaly}. */
+    Optional<Anomaly> unresponsive(Set<String> reported) {
+        return crew == null ? Optional.empty() : crew.liveness().anomaly(reported);
+    }
+
+    History<A> history() {
+        History<A> history = crew == null ? new History<>(List.of()) : crew.history();
+        return history.with(log.installations());
+    }
+
+    /** Returns the first lines of the nodes' logs. */
+    List<String> log() {
+        return log.lines();
+    }
+
+    /** Returns the faults that had an effect, with times that count from the start of the main phase. */
+    FaultSchedule appliedFaults() {
+        return engine.faults().log().schedule(mainPhaseStartNanos);
+    }
+
+    /** Returns the anomaly for replies that clients could not read. */
+    Optional<Anomaly> malformed() {
+        return crew == null ? Optional.empty() : crew.malformed();
+    }
+
+    /** Returns how many operations of each type failed while their node was down or paused. */
+    Map<String, Long> excused() {
+        return crew == null ? Map.of() : crew.excused();
+    }
+}

@@ -1,0 +1,329 @@
+package sim;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import node.Node;
+import sim.engine.Engine;
+import sim.engine.Latency;
+import sim.engine.SimulatedServer;
+import sim.engine.TimedTransport;
+import sim.engine.VirtualTime;
+import sim.event.Event;
+import sim.event.Trace;
+import sim.fault.Act;
+import sim.fault.Effect;
+import sim.fault.Fault;
+import sim.fault.FaultSchedule;
+import sim.fault.RandomFaults;
+import sim.nemesis.Nemesis;
+import sim.runtime.Randomness;
+
+/**
+ * Simulated nodes that a test drives. Time stands still except during {@link #step}, {@link #runFor}, {@link
+ * #runUntil} and calls that await a reply, so a test can read any node's fields in between.
+ *
+ * <p>A method that runs nodes throws {@link SimulationFailure} if one of them throws an exception other than an
+ * {@code RpcError}, fails an assertion or breaks an invariant. That ends the run. A method that names an unknown node
+ * throws {@link IllegalArgumentException}. Only one thread may use a cluster.
+ *
+ * @param <N> the type of the nodes
+ */
+public final class Cluster<N extends Node> {
+    private final VirtualTime time;
+    private final Trace trace;
+    private final Engine engine;
+    private final Monitor monitor;
+    private final Stepper stepper;
+    private final ClusterNetwork network;
+    private final Map<String, SimulatedServer<N>> servers = new LinkedHashMap<>();
+    private final Map<String, ClusterClient> clients = new HashMap<>();
+    private int clientCount;
+    private long startNanos;
+
+    Cluster(long seed, List<String> ids, Latency latency, Trace trace, Function<String, ? extends N> factory) {
+        var randomness = new Randomness(seed);
+        this.trace = trace;
+        this.time = new VirtualTime(randomness.stream("ties"), trace);
+        this.engine = new Engine(
+                new Engine.Config(seed, ids), time, TimedTransport.simulated(time, latency, randomness), trace);
+        this.monitor = new Monitor(engine, trace);
+        this.network = new ClusterNetwork(this, engine);
+        this.clientCount = ids.size(); // the first clients send init
+        for (String id : ids) {
+            servers.put(id, new SimulatedServer<>(engine, id, () -> factory.apply(id)));
+            engine.addServer(id, servers.get(id));
+        }
+        this.stepper = new Stepper(time, monitor::check);
+    }
+
+    void start() {
+        execute(() -> engine.startAll(
+                (id, error) -> engine.incidents().fail(id + " could not be initialised: " + error.getMessage())));
+        startNanos = time.nanoTime();
+    }
+
+    // ---- nodes and clients ----
+
+    public List<String> nodeIds() {
+        return engine.nodeIds();
+    }
+
+    /**
+     * Returns a node's current incarnation. Read its fields freely, but call methods that send or set timers only
+     * inside {@link #execute}.
+     *
+     * @throws IllegalStateException if the node is down
+     */
+    public N node(String id) {
+        return server(id)
+                .running()
+                .orElseThrow(() -> new IllegalStateException(
+                        id + " is down, so it has no state. Check isRunning(\"" + id + "\") first, or use nodes()"));
+    }
+
+    /** Returns the nodes that are not down, including paused ones. */
+    public List<N> nodes() {
+        return servers.values().stream()
+                .flatMap(server -> server.running().stream())
+                .toList();
+    }
+
+    /** Whether a node is up and initialised. A paused node is. */
+    public boolean isRunning(String id) {
+        return server(id).running().isPresent();
+    }
+
+    /** Returns the client that talks to a node or a service. Partitions and random faults do not affect clients. */
+    public ClusterClient client(String serverId) {
+        network.requireServer(serverId);
+        if (!clients.containsKey(serverId)) {
+            clients.put(serverId, new ClusterClient(this, addClient(new Node() {}), serverId));
+        }
+        return clients.get(serverId);
+    }
+
+    /** Connects a client of the test's own, which gets the next free id. Use it inside {@link #execute}. */
+    public <C extends Node> C addClient(C client) {
+        return evaluate(() -> engine.clients().open(nextClientId(), client));
+    }
+
+    private String nextClientId() {
+        clientCount++;
+        return "c" + (clientCount - 1);
+    }
+
+    // ---- time ----
+
+    /** Returns the simulated time since the cluster was created. */
+    public Duration elapsed() {
+        return Duration.ofNanos(time.nanoTime());
+    }
+
+    /**
+     * Takes one step: a message moves on or a timer fires, and any handler runs until it ends or awaits.
+     *
+     * @return false if no message or timer is left
+     */
+    public boolean step() {
+        return evaluate(() -> {
+            long before = time.steps();
+            return time.hasStepUntil(Long.MAX_VALUE) && stepper.await(() -> time.steps() > before, Long.MAX_VALUE);
+        });
+    }
+
+    /** Takes all steps that are due within {@code duration}. */
+    public void runFor(Duration duration) {
+        long deadlineNanos = deadlineAfter(duration);
+        execute(() -> stepper.await(() -> false, deadlineNanos));
+    }
+
+    /**
+     * Takes steps until {@code condition} holds, and no further one.
+     *
+     * @throws SimulationFailure if it does not hold within {@code limit}. The run can go on after that.
+     */
+    public void runUntil(BooleanSupplier condition, Duration limit) {
+        long deadlineNanos = deadlineAfter(limit);
+        if (!evaluate(() -> stepper.await(condition, deadlineNanos))) {
+            throw monitor.failure("the condition did not hold within " + EventText.time(limit.toNanos()), null);
+        }
+    }
+
+    private long deadlineAfter(Duration duration) {
+        if (duration.isNegative()) {
+            throw new IllegalArgumentException("time cannot run for a negative duration: " + duration);
+        }
+        return Math.addExact(time.nanoTime(), duration.toNanos());
+    }
+
+    /** Runs a task inside the simulation, where it may use a node's or a client's methods, and may await. */
+    public void execute(Runnable task) {
+        evaluate(() -> {
+            task.run();
+            return null;
+        });
+    }
+
+    /** As {@link #execute}, for a task with a result. */
+    public <T> T evaluate(Supplier<T> task) {
+        try {
+            T result = stepper.evaluate(task);
+            monitor.requireNoFailure();
+            return result;
+        } catch (Stepper.Ended e) {
+            monitor.requireNoFailure();
+            throw monitor.endedEarly(e.getCause());
+        }
+    }
+
+    // ---- faults ----
+
+    public ClusterNetwork network() {
+        return network;
+    }
+
+    /** Stops a node without its noticing, as a long garbage collection does. Its messages and timers wait. */
+    public void pause(String id) {
+        server(id);
+        begin(Fault.PAUSE, new Effect.Pause(id));
+    }
+
+    /** Lets a paused node go on. */
+    public void resume(String id) {
+        server(id);
+        endAll(effect -> effect.equals(new Effect.Pause(id)));
+    }
+
+    /** Ends a node. It loses its memory and some of its unsynced writes, and messages to it are dropped. */
+    public void crash(String id) {
+        server(id);
+        begin(Fault.CRASH, new Effect.Crash(id));
+    }
+
+    /** Crashes all nodes at once. Each stays down until it is restarted. */
+    public void powerLoss() {
+        execute(() -> nodeIds().forEach(this::crash));
+    }
+
+    /**
+     * Creates a new incarnation of a node on the same disk, and runs until it has replied to {@code init}. A node that
+     * is up crashes first.
+     */
+    public void restart(String id) {
+        execute(() -> {
+            if (server(id).isUp()) {
+                crash(id);
+            }
+            resume(id);
+            endAll(effect -> effect.equals(new Effect.Crash(id)));
+        });
+    }
+
+    /** Sets a node's wall clock ahead by {@code offset}, or behind if that is negative. Zero corrects it. */
+    public void skewClock(String id, Duration offset) {
+        server(id);
+        endAll(effect -> effect instanceof Effect.Clock clock && clock.node().equals(id));
+        if (!offset.isZero()) {
+            begin(Fault.CLOCK, new Effect.Clock(id, offset.toNanos()));
+        }
+    }
+
+    /** Applies the faults of a schedule as time passes. Its times count from now. */
+    public void inject(FaultSchedule schedule) {
+        schedule.endpoints().forEach(network::requireEndpoint);
+        execute(() -> new Nemesis(engine, this::restartCrashed).start(schedule));
+    }
+
+    /** Applies random faults as time passes. After {@code duration} they all end, and crashed nodes restart. */
+    public void inject(RandomFaults faults, Duration duration) {
+        if (!duration.isPositive()) {
+            throw new IllegalArgumentException("random faults need a positive duration, not " + duration);
+        }
+        execute(() -> {
+            var nemesis = new Nemesis(engine, this::restartCrashed);
+            nemesis.start(faults, duration);
+            time.after(duration.toNanos(), nemesis::stop);
+        });
+    }
+
+    /** Returns the faults that have had an effect so far. Injected into a new cluster, they occur at the same times. */
+    public FaultSchedule faults() {
+        return engine.faults().log().schedule(startNanos);
+    }
+
+    void begin(Fault kind, Effect effect) {
+        execute(() -> engine.faults().begin(new Act(kind, time.nanoTime(), effect)));
+    }
+
+    void endAll(Predicate<Effect> which) {
+        execute(() -> {
+            var toRestart = new ArrayList<String>();
+            for (Act act : engine.faults().active()) {
+                if (which.test(act.effect())) {
+                    toRestart.addAll(engine.faults().end(act));
+                }
+            }
+            toRestart.forEach(this::restartCrashed);
+        });
+    }
+
+    private void restartCrashed(String id) {
+        engine.restart(id, nextClientId(), () -> {});
+    }
+
+    // ---- invariants and events ----
+
+    /** Checks now and after every step that {@code invariant} holds for the {@link #nodes}. It must not change them. */
+    public void always(String name, Predicate<List<N>> invariant) {
+        execute(() -> monitor.add(name, () -> invariant.test(nodes())));
+    }
+
+    /** Returns everything that has happened so far. */
+    public List<Event> events() {
+        return trace.events();
+    }
+
+    /** Calls {@code listener} with each later event, as it happens. The listener must not call the cluster's verbs. */
+    public void onEvent(Consumer<Event> listener) {
+        trace.subscribe(listener);
+    }
+
+    public Trace trace() {
+        return trace;
+    }
+
+    /** Returns the nodes' log lines, each with its node's id in front: {@code n0: elected}. */
+    public List<String> log() {
+        return events().stream()
+                .filter(Event.Logged.class::isInstance)
+                .map(Event.Logged.class::cast)
+                .map(logged -> logged.node() + ": " + logged.line())
+                .toList();
+    }
+
+    /** Returns the engine under this cluster, for what the verbs do not cover, such as counts of messages. */
+    public Engine engine() {
+        return engine;
+    }
+
+    private SimulatedServer<N> server(String id) {
+        SimulatedServer<N> server = servers.get(id);
+        if (server == null) {
+            throw new IllegalArgumentException("there is no node \"" + id + "\"; the nodes are " + nodeIds());
+        }
+        return server;
+    }
+
+    void close() {
+        stepper.close();
+    }
+}

@@ -1,0 +1,157 @@
+package sim.engine;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.ObjLongConsumer;
+import node.Loop;
+import sim.event.Recorder;
+import sim.fault.Act;
+import sim.fault.Effect;
+import sim.fault.Fault;
+
+/** Carries messages from their senders to the mailboxes of their receivers, and applies faults on the way. */
+public final class Network {
+    /** Sees each message as it is sent. */
+    public interface Interceptor {
+        /** Returns true if it takes the message over. Then it calls {@link #apply} for it, now or later. */
+        boolean intercept(Departure departure);
+    }
+
+    private record Route(String src, String dest) {}
+
+    private final Engine engine;
+    private final Loop loop;
+    private final Transport transport;
+    private final Recorder recorder;
+    private final FaultInjector faults;
+    private final Map<String, Mailbox> mailboxes = new HashMap<>();
+    private final ObjLongConsumer<Envelope> delivery = this::deliver;
+    private final List<Interceptor> interceptors = new ArrayList<>();
+    private final Traffic traffic = new Traffic();
+
+    /** The number of messages that were sent over each route at {@code instantNanos}. */
+    private final Map<Route, Integer> sentInInstant = new HashMap<>();
+
+    private long instantNanos;
+    private TrafficGrowth growth; // null until it is measured
+
+    Network(Engine engine, Transport transport) {
+        this.engine = engine;
+        this.loop = engine.loop();
+        this.transport = transport;
+        this.recorder = engine.recorder();
+        this.faults = engine.faults();
+    }
+
+    /** Gives {@code endpoint} the messages for {@code id} from now on, in a new mailbox. */
+    public void attach(String id, Endpoint endpoint) {
+        mailboxes.put(
+                id, new Mailbox(loop, endpoint, this::passes, () -> faults.log().heldUp(id)));
+    }
+
+    void detach(String id) {
+        mailboxes.remove(id);
+    }
+
+    /** Whether {@code id} is on the network. */
+    public boolean knows(String id) {
+        return mailboxes.containsKey(id);
+    }
+
+    /** Adds an interceptor, which sees the messages that no earlier one has taken over. */
+    public void intercept(Interceptor interceptor) {
+        interceptors.add(interceptor);
+    }
+
+    public void remove(Interceptor interceptor) {
+        interceptors.remove(interceptor);
+    }
+
+    void send(Envelope unsent) {
+        var envelope = new Envelope(unsent.message(), traffic.all());
+        traffic.sent(envelope);
+        if (growth != null) {
+            growth.count(envelope, loop.nanoTime());
+        }
+        recorder.sent(envelope.id(), envelope.message());
+        if (!knows(envelope.dest())) {
+            engine.undeliverable(envelope);
+        } else if (interceptors.isEmpty() || !offerToInterceptors(envelope)) {
+            carry(envelope, 0);
+        }
+    }
+
+    private boolean offerToInterceptors(Envelope envelope) {
+        long nowNanos = loop.nanoTime();
+        if (nowNanos != instantNanos) {
+            instantNanos = nowNanos;
+            sentInInstant.clear();
+        }
+        int skip = sentInInstant.merge(new Route(envelope.src(), envelope.dest()), 1, Integer::sum) - 1;
+        var departure = new Departure(envelope, nowNanos, skip);
+        for (Interceptor interceptor : interceptors) {
+            if (interceptor.intercept(departure)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Loses, delays or duplicates a message. The fault must come from {@link Departure#fault}. */
+    public void apply(Departure departure, Act fault) {
+        Envelope envelope = departure.envelope();
+        var fate = (Effect.Fate) fault.effect();
+        faults.log().struckMessage(fault, fate, departure.skip());
+        recorder.befell(envelope.id(), fault);
+        if (fate.delaysNanos().isEmpty()) {
+            lose(envelope, fault);
+        }
+        for (long delayNanos : fate.delaysNanos()) {
+            long waitedNanos = loop.nanoTime() - departure.timeNanos();
+            carry(envelope, Math.max(0, delayNanos - waitedNanos));
+        }
+    }
+
+    private void carry(Envelope envelope, long delayNanos) {
+        boolean isOnItsWay = transport.carry(envelope, delayNanos + faults.delayNanos(envelope), delivery);
+        if (!isOnItsWay) {
+            var departure = new Departure(envelope, loop.nanoTime(), 0);
+            apply(departure, departure.fault(Fault.LOSS, List.of()));
+        }
+    }
+
+    private void deliver(Envelope envelope, long latencyNanos) {
+        Mailbox mailbox = mailboxes.get(envelope.dest());
+        if (mailbox != null) { // otherwise the receiver is a client that has closed since
+            mailbox.put(envelope, latencyNanos);
+        }
+    }
+
+    private boolean passes(Envelope envelope) {
+        Act dropping = faults.dropping(envelope);
+        if (dropping != null) {
+            lose(envelope, dropping);
+            return false;
+        }
+        traffic.arrived(envelope);
+        return true;
+    }
+
+    private void lose(Envelope envelope, Act fault) {
+        traffic.lost(envelope);
+        recorder.lost(envelope.id(), fault);
+    }
+
+    /** Starts to measure the traffic of a period in which clients send nothing. */
+    public TrafficGrowth measureGrowth(Duration quietPeriod) {
+        growth = new TrafficGrowth(loop.nanoTime(), quietPeriod);
+        return growth;
+    }
+
+    public Traffic traffic() {
+        return traffic;
+    }
+}

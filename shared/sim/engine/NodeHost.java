@@ -1,0 +1,133 @@
+package sim.engine;
+
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import node.Loop;
+import node.Message;
+import node.Node;
+import node.Storage;
+import sim.runtime.NodeEnvironment;
+import sim.runtime.NodeOutput;
+import tools.jackson.databind.JsonNode;
+
+/** Drives one incarnation of a node under test. Whatever the node throws past the kernel fails the run. */
+final class NodeHost extends Host {
+    private final NodeCondition condition;
+    private final Storage disk;
+    private final NodeOutput.Lines output = new NodeOutput.Lines(this::logOutput);
+    private final WaitingHandlers waitingHandlers = new WaitingHandlers();
+
+    /** The tasks that wait while the node is paused or slow, in the order of their arrival. */
+    private final Deque<Runnable> backlog = new ArrayDeque<>();
+
+    private boolean isBacklogScheduled;
+    private long timersSet;
+
+    NodeHost(Engine engine, String id, Node node, NodeEnvironment environment, Storage disk) {
+        super(engine, id, node, environment);
+        this.condition = engine.faults().condition(id);
+        this.disk = disk;
+        node.start(this);
+    }
+
+    @Override
+    void dispatch(Runnable task) {
+        if (!condition.isPaused() && condition.paceNanos() == 0 && backlog.isEmpty()) {
+            run(task);
+        } else {
+            backlog.add(task);
+            scheduleBacklog();
+        }
+    }
+
+    /** Works through the backlog as fast as the node can, unless it is paused. */
+    void scheduleBacklog() {
+        if (!isBacklogScheduled && !condition.isPaused() && !backlog.isEmpty()) {
+            isBacklogScheduled = true;
+            loop().after(condition.paceNanos(), this::runNextOfBacklog);
+        }
+    }
+
+    private void runNextOfBacklog() {
+        isBacklogScheduled = false;
+        if (!isStopped() && !condition.isPaused()) {
+            Runnable task = backlog.poll();
+            scheduleBacklog(); // first, because the task may await
+            run(task);
+        }
+    }
+
+    private void run(Runnable task) {
+        try {
+            NodeOutput.into(output, () -> environment.run(task));
+        } catch (Loop.Stopped e) {
+            throw e;
+        } catch (Throwable e) {
+            engine.nodeFailed(id, e);
+        }
+    }
+
+    @Override
+    void handle(Message message) {
+        if (isRequest(message) && !Envelope.isClient(message.src())) {
+            waitingHandlers.run(() -> node.receive(message), loop().nanoTime());
+        } else {
+            node.receive(message);
+        }
+    }
+
+    @Override
+    void sending(Message message) {
+        if (isRequest(message) && engine.nodeIds().contains(message.dest())) {
+            engine.limits().checkForwarding(waitingHandlers, message);
+        }
+    }
+
+    private static boolean isRequest(Message message) {
+        return message.msgId() != null && message.inReplyTo() == null;
+    }
+
+    @Override
+    public void after(Duration delay, Runnable task) {
+        timersSet++;
+        engine.limits().checkTimers(timersSet);
+        super.after(delay, task);
+    }
+
+    /** The kernel would log a failed assertion and carry on, as it does with any exception. */
+    @Override
+    public void threw(Throwable exception) {
+        if (exception instanceof AssertionError failed) {
+            throw failed;
+        }
+        super.threw(exception);
+    }
+
+    /** The tasks of a crashed node still run their finally blocks. Their writes must not reach the real disk. */
+    @Override
+    public Storage storage() {
+        requireOwnThread();
+        return isStopped() ? new SimulatedDisk(random(), this::after) : disk;
+    }
+
+    @Override
+    public void agree(String name, Object value) {
+        requireOwnThread();
+        if (!isStopped()) {
+            JsonNode snapshot = Agreements.snapshot(value);
+            engine.recorder().declared(id, name, snapshot);
+            engine.agreements().declare(id, name, snapshot, loop().nanoTime());
+        }
+    }
+
+    @Override
+    void stop() {
+        super.stop();
+        flushLog();
+    }
+
+    void flushLog() {
+        output.endBegun();
+    }
+}

@@ -1,0 +1,23 @@
+package sim.engine;
+
+import java.util.Optional;
+import node.Message;
+import sim.service.Service;
+
+/** Connects a service to the network. */
+record ServiceHost(Engine engine, String id, Service service) implements Endpoint {
+    @Override
+    public void receive(Envelope envelope) {
+        Message request = envelope.message();
+        engine.recorder().received(envelope.id(), request, id);
+        Optional<Message> reply = service.answer(request);
+        if (reply.isPresent()) {
+            engine.network().send(Envelope.seal(reply.get()));
+        } else {
+            String text = request.src() + " sent " + id + " a request of the unsupported type \"" + request.type()
+                    + "\" and will get no reply";
+            engine.incidents().warn(new Warning("unknown request", text));
+        }
+        engine.recorder().ended();
+    }
+}

@@ -1,0 +1,86 @@
+package sim.engine;
+
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Supplier;
+import node.Node;
+import sim.runtime.NodeEnded;
+import sim.runtime.NodeEnvironment;
+import sim.runtime.NodeOutput;
+
+/** A node under test that is an object in this JVM. Each incarnation is a new object on the same disk. */
+public final class SimulatedServer<N extends Node> implements Server {
+    private final Engine engine;
+    private final String id;
+    private final Supplier<? extends N> factory;
+    private final SimulatedDisk disk;
+    private NodeHost host;
+    private N node;
+
+    public SimulatedServer(Engine engine, String id, Supplier<? extends N> factory) {
+        this.engine = engine;
+        this.id = id;
+        this.factory = factory;
+        this.disk = new SimulatedDisk(
+                engine.randomness().stream("disk " + id, engine.loop()::nanoTime), this::finishSyncAfter);
+    }
+
+    private void finishSyncAfter(Duration delay, Runnable finish) {
+        host.after(delay, () -> {
+            engine.recorder().synced(id);
+            finish.run();
+        });
+    }
+
+    @Override
+    public void start() {
+        NodeEnvironment environment = engine.newEnvironment(id);
+        var output = new NodeOutput.Lines(line -> engine.log(id, line));
+        try {
+            node = NodeOutput.<N, RuntimeException>into(output, () -> environment.construct(factory));
+        } catch (NodeEnded e) {
+            engine.incidents().fail(id + " could not be constructed: " + e.getMessage());
+            engine.loop().close();
+            return;
+        }
+        if (node.id() != null) {
+            throw new IllegalArgumentException(
+                    "the factory returned a node that has run already; it must create a new one for every start of "
+                            + id);
+        }
+        engine.recorder().watch(id, node);
+        host = new NodeHost(engine, id, node, environment, disk);
+        engine.network().attach(id, host);
+        output.endBegun();
+    }
+
+    /** Returns the current incarnation, if it is up and has been initialised. */
+    public Optional<N> running() {
+        return isUp() && node.id() != null ? Optional.of(node) : Optional.empty();
+    }
+
+    @Override
+    public boolean isUp() {
+        return host != null && !host.isStopped();
+    }
+
+    @Override
+    public void crash() {
+        if (isUp()) {
+            host.stop();
+            disk.crash();
+        }
+    }
+
+    @Override
+    public void resume() {
+        host.scheduleBacklog();
+    }
+
+    @Override
+    public void flushLog() {
+        if (host != null) {
+            host.flushLog();
+        }
+    }
+}

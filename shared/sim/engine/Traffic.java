@@ -1,0 +1,90 @@
+package sim.engine;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import sim.service.Services;
+
+/** How many messages were sent, by whom. Lost ones count: they were paid for. */
+public final class Traffic {
+    /** What one member of the network did. */
+    private static final class Share {
+        private long sent;
+        private long betweenServers; // sent or got
+    }
+
+    private final Map<String, Share> shares = new HashMap<>();
+    private final Map<String, Long> serversByType = new HashMap<>();
+    private long all;
+    private long servers;
+    private long services;
+    private long lost;
+    private boolean anyArrived;
+
+    void sent(Envelope envelope) {
+        all++;
+        var sender = share(envelope.src());
+        sender.sent++;
+        if (envelope.involvesClient()) return;
+        servers++;
+        serversByType.merge(envelope.message().type(), 1L, Long::sum);
+        sender.betweenServers++;
+        share(envelope.dest()).betweenServers++;
+        if (Services.IDS.contains(envelope.src()) || Services.IDS.contains(envelope.dest())) services++;
+    }
+
+    private Share share(String id) {
+        return shares.computeIfAbsent(id, i -> new Share());
+    }
+
+    void lost(Envelope envelope) {
+        if (!envelope.involvesClient()) lost++;
+    }
+
+    void arrived(Envelope envelope) {
+        if (!anyArrived) anyArrived = !envelope.involvesClient();
+    }
+
+    /** Every message. */
+    public long all() {
+        return all;
+    }
+
+    /** Messages that {@code sender} sent. */
+    long of(String sender) {
+        return share(sender).sent;
+    }
+
+    /** Messages with no client at either end; a service counts as a server. */
+    public long servers() {
+        return servers;
+    }
+
+    /** Returns the {@link #servers} messages by type. */
+    public Map<String, Long> serversByType() {
+        return Map.copyOf(serversByType);
+    }
+
+    /** Of {@link #servers} those that one of {@code nodes} sent or was sent: the one that has most. */
+    public long busiest(List<String> nodes) {
+        return nodes.stream()
+                .mapToLong(node -> share(node).betweenServers)
+                .max()
+                .orElse(0);
+    }
+
+    /** Those between a node and a service. */
+    public long services() {
+        return services;
+    }
+
+    /** Messages with no client at either end that were lost, to whatever fault; a copy counts as one more. */
+    public long lost() {
+        return lost;
+    }
+
+    /** Whether messages between servers were lost, and none arrived. */
+    public boolean neverArrived() {
+        return lost > 0 && !anyArrived;
+    }
+}

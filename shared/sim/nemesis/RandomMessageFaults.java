@@ -1,0 +1,111 @@
+package sim.nemesis;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.random.RandomGenerator;
+import sim.engine.Departure;
+import sim.engine.Engine;
+import sim.engine.Envelope;
+import sim.engine.Network;
+import sim.fault.Act;
+import sim.fault.Chance;
+import sim.fault.Fault;
+import sim.fault.FaultRates;
+import sim.fault.Link;
+import sim.fault.RandomFaults;
+import sim.service.Services;
+
+/** Loses, duplicates and delays messages between servers at random. A message's draw is the same whichever kinds are on. */
+final class RandomMessageFaults implements Network.Interceptor {
+    private static final double MIN_DELAY_NANOS = 1e6;
+    private static final double MAX_DELAY_NANOS = 5e9;
+    private static final int RECENT_LINKS = 50;
+
+    private final Network network;
+    private final RandomFaults faults;
+    private final RandomGenerator random;
+    private final Set<Fault> forced = EnumSet.noneOf(Fault.class);
+    private final Deque<Link> recentLinks = new ArrayDeque<>();
+
+    RandomMessageFaults(Engine engine, RandomFaults faults) {
+        this.network = engine.network();
+        this.faults = faults;
+        this.random = engine.randomness().stream("fates", engine.loop()::nanoTime);
+    }
+
+    /** Applies a fault to the next message that it fits, so that sending few messages is no protection. */
+    void forceNext(Fault kind) {
+        forced.add(kind);
+    }
+
+    /** Returns the link of each recent message between servers. */
+    List<Link> recentLinks() {
+        return List.copyOf(recentLinks);
+    }
+
+    @Override
+    public boolean intercept(Departure departure) {
+        Envelope envelope = departure.envelope();
+        if (envelope.involvesClient()) {
+            return false;
+        }
+        rememberLink(envelope);
+        double drawn = random.nextDouble();
+        long delayNanos = (long) Chance.logUniform(MIN_DELAY_NANOS, MAX_DELAY_NANOS, random);
+        boolean isServiceReply = Services.IDS.contains(envelope.src());
+        Optional<Act> fault = takeForced(isServiceReply)
+                .or(() -> kindOf(drawn, isServiceReply))
+                .filter(faults.kinds()::contains)
+                .map(kind -> departure.fault(kind, delaysNanos(kind, delayNanos)))
+                .filter(act -> !faults.omitted().contains(act));
+        fault.ifPresent(act -> network.apply(departure, act));
+        return fault.isPresent();
+    }
+
+    private void rememberLink(Envelope envelope) {
+        if (!envelope.src().equals(envelope.dest())) {
+            if (recentLinks.size() == RECENT_LINKS) {
+                recentLinks.removeFirst();
+            }
+            recentLinks.addLast(Link.between(envelope.src(), envelope.dest()));
+        }
+    }
+
+    private Optional<Fault> takeForced(boolean isServiceReply) {
+        Optional<Fault> next = forced.stream()
+                .filter(kind -> isServiceReply || kind != Fault.SERVICE_TIMEOUT)
+                .findFirst();
+        next.ifPresent(forced::remove);
+        return next;
+    }
+
+    private Optional<Fault> kindOf(double drawn, boolean isServiceReply) {
+        FaultRates rates = faults.rates();
+        double bound = rates.loss();
+        if (drawn < bound) {
+            return Optional.of(Fault.LOSS);
+        }
+        bound += rates.duplication();
+        if (drawn < bound) {
+            return Optional.of(Fault.DUPLICATION);
+        }
+        bound += rates.reordering();
+        if (drawn < bound) {
+            return Optional.of(Fault.REORDERING);
+        }
+        bound += rates.serviceTimeout();
+        return isServiceReply && drawn < bound ? Optional.of(Fault.SERVICE_TIMEOUT) : Optional.empty();
+    }
+
+    private static List<Long> delaysNanos(Fault kind, long delayNanos) {
+        return switch (kind) {
+            case DUPLICATION -> List.of(0L, delayNanos);
+            case REORDERING -> List.of(delayNanos);
+            default -> List.of();
+        };
+    }
+}

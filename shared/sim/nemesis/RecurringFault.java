@@ -1,0 +1,169 @@
+package sim.nemesis;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.function.ToLongFunction;
+import java.util.random.RandomGenerator;
+import sim.engine.Engine;
+import sim.fault.Act;
+import sim.fault.Chance;
+import sim.fault.Cut;
+import sim.fault.Effect;
+import sim.fault.Fault;
+import sim.fault.RandomFaults;
+import sim.service.Services;
+
+/**
+ * One kind of fault that comes and goes at random times. Each kind has its own random streams, and its times do not
+ * depend on what the nodes do. So in a mixture of faults, each does what it would do alone.
+ */
+final class RecurringFault {
+    /** What all random faults of a nemesis share. */
+    record Context(
+            Nemesis nemesis,
+            Engine engine,
+            RandomFaults faults,
+            RandomMessageFaults messageFaults,
+            Duration duration,
+            long endNanos) {}
+
+    /** A fault lasts for this fraction of the run, which is sometimes longer than clients wait. */
+    private static final double MIN_LENGTH = 0.01;
+
+    private static final double MAX_LENGTH = 0.3;
+    private static final double MAX_LENGTH_NANOS = 8e9;
+
+    /** The gap until the next fault of the same kind, as a fraction of the run. */
+    private static final double MIN_GAP = 0.1;
+
+    private static final double MAX_GAP = 0.6;
+
+    /** A fault that has affected nothing moves to another target at this interval, as a fraction of the run. */
+    private static final double RETARGET_INTERVAL = 0.05;
+
+    private final Context context;
+    private final Engine engine;
+    private final Fault kind;
+    private final RandomGenerator random;
+    private final RandomGenerator randomTargets;
+    private final ToLongFunction<RandomGenerator> lengthNanos;
+    private final ToLongFunction<RandomGenerator> gapNanos;
+    private final boolean retargets;
+    private Act latest;
+
+    private RecurringFault(
+            Context context,
+            Fault kind,
+            String stream,
+            ToLongFunction<RandomGenerator> lengthNanos,
+            ToLongFunction<RandomGenerator> gapNanos,
+            boolean retargets) {
+        this.context = context;
+        this.engine = context.engine();
+        this.kind = kind;
+        this.random = engine.randomness().stream(stream);
+        this.randomTargets = engine.randomness().stream(stream + " elsewhere");
+        this.lengthNanos = lengthNanos;
+        this.gapNanos = gapNanos;
+        this.retargets = retargets;
+    }
+
+    /** Starts Maelstrom's partitions, the first of them at once. */
+    static void startJepsenPartitions(Context context) {
+        ToLongFunction<RandomGenerator> nanos =
+                random -> JepsenPartitions.drawNanos(context.faults().interval(), random);
+        new RecurringFault(context, Fault.PARTITION, JepsenPartitions.STREAM, nanos, nanos, false).strike();
+    }
+
+    /** Starts any other fault, which begins with a gap. */
+    static void start(Context context, Fault kind) {
+        long runNanos = context.duration().toNanos();
+        ToLongFunction<RandomGenerator> length;
+        ToLongFunction<RandomGenerator> gap;
+        if (context.faults().paced().contains(kind)) {
+            // In a short run the mean is less than the interval, so that the first fault begins and ends in time.
+            long meanNanos = Math.min(context.faults().interval().toNanos(), runNanos / 5);
+            length = random -> 1 + (long) (random.nextDouble() * 2 * meanNanos);
+            gap = length;
+        } else {
+            double maxLengthNanos = Math.min(MAX_LENGTH * runNanos, MAX_LENGTH_NANOS);
+            length = random -> (long) Chance.logUniform(MIN_LENGTH * runNanos, maxLengthNanos, random);
+            gap = random -> (long) Chance.logUniform(MIN_GAP * runNanos, MAX_GAP * runNanos, random);
+        }
+        new RecurringFault(context, kind, kind.word(), length, gap, true).strikeAfterGap();
+    }
+
+    private void strikeAfterGap() {
+        engine.loop().after(gapNanos.applyAsLong(random), this::strike);
+    }
+
+    private void strike() {
+        if (isOver()) {
+            return;
+        }
+        if (kind.befallsSingleMessages()) {
+            context.messageFaults().forceNext(kind);
+            strikeAfterGap();
+            return;
+        }
+        replaceLatest(draw(random));
+        long length = lengthNanos.applyAsLong(random);
+        long untilNext = length + gapNanos.applyAsLong(random);
+        long retargetNanos =
+                Math.max(1, (long) (RETARGET_INTERVAL * context.duration().toNanos()));
+        for (long delay = length; delay < untilNext; delay += retargets ? retargetNanos : untilNext) {
+            engine.loop().after(delay, this::endOrRetarget);
+        }
+        engine.loop().after(untilNext, this::strike);
+    }
+
+    private void endOrRetarget() {
+        if (isOver()) {
+            return;
+        }
+        Effect other = draw(randomTargets); // even if it is not needed, so that later draws stay the same
+        if (retargets && !isOmitted(latest) && !engine.faults().log().hasStruck(latest)) {
+            replaceLatest(other);
+        } else {
+            context.nemesis().end(latest);
+        }
+    }
+
+    private void replaceLatest(Effect effect) {
+        if (latest != null) {
+            context.nemesis().end(latest);
+        }
+        latest = new Act(kind, engine.loop().nanoTime(), effect);
+        if (!isOmitted(latest)) {
+            context.nemesis().begin(latest);
+        }
+    }
+
+    private boolean isOmitted(Act act) {
+        return context.faults().omitted().contains(act);
+    }
+
+    private boolean isOver() {
+        return context.nemesis().isStopped() || engine.loop().nanoTime() >= context.endNanos();
+    }
+
+    // tag::draw[]
+    private Effect draw(RandomGenerator from) {
+        List<String> nodes = engine.nodeIds();
+        return switch (kind) {
+            case PARTITION ->
+                context.faults().hasJepsenPartitions() ? Cut.partition(nodes, from) : Cut.realPartition(nodes, from);
+            case ONE_WAY -> Cut.oneWay(nodes, Services.IDS, from);
+            case LINK -> Cut.link(context.messageFaults().recentLinks(), from);
+            case SPIKE -> Effect.Spike.draw(from);
+            case SLOW -> Effect.Slow.draw(nodes, from);
+            case PAUSE -> Effect.Pause.draw(nodes, from);
+            case CRASH -> Effect.Crash.draw(nodes, from);
+            case CLOCK -> Effect.Clock.draw(nodes, from);
+            case POWER_LOSS -> new Effect.PowerLoss();
+            case LOSS, DUPLICATION, REORDERING, SERVICE_TIMEOUT ->
+                throw new IllegalStateException(kind + " is drawn for each message");
+        };
+    }
+    // end::draw[]
+}

@@ -1,0 +1,51 @@
+package sim.runtime;
+
+/** Receives the calls of node code that was instrumented to report its steps, and passes them to a trace. */
+public final class Probes {
+    /** Observes one task. */
+    public interface Listener {
+        /** Called after a step that may have changed the node's state. */
+        void stepped(String file, int line);
+
+        /** Called when the code reads a field. */
+        void looked(String field);
+
+        /** Called before the code of a line runs. */
+        void reached(String file, int line);
+    }
+
+    private static final ThreadLocal<Listener> LISTENER = new ThreadLocal<>();
+
+    private Probes() {}
+
+    /** Reports the calling thread's steps to {@code listener} from now on. */
+    public static void listen(Listener listener) {
+        LISTENER.set(listener);
+    }
+
+    /** Stops reporting the calling thread's steps. */
+    public static void forget() {
+        LISTENER.remove();
+    }
+
+    public static void stepped(String file, int line) {
+        Listener listener = LISTENER.get();
+        if (listener != null) {
+            listener.stepped(file, line);
+        }
+    }
+
+    public static void reached(String file, int line) {
+        Listener listener = LISTENER.get();
+        if (listener != null) {
+            listener.reached(file, line);
+        }
+    }
+
+    public static void looked(String field) {
+        Listener listener = LISTENER.get();
+        if (listener != null) {
+            listener.looked(field);
+        }
+    }
+}
