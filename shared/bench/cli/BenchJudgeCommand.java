@@ -1,5 +1,6 @@
 package bench.cli;
 
+import bench.measure.CheckComparison;
 import bench.measure.judge.Checkers;
 import bench.measure.judge.Runs;
 import bench.measure.judge.Sheet;
@@ -62,8 +63,23 @@ final class BenchJudgeCommand implements Callable<Integer> {
             description = "Measure in this JVM, instead of starting a new one with a 4 GiB heap limit.")
     private boolean here;
 
+    @Option(
+            names = "--baseline",
+            paramLabel = "COMMIT",
+            description = "Instead of the parts, compare the time and memory of whole check commands with those of this"
+                    + " Git commit.")
+    private String baseline;
+
+    @Option(names = "--runs", paramLabel = "N", description = "Number of runs per command for --baseline. Default: 3.")
+    private int runs = 3;
+
     @Override
     public Integer call() throws IOException, InterruptedException, SourceProblem {
+        if (baseline != null) {
+            UserError.unlessBetween("--runs", runs, 1, 99);
+            CheckComparison.print(baseline, runs, spec.commandLine().getOut());
+            return Bench.PASS;
+        }
         for (var part : parts)
             if (!PARTS.contains(part))
                 throw new UserError("there is no part \"" + part + "\". The parts are " + String.join(", ", PARTS));
