@@ -82,6 +82,10 @@ public final class Tests implements Callable<Integer> {
     private static final int FAILED = 1;
     private static final int USAGE = 64;
     private static final TestTag LONG = TestTag.create("long");
+
+    /** Marks tests that only another test runs, because they fail on purpose. */
+    private static final TestTag FIXTURE = TestTag.create("fixture");
+
     private static final Duration LONGEST_TEST = Duration.ofMinutes(5);
 
     /** A jqwik property prints only when it fails, leaves no file behind, and always tries the same: each states its seed. */
@@ -171,6 +175,9 @@ public final class Tests implements Callable<Integer> {
     private boolean isAskedFor(TestDescriptor test) {
         var name = test.getSource().filter(MethodSource.class::isInstance).map(Tests::name);
         if (name.isEmpty()) return true;
+        if (test.getTags().contains(FIXTURE)) {
+            return false;
+        }
         boolean isLong = test.getTags().contains(LONG);
         boolean isNow = runsLong ? isLong : !isLong || !pattern.isEmpty();
         return isNow && name.get().contains(pattern);

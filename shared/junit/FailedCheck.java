@@ -53,7 +53,7 @@ record FailedCheck(NodeCheck check, Failure failure, TestId test) {
 
     private WorkloadFailure error(
             List<String> lines, Optional<Explanation> explanation, ReportedRun run, Settings settings) {
-        ReportFile report = ReportFile.write(run, settings.reportFolder(), test + "-seed-" + failure.seed());
+        ReportFile report = ReportFile.write(run, settings.reportFolder(), test.reportName(failure.seed()));
         String message = String.join("\n", lines) + "\n" + report.line();
         return new WorkloadFailure(
                 message, failure.seed(), failure.outcome().gravest().type(), explanation, report.path());

@@ -24,6 +24,8 @@ record Settings(UnaryOperator<String> properties) {
 
     static final Settings SYSTEM = new Settings(System::getProperty);
 
+    static final int DEFAULT_SEEDS = 20;
+
     private static final int MAX_SEEDS = 1_000_000;
 
     /**

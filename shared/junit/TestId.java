@@ -36,8 +36,8 @@ record TestId(Class<?> type, String method) {
         return "mvn test -Dtest=" + Shell.quoted(className + "#" + method) + " -D" + Settings.SEED + "=" + seed;
     }
 
-    @Override
-    public String toString() {
-        return type.getName() + "." + method;
+    /** Returns a file name, without an extension, that no other test and seed has. */
+    String reportName(long seed) {
+        return type.getName() + "." + method + "-seed-" + seed;
     }
 }

@@ -34,8 +34,6 @@ import sim.runtime.NodeOutput;
  * <p>A check is immutable. Each method that configures it returns a new one.
  */
 public final class WorkloadCheck {
-    private static final int DEFAULT_SEEDS = 20;
-
     static {
         // Shrinking makes hundreds of runs, so what a node prints goes to its log. Other output passes through.
         System.setOut(NodeOutput.stdoutOver(System.out));
@@ -82,7 +80,7 @@ public final class WorkloadCheck {
 
     private static WorkloadCheck of(NodeSource source, Workload<?> workload) {
         var trial = new Trial(workload, Arguments.parse("", List.of()), Limits.NONE);
-        return new WorkloadCheck(source, trial, DEFAULT_SEEDS, List.of());
+        return new WorkloadCheck(source, trial, Settings.DEFAULT_SEEDS, List.of());
     }
 
     /**

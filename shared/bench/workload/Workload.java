@@ -23,8 +23,11 @@ public interface Workload<A> {
 
     Checker<A> checker(Options options);
 
-    /** How Jepsen writes its histories. */
-    Notation<A> notation();
+    /** Returns how Jepsen writes its histories. Only a workload whose histories are read or saved as files needs one. */
+    default Notation<A> notation() {
+        throw new UnsupportedOperationException(
+                "the workload " + name() + " cannot read or write history files; override its notation()");
+    }
 
     /** For trying what a crash loses; nothing where no stage asks that of this workload. */
     default Optional<ReadBack<A>> readBack() {
