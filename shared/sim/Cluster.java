@@ -59,10 +59,19 @@ public final class Cluster<N extends Node> {
         this.network = new ClusterNetwork(this, engine);
         this.clientCount = ids.size(); // the first clients send init
         for (String id : ids) {
-            servers.put(id, new SimulatedServer<>(engine, id, () -> factory.apply(id)));
+            servers.put(id, new SimulatedServer<>(engine, id, () -> requireNew(factory.apply(id), id)));
             engine.addServer(id, servers.get(id));
         }
         this.stepper = new Stepper(time, monitor::check);
+    }
+
+    private N requireNew(N node, String id) {
+        if (node.id() != null) {
+            throw new IllegalArgumentException(
+                    "the factory returned a node that has run already; it must create a new one for every start of "
+                            + id);
+        }
+        return node;
     }
 
     void start() {

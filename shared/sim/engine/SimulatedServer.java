@@ -43,11 +43,6 @@ public final class SimulatedServer<N extends Node> implements Server {
             engine.loop().close();
             return;
         }
-        if (node.id() != null) {
-            throw new IllegalArgumentException(
-                    "the factory returned a node that has run already; it must create a new one for every start of "
-                            + id);
-        }
         engine.recorder().watch(id, node);
         host = new NodeHost(engine, id, node, environment, disk);
         engine.network().attach(id, host);
