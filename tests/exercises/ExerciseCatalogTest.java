@@ -160,8 +160,8 @@ final class ExerciseCatalogTest {
             Options options = options(exercise);
             names.addAll(Workloads.named(options.workload()).checker(options).anomalies());
         }
-        for (String part : List.of("check", "run", "world")) {
-            for (Path file : javaFiles(Path.of("shared", "bench", part))) {
+        for (String part : List.of("bench/check", "bench/run", "sim")) {
+            for (Path file : javaFiles(Path.of("shared", part))) {
                 NAMED_ANOMALY.matcher(Files.readString(file)).results().forEach(found -> names.add(found.group(1)));
             }
         }

@@ -2,6 +2,7 @@ package kernel;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -12,6 +13,7 @@ import node.RpcError;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import sim.Cluster;
+import sim.SimulationFailure;
 import sim.Simulator;
 
 /** Times are virtual. */
@@ -60,14 +62,25 @@ class ParallelTest {
     }
 
     @Test
-    void aFailedAssertionInATaskDoesNotLeaveTheCallerWaiting() {
+    void anErrorInATaskDoesNotLeaveTheCallerWaiting() {
         cluster.execute(() -> {
             var error = assertThrows(
                     IllegalStateException.class,
                     () -> Parallel.forEach(node, List.of(1), item -> {
-                        throw new AssertionError("broken");
+                        throw new LinkageError("broken");
                     }));
             assertEquals("broken", error.getCause().getMessage());
         });
+    }
+
+    @Test
+    void aFailedAssertionInATaskFailsTheRunEvenIfTheCallerCatchesIt() {
+        Runnable task = () -> assertThrows(
+                IllegalStateException.class,
+                () -> Parallel.forEach(node, List.of(1), item -> {
+                    throw new AssertionError("broken");
+                }));
+        var failure = assertThrows(SimulationFailure.class, () -> cluster.execute(task));
+        assertTrue(failure.getMessage().startsWith("n0 failed an assertion: broken"), failure.getMessage());
     }
 }

@@ -104,7 +104,8 @@ public final class DebugSession {
         Waiting for a debugger on %1$s. Set a breakpoint in %3$s, then attach:
             IntelliJ IDEA  Run > Edit Configurations > + > Remote JVM Debug, port %2$d
             Eclipse        Run > Debug Configurations > Remote Java Application, port %2$d
-            VS Code        in launch.json: {"type": "java", "name": "Replay", "request": "attach", "hostName": "%4$s", "port": %2$d}
+            VS Code        in launch.json: {"type": "java", "name": "Replay", "request": "attach",
+                                            "hostName": "%4$s", "port": %2$d}
             jdb            jdb -connect com.sun.jdi.SocketAttach:hostname=%4$s,port=%2$d -sourcepath %5$s
         Virtual time stands still at a breakpoint, so nothing times out. Ctrl-C quits.
         """.formatted(address, boundPort, source.file().getFileName(), LOOPBACK, Shell.quoted(folder))
