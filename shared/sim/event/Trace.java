@@ -238,7 +238,8 @@ public final class Trace implements Recorder {
         var state = states.get(task.node);
         if (state == null) return;
         long before = state.looked();
-        for (var change : state.changes())
+        // Writing a record as JSON calls its accessors and an enum's values(), whose probes would lead back here.
+        for (var change : Probes.unobserved(state::changes))
             add(new Event.Changed(
                     clock.getAsLong(), task.number, task.node, change.field(), change.before(), change.after(), place));
         looked += state.looked() - before;

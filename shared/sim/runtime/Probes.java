@@ -1,5 +1,7 @@
 package sim.runtime;
 
+import java.util.function.Supplier;
+
 /** Receives the calls of node code that was instrumented to report its steps, and passes them to a trace. */
 public final class Probes {
     /** Observes one task. */
@@ -26,6 +28,17 @@ public final class Probes {
     /** Stops reporting the calling thread's steps. */
     public static void forget() {
         LISTENER.remove();
+    }
+
+    /** Runs code that may call a node's methods on the judge's behalf, without reporting those as the node's steps. */
+    public static <T> T unobserved(Supplier<T> code) {
+        Listener listener = LISTENER.get();
+        LISTENER.set(null);
+        try {
+            return code.get();
+        } finally {
+            LISTENER.set(listener);
+        }
     }
 
     public static void stepped(String file, int line) {
