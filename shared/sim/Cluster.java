@@ -3,9 +3,11 @@ package sim;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -46,6 +48,7 @@ public final class Cluster<N extends Node> {
     private final ClusterNetwork network;
     private final Map<String, SimulatedServer<N>> servers = new LinkedHashMap<>();
     private final Map<String, ClusterClient> clients = new HashMap<>();
+    private final Set<String> awaitingInit = new HashSet<>();
     private int clientCount;
     private long startNanos;
 
@@ -226,8 +229,12 @@ public final class Cluster<N extends Node> {
     /**
      * Creates a new incarnation of a node on the same disk, and runs until it has replied to {@code init}. A node that
      * is up crashes first.
+     *
+     * @throws SimulationFailure if the node does not reply within ten seconds. The run can go on after that.
      */
     public void restart(String id) {
+        server(id);
+        awaitingInit.add(id);
         execute(() -> {
             if (server(id).isUp()) {
                 crash(id);
@@ -235,6 +242,12 @@ public final class Cluster<N extends Node> {
             resume(id);
             endAll(effect -> effect.equals(new Effect.Crash(id)));
         });
+        if (awaitingInit.contains(id)) {
+            throw monitor.failure(
+                    id + " did not reply to init after its restart. Check that whenInitialised does not await, and that"
+                            + " no injected fault keeps the node down",
+                    null);
+        }
     }
 
     /** Sets a node's wall clock ahead by {@code offset}, or behind if that is negative. Zero corrects it. */
@@ -269,8 +282,10 @@ public final class Cluster<N extends Node> {
         return engine.faults().log().schedule(startNanos);
     }
 
-    void begin(Fault kind, Effect effect) {
-        execute(() -> engine.faults().begin(new Act(kind, time.nanoTime(), effect)));
+    Act begin(Fault kind, Effect effect) {
+        var act = new Act(kind, time.nanoTime(), effect);
+        execute(() -> engine.faults().begin(act));
+        return act;
     }
 
     void endAll(Predicate<Effect> which) {
@@ -286,7 +301,7 @@ public final class Cluster<N extends Node> {
     }
 
     private void restartCrashed(String id) {
-        engine.restart(id, nextClientId(), () -> {});
+        engine.restart(id, nextClientId(), () -> awaitingInit.remove(id));
     }
 
     // ---- invariants and events ----

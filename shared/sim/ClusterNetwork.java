@@ -29,24 +29,24 @@ public final class ClusterNetwork {
     }
 
     /** Separates a node from all other nodes. It can still reach its clients and the services. */
-    public void isolate(String node) {
-        partition(
+    public Partition isolate(String node) {
+        return partition(
                 List.of(node),
                 engine.nodeIds().stream().filter(id -> !id.equals(node)).toList());
     }
 
     /** Separates two groups of nodes or services. A server that is in neither can reach both. */
-    public void partition(List<String> oneSide, List<String> otherSide) {
+    public Partition partition(List<String> oneSide, List<String> otherSide) {
         oneSide.forEach(this::requireServer);
         otherSide.forEach(this::requireServer);
-        cluster.begin(Fault.PARTITION, Cut.between(oneSide, otherSide));
+        return new Partition(cluster, cluster.begin(Fault.PARTITION, Cut.between(oneSide, otherSide)));
     }
 
     /** Drops the messages from one server to another, but not those in the opposite direction. */
-    public void cut(String from, String to) {
+    public Partition cut(String from, String to) {
         requireServer(from);
         requireServer(to);
-        cluster.begin(Fault.ONE_WAY, new Cut(Map.of(to, Set.of(from))));
+        return new Partition(cluster, cluster.begin(Fault.ONE_WAY, new Cut(Map.of(to, Set.of(from)))));
     }
 
     /** Ends all partitions and cuts. Rules stay in force. */

@@ -11,7 +11,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
+import node.Node;
 import node.RpcError;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -115,6 +117,20 @@ class ClusterTest {
     }
 
     @Test
+    void oneCutHealsWithoutTheOthers() {
+        Partition toN1 = cluster.network().cut("n0", "n1");
+        cluster.network().isolate("n2");
+        toN1.heal();
+        write(1);
+        assertEquals(List.of(1, 1, 0), values());
+
+        cluster.network().cut("n0", "n1");
+        toN1.heal();
+        write(2);
+        assertEquals(List.of(2, 1, 0), values());
+    }
+
+    @Test
     void heldMessagesArriveInTheOrderOfTheirRelease() {
         HeldMessages held = cluster.network().hold(message -> message.dest().equals("n1"));
         write(1);
@@ -183,6 +199,26 @@ class ClusterTest {
         cluster.restart("n1");
         assertNotSame(before, cluster.node("n1"));
         assertEquals(0, cluster.client("n1").call(new Read()).value());
+    }
+
+    @Test
+    void aRestartFailsIfTheNodeDoesNotReplyToInit() {
+        class StuckAfterACrash extends Node {
+            StuckAfterACrash(boolean isRestart) {
+                whenInitialised(() -> {
+                    if (isRestart) {
+                        promise().get();
+                    }
+                });
+            }
+        }
+        Iterator<Boolean> isRestart = List.of(false, true, false).iterator();
+        Cluster<Node> stuck = simulator.cluster(1, () -> new StuckAfterACrash(isRestart.next()));
+
+        var failure = assertThrows(SimulationFailure.class, () -> stuck.restart("n0"));
+        assertTrue(failure.summary().startsWith("n0 did not reply to init after its restart"), failure.summary());
+        stuck.restart("n0");
+        assertTrue(stuck.isRunning("n0"));
     }
 
     @Test
