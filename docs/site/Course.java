@@ -157,6 +157,7 @@ public final class Course {
                     "Internals",
                     List.of(
                             page("the-kernel", "The kernel"),
+                            page("testing", "Testing your own protocol"),
                             page("how-the-judge-works", "How the judge works"),
                             page("other-languages", "Other languages"),
                             page("carrying-on", "Extending the project"))),
