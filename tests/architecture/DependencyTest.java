@@ -175,6 +175,7 @@ class DependencyTest {
                 "bench.checker",
                 "bench.checker.txn",
                 "bench.history",
+                "sim.event",
                 "node"),
         HTML_REPORT(
                 "bench.report.html",

@@ -1,5 +1,13 @@
 package explain;
 
+import bench.checker.Anomaly;
+import java.util.Set;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import bench.run.Failure;
+import bench.report.StageResult;
+import bench.explain.WireInvestigation;
+import bench.explain.Explanation.Line;
+import bench.explain.Explanation;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -38,18 +46,24 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /**
- * Four wrong nodes run as processes and get four different explanations from their messages alone. The runs are in real
+ * Wrong nodes run as processes and are explained from their messages alone. The runs are in real
  * time, so each test reads the figures from the statement and checks them against the run.
  */
 @Tag("long")
 @Isolated
 class PythonNodesTest {
+    private static final Set<String> EXPECTED = Set.of("lost", "wrong final read", "nonlinearizable", "diverged");
     private static final String COUNTER = "-w g-counter --rate 50 --time-limit 4 ";
+    private static final String REGISTERS = "-w lin-kv --concurrency 2n --rate 100 --time-limit 2 ";
 
     private static Future<FailedRun> noResend;
     private static Future<FailedRun> staleRead;
     private static Future<FailedRun> countsTwice;
     private static Future<FailedRun> notReplicated;
+    private static Future<FailedRun> rejectsCopies;
+    private static Future<Failure> forwards;
+    private static Future<Failure> readsForAnother;
+    private static Future<Failure> lastArrivalWins;
 
     /** The runs mostly wait, so they go side by side. */
     @BeforeAll
@@ -62,7 +76,62 @@ class PythonNodesTest {
             staleRead = runs.submit(() -> run("stale_read", COUNTER + "--node-count 7"));
             countsTwice = runs.submit(() -> run("counts_twice", COUNTER + "--node-count 3 --faults loss"));
             notReplicated = runs.submit(() -> run("not_replicated", COUNTER + "--node-count 3"));
+            rejectsCopies =
+                    runs.submit(() -> run("rejects_copies", "-w broadcast --node-count 2 --rate 20 --time-limit 1"));
+            forwards = runs.submit(() -> failure("forwards", REGISTERS + "--node-count 2"));
+            readsForAnother = runs.submit(() -> failure("reads_for_another", REGISTERS + "--node-count 1"));
+            lastArrivalWins = runs.submit(() -> failure(
+                    "last_arrival_wins",
+                    "-w txn-rw-register --node-count 2 --consistency-models read-uncommitted --rate 100"
+                            + " --time-limit 3 --nemesis partition --nemesis-interval 1.5"));
         }
+    }
+
+    @Test
+    void aForwardedRequestIsShownWithTheOtherNodesReply() throws Exception {
+        String server = traced(forwards.get()).evidence().getFirst().server();
+        String peer = server.equals("n0") ? "n1" : "n0";
+        List<Line> timeline = explanation(forwards.get()).events();
+        assertEquals(peer + " replies 99", timeline.getFirst().note(), timeline::toString);
+        assertTrue(timeline.getFirst().who().endsWith(server), timeline::toString);
+        assertTrue(timeline.stream().noneMatch(line -> line.note().contains("no reply")), timeline::toString);
+    }
+
+    @Test
+    void theLogIsQuotedFromAroundTheFailure() throws Exception {
+        List<String> log = new StageResult("lin-kv", "forwards.py", List.of(List.of(forwards.get().outcome())), 0).log();
+        assertEquals(3, log.size(), log::toString);
+        assertTrue(log.stream().allMatch(entry -> entry.matches("n.: forwarding .*")), log::toString);
+    }
+
+    @Test
+    void aRejectedCopyWasNotReceived() throws Exception {
+        Finding finding = DataFlow.analyse(rejectsCopies.get()).orElseThrow();
+        String rejected = "n. sent value \\d+ to (n.) once, \\1 rejected it with `error 10: not supported`, .*";
+        assertTrue(finding.statement().matches(rejected), finding::statement);
+        assertEquals(Optional.empty(), finding.cause());
+    }
+
+    @Test
+    void aReadIsNotCreditedWithTheStoreRequestsOfAWrite() throws Exception {
+        Explanation explanation = explanation(readsForAnother.get());
+        assertTrue(explanation.why().contains("replied `99`"), explanation::why);
+        assertFalse(explanation.toString().contains("settings"), explanation::toString);
+    }
+
+    @Test
+    void theTimelineHasTheOverwritingMessageAndNoUnrelatedDrop() throws Exception {
+        Explanation explanation = explanation(lastArrivalWins.get());
+        Matcher facts = Pattern.compile("(n.) received value \\d+ in .*, then value (\\d+) in (n.)'s `replicate` .*")
+                .matcher(explanation.why());
+        assertTrue(facts.matches(), explanation::why);
+        Object key = lastArrivalWins.get().outcome().gravest().evidence().key();
+        assertTrue(
+                explanation.events().stream()
+                        .anyMatch(line -> line.who().equals(facts.group(3) + " -> " + facts.group(1))
+                                && line.what().contains("[w " + key + " " + facts.group(2) + "]")),
+                explanation::toString);
+        assertFalse(explanation.toString().contains("heartbeat"), explanation::toString);
     }
 
     @Test
@@ -150,18 +219,34 @@ class PythonNodesTest {
                 .sum();
     }
 
-    /** Timing decides whether a fault hits the right message, so a run may pass by chance. */
+    private static Explanation explanation(Failure failure) {
+        return WireInvestigation.investigate("node", failure, "").explanation();
+    }
+
+    private static FailedRun traced(Failure failure) {
+        Outcome outcome = failure.outcome();
+        EventGraph graph = EventGraph.of(outcome.history(), outcome.trace().orElseThrow());
+        return new FailedRun(outcome.gravest(), graph, Optional.empty());
+    }
+
     private static FailedRun run(String name, String arguments) {
+        return traced(failure(name, arguments));
+    }
+
+    /** Timing decides whether a fault hits the right message, so a run may pass by chance. */
+    private static Failure failure(String name, String arguments) {
         Options options = Arguments.parse(arguments, List.of());
+        var trial = new Trial(options, Limits.NONE).strict();
         Path script = Path.of("tests", "explain", "python", name + ".py").toAbsolutePath();
         List<String> command = List.of("python3", "-B", script.toString());
         for (long seed = 1; seed <= 5; seed++) {
             Outcome outcome =
-                    ProcessRun.run(command, Workloads.named(options.workload()), new Trial(options, Limits.NONE), seed);
-            if (outcome.failsFor("lost") || outcome.failsFor("wrong final read")) {
-                EventGraph graph =
-                        EventGraph.of(outcome.history(), outcome.trace().orElseThrow());
-                return new FailedRun(outcome.gravest(), graph, Optional.empty());
+                    ProcessRun.run(command, Workloads.named(options.workload()), trial, seed);
+            List<Anomaly> expected = outcome.anomalies().stream()
+                    .filter(anomaly -> EXPECTED.contains(anomaly.type()))
+                    .toList();
+            if (!expected.isEmpty()) {
+                return new Failure(trial, outcome.withOnly(expected));
             }
         }
         throw new AssertionError(name + " did not fail in five runs");

@@ -82,9 +82,9 @@ public final class Timeline {
         return graph.mainOperations().size() <= count ? requestsOf(graph.mainOperations()) : List.of();
     }
 
-    /** If the run has just one fault, returns the first of {@code events} that shows it, or else its first effect. */
+    /** If a shrunk run has just one fault, returns the first of {@code events} that shows it, or else its first effect. */
     private Optional<Integer> onlyFault(List<Integer> events) {
-        var faults = graph.effectiveFaults();
+        List<Act> faults = graph.trace().isFromWire() ? List.of() : graph.effectiveFaults();
         var effects = IntStream.range(0, graph.size())
                 .filter(id -> !(graph.event(id) instanceof Event.Began began
                         && began.act().effect() instanceof Cut));
@@ -179,13 +179,18 @@ public final class Timeline {
         var notes = new ArrayList<String>();
         message.fault().map(FaultPhrases::begin).ifPresent(notes::add);
         if (message.replies().isEmpty()) {
-            if (message.expectsReply() && !message.deliveries().isEmpty()) {
+            if (isReplyDue(message) && !message.deliveries().isEmpty()) {
                 notes.add("no reply");
             }
         } else if (separateReply(message).isEmpty()) {
             notes.add(replyNote(message.replies().getFirst()));
         }
         return String.join("; ", notes);
+    }
+
+    /** A process may put a {@code msg_id} into a message that needs no reply, such as one that it forwards. */
+    private boolean isReplyDue(TracedMessage message) {
+        return message.expectsReply() && !(graph.trace().isFromWire() && message.isBetweenNodes());
     }
 
     private static String replyNote(TracedMessage reply) {

@@ -266,14 +266,12 @@ public record StageResult(
         return outcomes().flatMap(outcome -> outcome.anomalies().stream()).toList();
     }
 
-    /** The first different entries that the nodes of the first failing run wrote to their logs. */
+    /** A few different entries that the nodes of the first failing run wrote to their logs. */
     @JsonProperty
     public List<String> log() {
         return outcomes(Verdict.FAIL)
                 .limit(1)
-                .flatMap(outcome -> outcome.log().stream())
-                .distinct()
-                .limit(LOG_ENTRIES)
+                .flatMap(outcome -> LogExcerpt.of(outcome, LOG_ENTRIES).stream())
                 .map(Excerpt::kept)
                 .toList();
     }

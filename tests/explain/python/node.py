@@ -18,12 +18,15 @@ class Node:
         """Registers the decorated function as the handler of a message type."""
         return lambda handler: self._handlers.setdefault(message_type, handler)
 
-    def send(self, dest, body):
-        print(json.dumps({"src": self.id, "dest": dest, "body": body}), flush=True)
+    def send(self, dest, body, src=None):
+        print(json.dumps({"src": src or self.id, "dest": dest, "body": body}), flush=True)
 
     def reply(self, request, **fields):
         body = request["body"]
         self.send(request["src"], {"type": body["type"] + "_ok", "in_reply_to": body["msg_id"], **fields})
+
+    def reject(self, request, code, text):
+        self.reply(request, type="error", code=code, text=text)
 
     def request(self, dest, body, callback):
         """Sends a request, and calls the callback with the body of the reply if one arrives."""

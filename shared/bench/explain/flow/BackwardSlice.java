@@ -17,8 +17,7 @@ import java.util.Set;
  * What a reply to a client was made from: the tasks that worked on it, their requests to peers and stores, and the
  * cells that they read.
  *
- * <p>A process shows no tasks. There the slice has the requests that the node sent between the client's request and its
- * reply, which may include some that it sent for other clients.
+ * <p>A process shows no tasks. There the slice has only the requests that the messages tie to the client's request.
  */
 final class BackwardSlice {
     private final Memory memory;
@@ -27,6 +26,7 @@ final class BackwardSlice {
     private final List<TracedMessage> calls = new ArrayList<>();
     private final Map<Cell, StoreRead> storeReads = new LinkedHashMap<>();
     private String author;
+    private boolean isComplete = true;
 
     BackwardSlice(Memory memory, TracedMessage reply) {
         this.memory = memory;
@@ -46,12 +46,16 @@ final class BackwardSlice {
         }
         TracedTask handler = answer.sender().filter(deliveries::contains).orElse(deliveries.getFirst());
         tasks.add(handler);
-        if (answer.type().equals(reply.type()) && Value.payload(answer).equals(Value.payload(reply))) {
+        if (answer.text().equals(reply.text())) {
             author = answer.src();
         }
         for (int id = handler.start(); id < answer.sent(); id++) {
             TracedMessage call = memory.graph().messageOf(id).orElse(answer);
             if (call.sent() == id && call.expectsReply() && handler.caused(call) && !calls.contains(call)) {
+                if (!memory.graph().isSentFor(call, handler) && !isRelayed(call, answer)) {
+                    isComplete = false;
+                    continue;
+                }
                 calls.add(call);
                 call.replies().stream()
                         .filter(each -> each.isBetweenNodes() && each.arrivesBefore(answer.sent()))
@@ -59,6 +63,17 @@ final class BackwardSlice {
                         .ifPresent(this::follow);
             }
         }
+    }
+
+    private static boolean isRelayed(TracedMessage call, TracedMessage answer) {
+        return !Value.payload(answer).isEmpty()
+                && call.replies().stream()
+                        .anyMatch(each -> each.arrivesBefore(answer.sent()) && each.text().equals(answer.text()));
+    }
+
+    /** Returns false if a process sent requests meanwhile that may or may not have been for this reply. */
+    boolean isComplete() {
+        return isComplete;
     }
 
     TracedMessage reply() {

@@ -64,7 +64,7 @@ final class CounterAudit {
                     .findFirst()
                     .ifPresent(message -> blame(message, isTooHigh));
         });
-        return increments.isPresent() || wrongInStore();
+        return increments.isPresent() || read.isComplete() && wrongInStore();
     }
 
     /** Returns the messages of one type, if one of their fields accounts for all that the node's own adds do not. */

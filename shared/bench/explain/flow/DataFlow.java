@@ -46,7 +46,7 @@ public final class DataFlow {
         switch (witness) {
             case Witness.Missing missing ->
                 new MissingValue(memory, missing.value(), new ForwardSlice(memory, missing.value()), read, facts)
-                        .explain();
+                        .explain(missing.instead());
             case Witness.Extra extra -> wrong.explainExtra(extra.value());
             case Witness.Collision both -> wrong.explainCollision(both.what(), new BackwardSlice(memory, both.other()));
             case Witness.Miscomputed miscomputed -> wrong.explainComputation(miscomputed.observation());

@@ -93,10 +93,11 @@ final class ForwardSlice {
         return carriers;
     }
 
-    /** Returns the arrivals of the value at a node, from the client or from a server, in order. */
+    /** Returns the arrivals of the value at a node, from the client or in a message that it accepted, in order. */
     List<TracedTask> arrivalsAt(String node) {
         return Stream.concat(Stream.of(value.request()), carriers.stream())
                 .filter(message -> message.dest().equals(node))
+                .filter(message -> message == value.request() || message.rejection().isEmpty())
                 .flatMap(message -> message.deliveries().stream())
                 .sorted(Comparator.comparing(TracedTask::start))
                 .toList();

@@ -22,7 +22,7 @@ import java.util.function.Predicate;
  * and works towards the writer: the cells that were read, other cells, the node's inbox, and then the network.
  */
 record MissingValue(Memory memory, Value value, ForwardSlice trail, BackwardSlice read, Facts facts) {
-    void explain() {
+    void explain(Optional<Value> instead) {
         String reader = read.author();
         Optional<Holding> holding = nearestHolding();
         Optional<Holding> late = trail.holdings(read::reads).stream().findFirst();
@@ -40,7 +40,7 @@ record MissingValue(Memory memory, Value value, ForwardSlice trail, BackwardSlic
                     + memory.graph().when(gain.time()) + tooLate());
             facts.show(gain.event()).show(read.end());
         } else if (!arrivals.isEmpty()) {
-            arrived(arrivals);
+            arrived(arrivals, instead);
         } else {
             new Transport(memory, value, trail, reader, facts).explain();
         }
@@ -95,7 +95,7 @@ record MissingValue(Memory memory, Value value, ForwardSlice trail, BackwardSlic
 
         } else {
             facts.say(stored + ", but " + Words.reply(read.reply()));
-            if (!read.reads(cell)) {
+            if (!read.reads(cell) && read.isComplete()) {
                 notRead(cell);
             }
             facts.show(read.end());
@@ -137,22 +137,29 @@ record MissingValue(Memory memory, Value value, ForwardSlice trail, BackwardSlic
     }
 
     /** The value reached the node that composed the reply, but no cell is known to have held it in time. */
-    private void arrived(List<TracedTask> arrivals) {
+    private void arrived(List<TracedTask> arrivals, Optional<Value> instead) {
         TracedTask first = arrivals.getFirst();
         TracedMessage message = first.message().orElseThrow();
         String node = first.node();
-        String received = node + " received " + value + " in " + Words.name(message) + " "
-                + memory.graph().when(first.start());
+        String received = node + " received " + arrival(value, first);
+        Optional<TracedTask> overwrite = instead.stream()
+                .flatMap(other -> new ForwardSlice(memory, other).arrivalsAt(node).stream())
+                .filter(task -> first.start() < task.start() && task.start() < read.end())
+                .findFirst();
         Optional<Integer> crash = memory.graph().crash(node, arrivals.getLast().start(), read.end());
         // If no field anywhere shows the value, the node may store it in a form that the judge cannot recognise.
         boolean isNeverStored = trail.holdingsAt(node).isEmpty()
                 && !trail.holdings(cell -> !cell.isInStore()).isEmpty()
                 && memory.graph().trace().looksIntoNodes();
-        if (first.start() > read.startAt(node)) {
+        // A process may have read its state at any time before it replied.
+        if (first.start() > (memory.graph().trace().isFromWire() ? read.end() : read.startAt(node))) {
             facts.say(received + tooLate()).show(read.end());
         } else if (crash.isPresent()) {
             facts.say(received + " and crashed " + memory.graph().when(crash.get()) + ". No message brought it back");
             facts.because(Cause.LOST_IN_RESTART).show(crash.get());
+        } else if (overwrite.isPresent() && !isNeverStored) {
+            facts.say(received + ", then " + arrival(instead.orElseThrow(), overwrite.get()));
+            facts.say("Later " + Words.reply(read.reply())).show(overwrite.get().start());
         } else {
             facts.say(received
                     + (isNeverStored ? " and never stored it. Later " : ", but later ")
@@ -160,5 +167,10 @@ record MissingValue(Memory memory, Value value, ForwardSlice trail, BackwardSlic
             facts.citeEndOf(message.request().flatMap(TracedMessage::sender).orElse(first));
         }
         facts.show(message.sent());
+    }
+
+    private String arrival(Value carried, TracedTask task) {
+        return carried + " in " + Words.name(task.message().orElseThrow()) + " "
+                + memory.graph().when(task.start());
     }
 }

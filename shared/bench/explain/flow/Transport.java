@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import sim.event.Event;
 
-/** Explains why a value never reached the node {@code target}: every copy was dropped, or none was sent. */
+/** Explains why a value never reached the node {@code target}: every copy was dropped or rejected, or none was sent. */
 record Transport(Memory memory, Value value, ForwardSlice trail, String target, Facts facts) {
     void explain() {
         List<TracedMessage> sent = trail.carriers().stream()
@@ -42,13 +42,22 @@ record Transport(Memory memory, Value value, ForwardSlice trail, String target, 
 
     private void dropped(List<TracedMessage> sent) {
         TracedMessage last = sent.getLast();
-        Stream<String> fates = sent.stream()
-                .map(copy -> copy.drop().map(FaultPhrases::dropClause).orElse("it never arrived"));
+        Stream<String> fates = sent.stream().map(Transport::fate);
         String senders = Words.some(sent.stream().map(TracedMessage::src));
         facts.say(senders + " sent " + value + " to " + target + " " + Words.times(sent.size()) + ", "
                 + Words.some(fates) + (sent.size() > 1 ? " each time" : "") + ", and "
                 + notContained("later message", last.sent()));
-        facts.because(Cause.NOT_RESENT).show(last.sent()).show(sent.getFirst().sent());
+        facts.show(last.sent()).show(sent.getFirst().sent());
+        if (last.rejection().isEmpty()) {
+            facts.because(Cause.NOT_RESENT);
+        }
+    }
+
+    private static String fate(TracedMessage copy) {
+        return copy.rejection()
+                .map(error -> error.src() + " rejected it with " + Words.quote(error.text()))
+                .or(() -> copy.drop().map(FaultPhrases::dropClause))
+                .orElse("it never arrived");
     }
 
     /** Returns a query of the target that a node answered without the value, although it had the value. */

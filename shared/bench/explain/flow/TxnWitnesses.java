@@ -87,7 +87,19 @@ final class TxnWitnesses {
                         reads.stream().filter(read -> misses(read, write)).map(read -> new Miss(read, write)))
                 .max(Comparator.comparing(miss ->
                         Witnesses.precedes(miss.write().txn(), miss.read().txn())))
-                .flatMap(miss -> witness(miss.write(), miss.read().txn(), Witness.Missing::new));
+                .flatMap(miss -> witness(
+                        miss.write(),
+                        miss.read().txn(),
+                        (value, reply) -> new Witness.Missing(value, reply, valueSeenBy(miss.read()))));
+    }
+
+    /** Returns the write whose value a read of a register returned. */
+    private Optional<Value> valueSeenBy(Step read) {
+        return writes.stream()
+                .filter(write -> write.op().kind() != MicroOp.Kind.APPEND && read.sees(write))
+                .findFirst()
+                .flatMap(write -> Witnesses.literal(
+                        run.graph(), write.txn(), write.op().key(), write.op().value()));
     }
 
     private boolean misses(Step read, Step write) {

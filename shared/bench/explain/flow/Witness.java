@@ -1,13 +1,18 @@
 package bench.explain.flow;
 
+import java.util.Optional;
 import bench.explain.graph.TracedMessage;
 
 /** What the checker's evidence says about a reply, in terms that are the same for every workload. */
 sealed interface Witness {
     TracedMessage reply();
 
-    /** The reply should have reflected the value, and did not. */
-    record Missing(Value value, TracedMessage reply) implements Witness {}
+    /** The reply should have reflected the value, and did not. It may show another write to the key instead. */
+    record Missing(Value value, TracedMessage reply, Optional<Value> instead) implements Witness {
+        Missing(Value value, TracedMessage reply) {
+            this(value, reply, Optional.empty());
+        }
+    }
 
     /** The reply reflects the value more than once, or although the value's write failed. */
     record Extra(Value value, TracedMessage reply) implements Witness {}

@@ -47,11 +47,14 @@ record Witnesses(FailedRun run, Memory memory) {
             Object value,
             TracedOperation reader,
             BiFunction<Value, TracedMessage, Witness> kind) {
-        if (!(value instanceof Long number) || writer.requests().isEmpty()) {
-            return Optional.empty();
-        }
-        return reader.reply()
-                .map(reply -> kind.apply(new Literal(graph, writer.requests().getLast(), key, number), reply));
+        return literal(graph, writer, key, value)
+                .flatMap(written -> reader.reply().map(reply -> kind.apply(written, reply)));
+    }
+
+    static Optional<Value> literal(EventGraph graph, TracedOperation writer, Object key, Object value) {
+        return value instanceof Long number && !writer.requests().isEmpty()
+                ? Optional.of(new Literal(graph, writer.requests().getLast(), key, number))
+                : Optional.empty();
     }
 
     static Optional<Witness> collision(String what, TracedOperation first, TracedOperation second) {

@@ -78,8 +78,8 @@ record WrongValue(Memory memory, BackwardSlice read, Facts facts) {
         boolean isSameNode = node.equals(earlier.author());
         Optional<Integer> crash = memory.graph().crash(node, earlier.end(), read.startAt(node));
         boolean areLocal = Stream.of(read, earlier)
-                .allMatch(slice ->
-                        slice.calls().stream().noneMatch(call -> call.src().equals(slice.author())));
+                .allMatch(slice -> slice.isComplete()
+                        && slice.calls().stream().noneMatch(call -> call.src().equals(slice.author())));
         if (isSameNode && crash.isPresent() && read.storeReads().stream().noneMatch(StoreRead::isStale)) {
             facts.say(node + " gave out " + what + ", crashed " + memory.graph().when(crash.get())
                     + ", and gave it out again after the restart");

@@ -1,5 +1,6 @@
 package bench.explain.graph;
 
+import java.util.Comparator;
 import bench.history.History;
 import bench.history.Operation;
 import java.util.ArrayList;
@@ -29,8 +30,8 @@ import sim.fault.Effect;
  * message that it delivers or drops.
  */
 public final class EventGraph {
-    /** Identifies a request, so that its replies can find it. */
-    private record RequestId(String src, String dest, Long msgId) {}
+    /** Identifies a request and its forwarded copies, so that their replies can find them. */
+    private record RequestId(String src, Long msgId) {}
 
     /** An event with its links. {@code endpoint}, {@code task} and {@code message} are null where it has none. */
     private record Vertex(Event event, String endpoint, TracedTask task, TracedMessage message) {}
@@ -44,7 +45,8 @@ public final class EventGraph {
     private final Map<Integer, TracedOperation> operationsByLine = new HashMap<>();
     private final Map<Integer, Operation<?>> historyByInvocation = new HashMap<>();
     private final Map<String, TracedOperation> openByClient = new HashMap<>();
-    private final Map<RequestId, TracedMessage> requests = new HashMap<>();
+    private final Map<RequestId, List<TracedMessage>> requests = new HashMap<>();
+    private Attribution attribution;
     private long startNanos;
 
     private EventGraph(History<?> history, Trace trace) {
@@ -141,6 +143,17 @@ public final class EventGraph {
 
     public TracedMessage message(int number) {
         return messages.get(number);
+    }
+
+    /** Returns whether the run shows that a task, or a task that it started, sent a request. */
+    public boolean isSentFor(TracedMessage request, TracedTask task) {
+        if (!trace.isFromWire()) {
+            return task.caused(request);
+        }
+        if (attribution == null) {
+            attribution = new Attribution(this);
+        }
+        return attribution.handlerOf(request).equals(Optional.of(task));
     }
 
     /** Returns all tasks, in the order in which they started. */
@@ -272,15 +285,23 @@ public final class EventGraph {
         var message = new TracedMessage(sent.message(), size(), content, sender, sent.place());
         messages.put(message.number(), message);
         if (message.isReply()) {
-            var id = new RequestId(content.dest(), content.src(), content.inReplyTo());
-            message.request = Optional.ofNullable(requests.get(id));
-            message.request.ifPresent(request -> request.replies.add(message));
+            addReply(message, requests.getOrDefault(new RequestId(content.dest(), content.inReplyTo()), List.of()));
         } else if (message.expectsReply()) {
-            requests.put(new RequestId(content.src(), content.dest(), content.msgId()), message);
+            requests.computeIfAbsent(new RequestId(content.src(), content.msgId()), _ -> new ArrayList<>())
+                    .add(message);
             Optional.ofNullable(openByClient.get(content.src()))
                     .ifPresent(operation -> operation.requests.add(message));
         }
         link(sent, content.src(), sender.orElse(null), message);
+    }
+
+    /** After forwarding, another node than the receiver replies. A node may reuse an id, but a client does not. */
+    private static void addReply(TracedMessage reply, List<TracedMessage> candidates) {
+        reply.request = candidates.reversed().stream()
+                .min(Comparator.comparing(request -> !request.dest().equals(reply.src())));
+        candidates.stream()
+                .filter(request -> Endpoints.isClient(request.src()) || reply.request.equals(Optional.of(request)))
+                .forEach(request -> request.replies.add(reply));
     }
 
     private TracedTask addTask(Event start, int number, String node, TracedMessage message, Optional<Integer> setBy) {

@@ -108,6 +108,11 @@ public final class TracedMessage {
         return type().equals("error");
     }
 
+    /** Returns the error with which the receiver replied, if it sent nothing else. */
+    public Optional<TracedMessage> rejection() {
+        return replies.stream().findFirst().filter(_ -> replies.stream().allMatch(TracedMessage::isError));
+    }
+
     /** Returns whether it travels between nodes, or between a node and a service. */
     public boolean isBetweenServers() {
         return !Endpoints.isClient(src()) && !Endpoints.isClient(dest());

@@ -15,7 +15,7 @@ record Call(TracedMessage request, int deadline) {
     static Optional<Call> lastFailed(EventGraph graph, TracedTask task, int before) {
         return graph.messages().reversed().stream()
                 .filter(message -> message.sent() > task.start() && message.sent() < before)
-                .filter(message -> message.expectsReply() && task.caused(message))
+                .filter(message -> message.expectsReply() && graph.isSentFor(message, task))
                 .filter(message -> message.sender().isPresent() || new Call(message, graph.size()).failed())
                 .findFirst()
                 .map(request -> new Call(request, before))
