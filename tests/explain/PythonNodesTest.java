@@ -1,19 +1,16 @@
 package explain;
 
-import bench.checker.Anomaly;
-import java.util.Set;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import bench.run.Failure;
-import bench.report.StageResult;
-import bench.explain.WireInvestigation;
-import bench.explain.Explanation.Line;
-import bench.explain.Explanation;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import bench.checker.Anomaly;
 import bench.checker.counter.CounterAction;
 import bench.checker.set.SetAction;
+import bench.explain.Explanation;
+import bench.explain.Explanation.Line;
+import bench.explain.WireInvestigation;
 import bench.explain.finding.Cause;
 import bench.explain.finding.Finding;
 import bench.explain.flow.DataFlow;
@@ -21,7 +18,9 @@ import bench.explain.graph.EventGraph;
 import bench.explain.graph.FailedRun;
 import bench.explain.graph.TracedMessage;
 import bench.explain.graph.TracedOperation;
+import bench.report.StageResult;
 import bench.run.Arguments;
+import bench.run.Failure;
 import bench.run.Limits;
 import bench.run.Outcome;
 import bench.run.ProcessRun;
@@ -33,6 +32,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -99,7 +99,9 @@ class PythonNodesTest {
 
     @Test
     void theLogIsQuotedFromAroundTheFailure() throws Exception {
-        List<String> log = new StageResult("lin-kv", "forwards.py", List.of(List.of(forwards.get().outcome())), 0).log();
+        List<String> log = new StageResult(
+                        "lin-kv", "forwards.py", List.of(List.of(forwards.get().outcome())), 0)
+                .log();
         assertEquals(3, log.size(), log::toString);
         assertTrue(log.stream().allMatch(entry -> entry.matches("n.: forwarding .*")), log::toString);
     }
@@ -240,8 +242,7 @@ class PythonNodesTest {
         Path script = Path.of("tests", "explain", "python", name + ".py").toAbsolutePath();
         List<String> command = List.of("python3", "-B", script.toString());
         for (long seed = 1; seed <= 5; seed++) {
-            Outcome outcome =
-                    ProcessRun.run(command, Workloads.named(options.workload()), trial, seed);
+            Outcome outcome = ProcessRun.run(command, Workloads.named(options.workload()), trial, seed);
             List<Anomaly> expected = outcome.anomalies().stream()
                     .filter(anomaly -> EXPECTED.contains(anomaly.type()))
                     .toList();

@@ -1,8 +1,8 @@
 package bench.report;
 
-import bench.explain.graph.TracedMessage;
 import bench.explain.graph.EventGraph;
 import bench.explain.graph.FailedRun;
+import bench.explain.graph.TracedMessage;
 import bench.explain.graph.TracedOperation;
 import bench.history.Installation;
 import bench.run.Outcome;

@@ -68,7 +68,8 @@ final class BackwardSlice {
     private static boolean isRelayed(TracedMessage call, TracedMessage answer) {
         return !Value.payload(answer).isEmpty()
                 && call.replies().stream()
-                        .anyMatch(each -> each.arrivesBefore(answer.sent()) && each.text().equals(answer.text()));
+                        .anyMatch(each ->
+                                each.arrivesBefore(answer.sent()) && each.text().equals(answer.text()));
     }
 
     /** Returns false if a process sent requests meanwhile that may or may not have been for this reply. */

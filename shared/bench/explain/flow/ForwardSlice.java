@@ -97,7 +97,8 @@ final class ForwardSlice {
     List<TracedTask> arrivalsAt(String node) {
         return Stream.concat(Stream.of(value.request()), carriers.stream())
                 .filter(message -> message.dest().equals(node))
-                .filter(message -> message == value.request() || message.rejection().isEmpty())
+                .filter(message ->
+                        message == value.request() || message.rejection().isEmpty())
                 .flatMap(message -> message.deliveries().stream())
                 .sorted(Comparator.comparing(TracedTask::start))
                 .toList();

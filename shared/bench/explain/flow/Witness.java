@@ -1,7 +1,7 @@
 package bench.explain.flow;
 
-import java.util.Optional;
 import bench.explain.graph.TracedMessage;
+import java.util.Optional;
 
 /** What the checker's evidence says about a reply, in terms that are the same for every workload. */
 sealed interface Witness {

@@ -32,7 +32,9 @@ final class Attribution {
         for (int id = 0; id < graph.size(); id++) {
             TracedMessage message = graph.messageOf(id).orElse(null);
             if (graph.event(id) instanceof Event.Received received && message.expectsReply()) {
-                openByNode.computeIfAbsent(received.node(), _ -> new ArrayList<>()).add(graph.taskOf(id).orElseThrow());
+                openByNode
+                        .computeIfAbsent(received.node(), _ -> new ArrayList<>())
+                        .add(graph.taskOf(id).orElseThrow());
             } else if (graph.event(id) instanceof Event.Sent && message.expectsReply()) {
                 List<TracedTask> open = openByNode.computeIfAbsent(message.src(), _ -> new ArrayList<>());
                 open.removeIf(task -> isDone(graph, task, message.sent()));

@@ -1,11 +1,11 @@
 package bench.explain.graph;
 
-import java.util.Comparator;
 import bench.history.History;
 import bench.history.Operation;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
