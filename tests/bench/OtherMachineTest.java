@@ -121,7 +121,7 @@ final class OtherMachineTest {
     @ParameterizedTest
     @CsvSource({"250, 0", "10, 100"})
     void whoNearlyFillsTheMemoryFailsToo(String rate, String latency) throws IOException, InterruptedException {
-        var node = "tests/story/nodes/broadcast-grows-for-ever.java";
+        var node = "tests/gallery/nodes/broadcast-grows-for-ever.java";
         var small = List.of("-Xmx90m", "-XX:+UseParallelGC");
         var run = start(small, node, "3b", "-w", "broadcast", "--rate", rate, "--latency", latency, "--seed", "1");
         assertEquals(Bench.FAIL, exitOf(run));

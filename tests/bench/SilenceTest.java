@@ -9,7 +9,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** A node that answers its first add and no other has all sums right. */
 final class SilenceTest {
     private static final String CHECK =
-            "check tests/story/nodes/counter-expects-zero.java -w g-counter --node-count 3 --time-limit 20 --seed 1 ";
+            "check tests/gallery/nodes/counter-expects-zero.java -w g-counter --node-count 3 --time-limit 20 --seed 1 ";
 
     private static void passesWith(String options, String words) {
         var check = Check.run((CHECK + options).split(" "));

@@ -56,8 +56,8 @@ class MissedLimitTest {
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', textBlock = """
         # node                                     | fact                                | line
-        tests/story/nodes/broadcast-again-too-soon | the response to the first arrived   | new Deliver(
-        tests/story/nodes/broadcast-polls-all      | repeat an earlier message           | rpc(
+        tests/gallery/nodes/broadcast-again-too-soon | the response to the first arrived   | new Deliver(
+        tests/gallery/nodes/broadcast-polls-all      | repeat an earlier message           | rpc(
         tests/gallery/nodes/3d-grid                | are first sends without a new value | rpc(
         """)
     void accountsForEveryMessage(String node, String fact, String line) throws SourceProblem {
@@ -71,8 +71,8 @@ class MissedLimitTest {
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', textBlock = """
         # node                                   | fact                    | line
-        tests/story/nodes/broadcast-peer-by-peer | It waited longest at    | rpc(
-        tests/story/nodes/broadcast-shows-later  | and then                | inbox.add(
+        tests/gallery/nodes/broadcast-peer-by-peer | It waited longest at    | rpc(
+        tests/gallery/nodes/broadcast-shows-later  | and then                | inbox.add(
         tests/gallery/nodes/3d-long-batches      | after a timer fired     | new Gossip(
         challenges/variants/3d-grid              | 0 ms waiting to be sent | rpc(
         """)

@@ -10,7 +10,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 final class GalleryCommandTest {
-    /** {@code .ci/run} counts by this line. */
     private static final String LAST_LINE = "1 wrong node, 1 anomaly, 1 of 1 caught; 1 of 1 look-alikes clean";
 
     @Test

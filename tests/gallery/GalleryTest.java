@@ -22,7 +22,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -36,8 +35,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Execution(ExecutionMode.CONCURRENT)
 final class GalleryTest {
     private static final Path ROOT = Path.of("");
-    private static final int SEEDS_OF_LOOK_ALIKES = 1;
-    private static final int SEEDS_AT_MOST = 40; // what is rarer takes too long here, and is for the verb
+    private static final int SEEDS_OF_LOOK_ALIKES = 10; // as in `./jbang gallery`
 
     private static final Path CHECKERS = Path.of("shared", "bench", "checker");
 
@@ -48,19 +46,19 @@ final class GalleryTest {
 
     private static final Pattern LITERAL = Pattern.compile("\"([^\"]+)\"");
 
-    static List<Exhibit> quickExhibits() throws SourceProblem {
-        return Gallery.exhibits(ROOT).stream()
-                .filter(exhibit -> exhibit.mostSeeds() <= SEEDS_AT_MOST)
-                .toList();
+    private static final Pattern NAMED_NODE = Pattern.compile("tests/gallery/nodes/[\\w-]+");
+
+    static List<Exhibit> exhibits() throws SourceProblem {
+        return Gallery.exhibits(ROOT);
     }
 
     static Collection<LookAlike> lookAlikes() throws SourceProblem {
-        return Gallery.lookAlikes(quickExhibits());
+        return Gallery.lookAlikes(exhibits());
     }
 
     @Tag("long")
     @ParameterizedTest(name = "{0}")
-    @MethodSource("quickExhibits")
+    @MethodSource("exhibits")
     void isCaught(Exhibit exhibit) {
         for (var each : Gallery.show(exhibit))
             assertTrue(each.isCaught(), () -> "not " + each.claim() + ", but " + each.text());
@@ -125,18 +123,30 @@ final class GalleryTest {
         assertEquals(claimed, counted);
     }
 
-    /** A file without a header is there to look like one with a header. */
+    /** A node without a header is a look-alike, or a test names it: most such nodes are cases of BlameTest. */
     @Test
-    void everyNodeIsShown() throws SourceProblem, IOException {
-        var shown = Gallery.exhibits(ROOT).stream()
-                .flatMap(exhibit -> List.of(exhibit.file(), exhibit.lookAlike()).stream())
-                .filter(path -> path.startsWith(Gallery.nodes(ROOT)))
-                .collect(Collectors.toCollection(TreeSet::new));
+    void everyNodeIsUsed() throws SourceProblem, IOException {
+        var unused = new TreeSet<Path>();
         try (var files = Files.list(Gallery.nodes(ROOT))) {
-            assertEquals(
-                    shown,
-                    files.filter(file -> file.toString().endsWith(".java"))
-                            .collect(Collectors.toCollection(TreeSet::new)));
+            files.filter(Files::isRegularFile).forEach(unused::add);
+        }
+        for (var exhibit : exhibits()) {
+            unused.remove(exhibit.file());
+            unused.remove(exhibit.lookAlike());
+        }
+        for (var test : testsAndTheirTables()) {
+            NAMED_NODE
+                    .matcher(Files.readString(test))
+                    .results()
+                    .forEach(name -> unused.remove(Path.of(name.group() + ".java")));
+        }
+        assertEquals(Set.of(), unused);
+    }
+
+    private static List<Path> testsAndTheirTables() throws IOException {
+        try (var files = Files.walk(Path.of("tests"))) {
+            return files.filter(file -> file.toString().matches(".*(Test\\.java|\\.txt)"))
+                    .toList();
         }
     }
 

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import process.Script;
 
-/** What {@code .ci/run} makes of verdicts, the gallery and tests. */
+/** What {@code .ci/run} makes of verdicts and tests. */
 @DisabledOnOs(OS.WINDOWS)
 class LandingTest {
     private static final Path TOOLS =
@@ -35,7 +35,6 @@ class LandingTest {
         [ "$1" != jdk ] || { printf '/a new/jdk'; exit; }
         [ "$1" != test-book ] || { command -v chromium >/dev/null || exit 69; echo '5 passed, 0 failed'; exit; }
         [ "$1" != test-long ] || { echo '1 passed, 0 failed'; exit; }
-        [ "$1" != gallery ] || { echo '1 wrong node, 1 anomaly, 1 of 1 caught; 1 of 1 look-alikes clean'; exit; }
         [ "$1" != test ] || echo "testing in ${PWD##*/}"
         [ "$1" = check ] || { echo '%s'; exit %d; }
         for verdict in %s; do printf '{"verdict": "%%s"}' "$verdict"; done >"$5"
@@ -82,7 +81,7 @@ class LandingTest {
 
     @Test
     void allStagesAndTestsPass() throws Exception {
-        runWithChromium("pass pass", 0, "7 passed, 0 failed, 1 skipped", 0).is(0, "19 passed, 0 failed, 1 skipped");
+        runWithChromium("pass pass", 0, "7 passed, 0 failed, 1 skipped", 0).is(0, "17 passed, 0 failed, 1 skipped");
     }
 
     @Test
@@ -104,14 +103,14 @@ class LandingTest {
         "pass pass,  74, 1"
     })
     void withoutAPassForEachStageNothingLands(String verdicts, int check, int failed) throws Exception {
-        long passed = 17
+        long passed = 15
                 + List.of(verdicts.split(" ")).stream().filter("pass"::equals).count();
         runWithChromium(verdicts, check, "7 passed, 0 failed", 0)
                 .is(1, passed + " passed, " + failed + " failed, 0 skipped");
     }
 
     @ParameterizedTest
-    @CsvSource({"'6 passed, 1 failed', 1, 18", "'7 passed, 0 failed', 143, 19", "no count, 1, 12"})
+    @CsvSource({"'6 passed, 1 failed', 1, 16", "'7 passed, 0 failed', 143, 17", "no count, 1, 10"})
     void aTestThatFailsLetsNothingLand(String counts, int test, int passed) throws Exception {
         runWithChromium("pass pass", 0, counts, test).is(1, passed + " passed, 1 failed, 0 skipped");
     }
@@ -119,33 +118,26 @@ class LandingTest {
     @Test
     void norDoesOneThatTakesLong() throws Exception {
         jbang = JBANG.replace("1 passed, 0 failed'; exit", "0 passed, 1 failed'; exit 1");
-        runWithChromium("pass pass", 0, "7 passed, 0 failed", 0).is(1, "18 passed, 1 failed, 0 skipped");
-    }
-
-    @ParameterizedTest
-    @CsvSource({"0 of 1 caught; 1 of 1, 18", "1 of 1 caught; 0 of 1, 18", "no count, 17"})
-    void norDoesAWrongJudge(String counts, int passed) throws Exception {
-        jbang = JBANG.replace("1 of 1 caught; 1 of 1 look-alikes clean'; exit", counts + " look-alikes clean'; exit 1");
-        runWithChromium("pass pass", 0, "7 passed, 0 failed", 0).is(1, passed + " passed, 1 failed, 0 skipped");
+        runWithChromium("pass pass", 0, "7 passed, 0 failed", 0).is(1, "16 passed, 1 failed, 0 skipped");
     }
 
     @Test
     void aLintProblemFailsTheRun() throws Exception {
         jbang = JBANG.replace("!= lint ] || exit 0", "!= lint ] || exit 1");
-        runWithChromium("pass pass", 0, "7 passed, 0 failed", 0).is(1, "18 passed, 1 failed, 0 skipped");
+        runWithChromium("pass pass", 0, "7 passed, 0 failed", 0).is(1, "16 passed, 1 failed, 0 skipped");
     }
 
     @Test
     void aFailedMavenBuildFailsTheRun() throws Exception {
         maven = "#!/bin/sh\nexit 1\n";
-        runWithChromium("pass pass", 0, "7 passed, 0 failed", 0).is(1, "18 passed, 1 failed, 0 skipped");
+        runWithChromium("pass pass", 0, "7 passed, 0 failed", 0).is(1, "16 passed, 1 failed, 0 skipped");
     }
 
     @Test
     void aMissingMavenIsInstalled() throws Exception {
         mavenPath = "bin/mvn-package";
         aptGet("[ \"$*\" = update ] || cp \"${0%/*}/mvn-package\" \"${0%/*}/mvn\"");
-        runWithChromium("pass pass", 0, "7 passed, 0 failed", 0).is(0, "19 passed, 0 failed, 0 skipped");
+        runWithChromium("pass pass", 0, "7 passed, 0 failed", 0).is(0, "17 passed, 0 failed, 0 skipped");
     }
 
     @Test
@@ -153,7 +145,7 @@ class LandingTest {
         mavenPath = "bin/mvn-package";
         aptGet("echo 'E: no route' >&2; exit 100");
         var ran = runWithChromium("pass pass", 0, "7 passed, 0 failed", 0);
-        ran.is(1, "18 passed, 1 failed, 0 skipped");
+        ran.is(1, "16 passed, 1 failed, 0 skipped");
         assertTrue(
                 ran.lines.contains("Maven is not installed, and apt-get cannot install it: E: no route"),
                 ran.lines::toString);
@@ -162,14 +154,14 @@ class LandingTest {
     @Test
     void aMissingBrowserIsInstalled() throws Exception {
         aptGet("[ \"$*\" = update ] || cp \"$0\" \"${0%/*}/chromium\"");
-        run("pass pass", 0, "7 passed, 0 failed", 0).is(0, "19 passed, 0 failed, 0 skipped");
+        run("pass pass", 0, "7 passed, 0 failed", 0).is(0, "17 passed, 0 failed, 0 skipped");
     }
 
     @Test
     void withoutABrowserNothingLands() throws Exception {
         aptGet("echo 'E: no route' >&2; exit 100");
         var ran = run("pass pass", 0, "7 passed, 0 failed", 0);
-        ran.is(1, "14 passed, 1 failed, 0 skipped");
+        ran.is(1, "12 passed, 1 failed, 0 skipped");
         assertTrue(
                 ran.lines.contains("there is no Chromium, and apt-get cannot install it: E: no route"),
                 ran.lines::toString);
@@ -178,7 +170,7 @@ class LandingTest {
     @Test
     void withoutAPackageManagerTheBrowserIsAskedFor() throws Exception {
         var ran = run("pass pass", 0, "7 passed, 0 failed", 0);
-        ran.is(1, "14 passed, 1 failed, 0 skipped");
+        ran.is(1, "12 passed, 1 failed, 0 skipped");
         assertTrue(
                 ran.lines.contains(
                         "there is no Chromium, and no apt-get to install it: the browser tests need one on the PATH"),
@@ -188,7 +180,7 @@ class LandingTest {
     @Test
     void withoutPromtoolNothingLands() throws Exception {
         promtoolPath = "not on the path/promtool";
-        runWithChromium("pass pass", 0, "7 passed, 0 failed", 0).is(1, "19 passed, 1 failed, 0 skipped");
+        runWithChromium("pass pass", 0, "7 passed, 0 failed", 0).is(1, "17 passed, 1 failed, 0 skipped");
     }
 
     private void aptGet(String script) throws IOException {

@@ -20,6 +20,8 @@ import java.util.stream.IntStream;
 import node.Json;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import tools.jackson.databind.JsonNode;
@@ -29,6 +31,7 @@ import tools.jackson.databind.JsonNode;
  * faulty line, in an explanation that fits on a screen. The wording is free to change.
  */
 @Tag("long")
+@Execution(ExecutionMode.CONCURRENT)
 class BlameTest {
     private static final Path CASES = Path.of("tests", "story", "cases.txt");
     private static final String MARK = "// blamed";
@@ -59,11 +62,7 @@ class BlameTest {
 
         /** The faulty lines, each as {@code File.java:27}. */
         Set<String> blamedLines() throws SourceProblem {
-            List<String> fragments = switch (blamed) {
-                case "none", "missed" -> List.of();
-                case "marked" -> List.of(MARK);
-                default -> List.of(blamed.split(" ; "));
-            };
+            List<String> fragments = blamed.equals("marked") ? List.of(MARK) : List.of(blamed.split(" ; "));
             NodeSource main = NodeSource.read(node);
             List<NodeSource> sources = new ArrayList<>(List.of(main));
             if (!blamed.equals("marked")) {
@@ -106,7 +105,7 @@ class BlameTest {
         assertEquals(faulty.cause(), explanation.cause(), printed);
         Set<String> blamed = faulty.blamedLines();
         assertTrue(
-                blamed.isEmpty() || explanation.cited().stream().anyMatch(blamed::contains),
+                explanation.cited().stream().anyMatch(blamed::contains),
                 () -> "none of " + blamed + " is cited:\n" + printed);
     }
 

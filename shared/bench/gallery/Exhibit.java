@@ -102,7 +102,7 @@ public record Exhibit(Path file, String run, List<Claim> claims, int mostSeeds, 
      * What a file says of itself.
      *
      * @param root the clone's top folder, where look-alikes are named from
-     * @return its exhibits; none where it has no header, since it is a right node
+     * @return its exhibits; none where it has no header
      * @throws SourceProblem where the header is not complete or cannot be understood
      */
     static List<Exhibit> in(NodeSource source, Path root) throws SourceProblem {

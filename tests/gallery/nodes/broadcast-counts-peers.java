@@ -1,0 +1,43 @@
+///usr/bin/env jbang "$0" "$@" ; exit $?
+//JAVA 25+
+//DEPS tools.jackson.core:jackson-databind:3.3.0
+//SOURCES ../../../shared/node/*.java
+//SOURCES messages/BroadcastMessages.java
+//MAIN BroadcastNode
+
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Set;
+import node.Node;
+import node.Request;
+import tools.jackson.databind.JsonNode;
+
+/** A node counts what it hears from each peer, and has no count for any yet; no client hears of the exception. */
+final class BroadcastNode extends Node implements BroadcastMessages {
+    record Tell(JsonNode value) implements Request<TellOk> {}
+
+    record TellOk() {}
+
+    private final Set<JsonNode> seen = new LinkedHashSet<>();
+    private final Map<String, Integer> heard = new HashMap<>();
+
+    BroadcastNode() {
+        on(Topology.class, m -> new TopologyOk());
+        on(Read.class, m -> new ReadOk(seen));
+        on(Broadcast.class, m -> {
+            seen.add(m.message());
+            for (var peer : peers()) go(() -> rpc(peer, new Tell(m.message())));
+            return new BroadcastOk();
+        });
+        on(Tell.class, (m, from) -> {
+            seen.add(m.value());
+            heard.put(from, heard.get(from) + 1); // blamed
+            return new TellOk();
+        });
+    }
+
+    void main() {
+        serve();
+    }
+}

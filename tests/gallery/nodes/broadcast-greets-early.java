@@ -1,0 +1,53 @@
+///usr/bin/env jbang "$0" "$@" ; exit $?
+//JAVA 25+
+//DEPS tools.jackson.core:jackson-databind:3.3.0
+//SOURCES ../../../shared/node/*.java
+//SOURCES messages/BroadcastMessages.java
+//MAIN BroadcastNode
+
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Set;
+import node.Node;
+import node.Request;
+import tools.jackson.databind.JsonNode;
+
+/** Greets its peers at once. One that is not initialised yet refuses, which ends the task: it counts as being told for ever. */
+final class BroadcastNode extends Node implements BroadcastMessages {
+    record News(Map<String, Set<JsonNode>> values) implements Request<News> {}
+
+    private final Set<JsonNode> seen = new LinkedHashSet<>();
+    private final Set<String> beingTold = new HashSet<>();
+
+    BroadcastNode() {
+        whenInitialised(() -> peers().forEach(this::tell));
+        on(Topology.class, m -> new TopologyOk());
+        on(Read.class, m -> new ReadOk(seen));
+        on(Broadcast.class, m -> {
+            seen.add(m.message());
+            peers().forEach(this::tell);
+            return new BroadcastOk();
+        });
+        on(News.class, news -> {
+            news.values().values().forEach(seen::addAll);
+            return new News(Map.of(id(), seen));
+        });
+    }
+
+    private void tell(String peer) {
+        if (!beingTold.add(peer)) return; // blamed
+        go(() -> {
+            int told;
+            do {
+                told = seen.size();
+                rpc(peer, new News(Map.of(id(), seen))); // blamed
+            } while (told < seen.size());
+            beingTold.remove(peer);
+        });
+    }
+
+    void main() {
+        serve();
+    }
+}

@@ -1,0 +1,41 @@
+///usr/bin/env jbang "$0" "$@" ; exit $?
+//JAVA 25+
+//DEPS tools.jackson.core:jackson-databind:3.3.0
+//SOURCES ../../../shared/node/*.java
+//SOURCES messages/BroadcastMessages.java
+//MAIN BroadcastNode
+
+import java.util.LinkedHashSet;
+import java.util.Set;
+import node.Node;
+import node.Request;
+import tools.jackson.databind.JsonNode;
+
+/** Tells each peer the latest value until it has it. By then the latest may be another. */
+final class BroadcastNode extends Node implements BroadcastMessages {
+    record Latest(JsonNode value) implements Request<LatestOk> {}
+
+    record LatestOk() {}
+
+    private final Set<JsonNode> seen = new LinkedHashSet<>();
+    private JsonNode latest;
+
+    BroadcastNode() {
+        on(Topology.class, m -> new TopologyOk());
+        on(Read.class, m -> new ReadOk(seen));
+        on(Broadcast.class, m -> {
+            latest = m.message(); // blamed
+            seen.add(latest);
+            for (var peer : peers()) go(() -> retry(() -> rpc(peer, new Latest(latest)))); // blamed
+            return new BroadcastOk();
+        });
+        on(Latest.class, m -> {
+            seen.add(m.value());
+            return new LatestOk();
+        });
+    }
+
+    void main() {
+        serve();
+    }
+}

@@ -1,0 +1,47 @@
+///usr/bin/env jbang "$0" "$@" ; exit $?
+//JAVA 25+
+//DEPS tools.jackson.core:jackson-databind:3.3.0
+//SOURCES ../../../shared/node/*.java
+//SOURCES messages/BroadcastMessages.java
+//MAIN BroadcastNode
+
+import java.time.Duration;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import node.Node;
+import node.Request;
+import tools.jackson.databind.JsonNode;
+
+/** The second node asks the first for what is new, again before it has the answer, and counts what comes twice as more. */
+final class BroadcastNode extends Node implements BroadcastMessages {
+    record Fetch(int known) implements Request<News> {}
+
+    record News(List<JsonNode> messages) {}
+
+    private final Set<JsonNode> seen = new LinkedHashSet<>();
+    private final Set<JsonNode> own = new LinkedHashSet<>();
+    private int known; // of the other's own
+
+    BroadcastNode() {
+        on(Topology.class, m -> new TopologyOk());
+        on(Read.class, m -> new ReadOk(seen));
+        on(Broadcast.class, m -> {
+            seen.add(m.message());
+            own.add(m.message());
+            return new BroadcastOk();
+        });
+        on(Fetch.class, m -> new News(own.stream().skip(m.known()).toList()));
+        every(Duration.ofMillis(150), () -> peers().forEach(peer -> go(() -> fetch(peer))));
+    }
+
+    private void fetch(String peer) {
+        var news = rpc(peer, new Fetch(known)).messages(); // blamed
+        seen.addAll(news);
+        known += news.size(); // blamed
+    }
+
+    void main() {
+        serve();
+    }
+}

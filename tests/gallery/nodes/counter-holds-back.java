@@ -1,0 +1,38 @@
+///usr/bin/env jbang "$0" "$@" ; exit $?
+//JAVA 25+
+//DEPS tools.jackson.core:jackson-databind:3.3.0
+//SOURCES ../../../shared/node/*.java
+//SOURCES ../../../shared/kv/*.java
+//SOURCES messages/CounterMessages.java
+//MAIN CounterNode
+
+import java.time.Duration;
+import kv.Kv;
+import node.Node;
+import node.RpcError;
+
+/** Saves each sum in lin-kv. Once that has not answered, each add is held back for ten seconds. */
+final class CounterNode extends Node implements CounterMessages {
+    private final Kv<Long> sums = new Kv<>(this, Kv.LIN, Long.class);
+    private long sum;
+    private boolean isStoreSlow;
+
+    CounterNode() {
+        on(Add.class, m -> {
+            if (isStoreSlow) sleep(Duration.ofSeconds(10)); // blamed
+            sum += m.delta();
+            try {
+                sums.write("sum", sum);
+            } catch (RpcError e) {
+                isStoreSlow = true;
+                throw e;
+            }
+            return new AddOk();
+        });
+        on(Read.class, m -> new ReadOk(sum));
+    }
+
+    void main() {
+        serve();
+    }
+}

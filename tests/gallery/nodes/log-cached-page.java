@@ -1,0 +1,44 @@
+///usr/bin/env jbang "$0" "$@" ; exit $?
+//JAVA 25+
+//DEPS tools.jackson.core:jackson-databind:3.3.0
+//SOURCES ../../../shared/node/*.java
+//SOURCES messages/LogMessages.java
+//MAIN LogNode
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import node.Node;
+
+/** What a poll from an offset found is remembered, also that there was nothing. */
+final class LogNode extends Node implements LogMessages {
+    private final Map<String, List<Entry>> logs = new HashMap<>();
+    private final Map<String, List<Entry>> pages = new HashMap<>();
+
+    LogNode() {
+        on(Send.class, m -> {
+            var log = logs.computeIfAbsent(m.key(), key -> new ArrayList<>());
+            log.add(new Entry(log.size(), m.msg())); // blamed
+            return new SendOk(log.size() - 1);
+        });
+        on(Poll.class, m -> {
+            var msgs = new TreeMap<String, List<Entry>>();
+            m.offsets().forEach((key, offset) -> msgs.put(key, page(key, offset)));
+            return new PollOk(msgs); // blamed
+        });
+        on(CommitOffsets.class, m -> new CommitOffsetsOk());
+        on(ListCommittedOffsets.class, m -> new ListCommittedOffsetsOk(Map.of()));
+    }
+
+    private List<Entry> page(String key, int offset) {
+        var log = logs.getOrDefault(key, List.of());
+        return pages.computeIfAbsent( // blamed
+                key + "@" + offset, page -> List.copyOf(log.subList(Math.min(offset, log.size()), log.size())));
+    }
+
+    void main() {
+        serve();
+    }
+}

@@ -1,0 +1,22 @@
+///usr/bin/env jbang "$0" "$@" ; exit $?
+//JAVA 25+
+//DEPS tools.jackson.core:jackson-databind:3.3.0
+//SOURCES ../../../shared/node/*.java
+//SOURCES messages/LogMessages.java
+//SOURCES parts/OwnLogsNode.java
+//MAIN LogNode
+
+import java.util.Map;
+
+/** Keeps the offsets of only those keys that the last commit names. */
+final class LogNode extends OwnLogsNode {
+    @Override
+    void commit(Map<String, Long> offsets) {
+        committed.keySet().retainAll(offsets.keySet()); // blamed
+        super.commit(offsets);
+    }
+
+    void main() {
+        serve();
+    }
+}

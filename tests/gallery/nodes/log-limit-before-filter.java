@@ -1,0 +1,46 @@
+///usr/bin/env jbang "$0" "$@" ; exit $?
+//JAVA 25+
+//DEPS tools.jackson.core:jackson-databind:3.3.0
+//SOURCES ../../../shared/node/*.java
+//SOURCES messages/LogMessages.java
+//MAIN LogNode
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import node.Node;
+
+/** All keys share one log. A poll looks at ten lines of it, of whatever key, for the next messages of its own. */
+final class LogNode extends Node implements LogMessages {
+    record Line(String key, Entry entry) {}
+
+    private final List<Line> lines = new ArrayList<>();
+
+    LogNode() {
+        on(Send.class, m -> {
+            lines.add(new Line(m.key(), new Entry(lines.size(), m.msg()))); // blamed
+            return new SendOk(lines.size() - 1);
+        });
+        on(Poll.class, m -> {
+            var msgs = new TreeMap<String, List<Entry>>();
+            m.offsets().forEach((key, offset) -> msgs.put(key, page(key, offset)));
+            return new PollOk(msgs); // blamed
+        });
+        on(CommitOffsets.class, m -> new CommitOffsetsOk());
+        on(ListCommittedOffsets.class, m -> new ListCommittedOffsetsOk(Map.of()));
+    }
+
+    private List<Entry> page(String key, int offset) {
+        return lines.stream()
+                .skip(offset)
+                .limit(10)
+                .filter(line -> line.key().equals(key))
+                .map(Line::entry)
+                .toList();
+    }
+
+    void main() {
+        serve();
+    }
+}
