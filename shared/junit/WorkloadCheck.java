@@ -103,6 +103,20 @@ public final class WorkloadCheck {
         return adjust(Trial::strict);
     }
 
+    /** Fails a run that sends more messages, or takes longer, than this. */
+    public WorkloadCheck limits(Limits limits) {
+        return adjust(current -> new Trial(
+                current.workload(),
+                current.options(),
+                limits,
+                current.script(),
+                current.schedule(),
+                current.faults(),
+                current.spared(),
+                current.areStoresCurrent(),
+                current.strictness()));
+    }
+
     /** Changes the run in a way that has no option, for example to give it a script of operations. */
     public WorkloadCheck adjust(UnaryOperator<Trial> change) {
         return new WorkloadCheck(source, change.apply(trial), seedCount, pinnedSeeds);
@@ -118,6 +132,15 @@ public final class WorkloadCheck {
         return new WorkloadCheck(source, trial, seedCount, List.of(seed));
     }
 
+    /** Returns the run of one seed, to which a test can add single operations and faults. */
+    public Scenario scenario(long seed) {
+        return new Scenario(target(), source, trial, seed);
+    }
+
+    private Target target() {
+        return new Target(String.valueOf(source.file().getFileName()), source.file(), Optional.empty());
+    }
+
     /**
      * Runs the seeds in order, until one fails.
      *
@@ -130,7 +153,7 @@ public final class WorkloadCheck {
 
     void assertPasses(TestId test, Settings settings) {
         var plan = SeedPlan.untilFirstFailure(settings.seeds(seedCount, pinnedSeeds));
-        var target = new Target(String.valueOf(source.file().getFileName()), source.file(), Optional.empty());
+        Target target = target();
         try {
             NodeCheck check = NodeCheck.simulated(target, source, List.of(trial));
             StageResult result = check.run(plan, () -> {});

@@ -65,6 +65,11 @@ class WatchTest {
             String report = Files.readString(folder.resolve("store/report-1.html"));
             assertTrue(report.contains("\"verdict\":\"fail\"") && report.contains("\"why\":"));
 
+            terminal.type("w");
+            terminal.await("The failure is saved as a test");
+            assertTrue(Files.readString(folder.resolve("test/Stage1Failure1Test.java"))
+                    .contains("TestProject.file(\"src/Stage1.java\")"));
+
             terminal.type("h");
             assertFalse(terminal.await("About \"mismatch\"", "Hint 1 of 3").contains("Hint 2"));
             terminal.type("h");
@@ -105,6 +110,8 @@ class WatchTest {
             watch.await("report-3a.html");
             assertTrue(Files.readString(workspace.folder().resolve("store/report-3a.html"))
                     .contains("\"verdict\":\"pass\""));
+            watch.type("write-test\n");
+            watch.await("There is no failed run to save as a test");
             watch.type("next\n");
             watch.await("Begin with your code from 3a");
             watch.type("y\nsolution\nyes\nnonsense\n1-bug\n");

@@ -78,6 +78,22 @@ class SetupTest {
     }
 
     @Test
+    void anOlderPomIsKeptAndTheLearnerIsToldWhatTheNewOneHas() throws IOException {
+        assertEquals(List.of(), Setup.run(COURSE, temp).pomAdditions());
+        String newPom = Files.readString(temp.resolve("pom.xml")).replaceAll("\\s", "");
+        Files.writeString(temp.resolve("pom.xml"), "<project>é</project>", ISO_8859_1);
+
+        String advice = String.join("", Setup.run(COURSE, temp).pomAdditions());
+
+        assertEquals("<project>é</project>", Files.readString(temp.resolve("pom.xml"), ISO_8859_1));
+        List<String> parts = List.of(advice.split("In <\\w+>:"));
+        assertEquals(4, parts.size(), advice);
+        for (String xml : parts.subList(1, parts.size())) {
+            assertTrue(newPom.contains(xml.replaceAll("\\s", "")), xml);
+        }
+    }
+
+    @Test
     void refusesAFolderThatIsInUse() throws IOException {
         var notes = Files.writeString(temp.resolve("notes.txt"), "mine");
         var before = Workspaces.snapshot(temp);

@@ -3,6 +3,7 @@
     This file lets an IDE open your workspace, and `mvn compile` compile it. To judge your code, run ./jbang watch.
 
     src/ holds your exercises. shared/ holds a copy of the kernel's sources, for completion and javadoc.
+    test/ holds JUnit tests of your nodes. To run them with `mvn test` or in an IDE, first run ./jbang install.
 -->
 <project xmlns="http://maven.apache.org/POM/4.0.0"
          xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
@@ -26,10 +27,18 @@
             <artifactId>jackson-databind</artifactId>
             <version>3.3.0</version>
         </dependency>
+        <!-- The simulator and JUnit, for test/. `./jbang install` puts this in your local Maven repository. -->
+        <dependency>
+            <groupId>gossip-glomers</groupId>
+            <artifactId>simulator</artifactId>
+            <version>1.0</version>
+            <scope>test</scope>
+        </dependency>
     </dependencies>
 
     <build>
         <sourceDirectory>src</sourceDirectory>
+        <testSourceDirectory>test</testSourceDirectory>
 
         <plugins>
             <plugin>
@@ -76,6 +85,10 @@
                 <configuration>
                     <proc>none</proc>
                 </configuration>
+            </plugin>
+            <plugin>
+                <artifactId>maven-surefire-plugin</artifactId>
+                <version>3.5.4</version>
             </plugin>
         </plugins>
     </build>

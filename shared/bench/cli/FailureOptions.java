@@ -4,23 +4,34 @@ import bench.check.DecisiveRun;
 import bench.check.NodeCheck;
 import bench.debug.DebugSession;
 import bench.explain.Investigation.Found;
+import bench.regression.TestFile;
 import bench.report.Table;
 import bench.run.Failure;
-import bench.run.Simulation;
 import bench.run.Verdict;
 import bench.source.NodeSource;
+import bench.source.Nodes;
 import bench.source.SourceProblem;
+import bench.support.Repository;
 import bench.support.UserError;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
 /** The options of {@code check} that do more with a failure than explain it. */
 final class FailureOptions {
+    private static final String SAVE_TEST = "--save-test";
     private static final String DEBUG = "--debug";
     private static final String DEBUG_PORT = "--debug-port";
+    private static final String NO_FAILURE = "no run failed";
     private static final int DEFAULT_PORT = 5005;
     private static final int MAX_PORT = 65_535;
+
+    @Option(
+            names = SAVE_TEST,
+            paramLabel = "OUT",
+            description = "Save a failure as a JUnit test in this new .java file, for test-node, Maven or an IDE.")
+    private Path testPath;
 
     @Option(
             names = DEBUG,
@@ -33,24 +44,34 @@ final class FailureOptions {
             description = "The port on which --debug waits. 0 picks a free one. Default: " + DEFAULT_PORT + ".")
     private Integer port;
 
-    private Optional<DecisiveRun> decisiveRun = Optional.empty();
+    private Optional<TestFile> testFile = Optional.empty();
+    private Optional<Failure> unshrunk = Optional.empty();
 
     /** Checks, before anything is compiled, that the run will be one that can be replayed. */
     void requireSimulation(boolean usesProcesses) {
         if (port != null && !debug) {
             throw new UserError(DEBUG_PORT + " sets the port of " + DEBUG + ". Add " + DEBUG + ".");
         }
-        if (usesProcesses && debug) {
-            throw new UserError(
-                    DEBUG + " replays a run exactly, so it works only in the simulator. Remove --processes and --bin.");
+        if (usesProcesses && isAsked()) {
+            throw new UserError(askedOption()
+                    + " replays a run exactly, so it works only in the simulator. Remove --processes and --bin.");
         }
+    }
+
+    private boolean isAsked() {
+        return debug || testPath != null;
+    }
+
+    private String askedOption() {
+        return debug ? DEBUG : SAVE_TEST;
     }
 
     /** Checks, before anything runs, that the options can be carried out. */
     void prepare(int targetCount) {
-        if (debug && targetCount != 1) {
-            throw new UserError(DEBUG + " is for a single failure. Name one stage or file.");
+        if (isAsked() && targetCount != 1) {
+            throw new UserError(askedOption() + " is for a single failure. Name one stage or file.");
         }
+        testFile = Optional.ofNullable(testPath).map(TestFile::new);
         if (debug) {
             UserError.unlessBetween(DEBUG_PORT, port(), 0, MAX_PORT);
             DebugSession.requireFree(port());
@@ -63,18 +84,34 @@ final class FailureOptions {
 
     /** Chooses the run to use unless the check goes on to shrink one. */
     void choose(DecisiveRun run) {
-        if (debug) {
-            decisiveRun = Optional.of(run);
+        if (isAsked() && run.outcome().verdict() == Verdict.FAIL) {
+            unshrunk = Optional.of(new Failure(run.trial(), run.outcome()));
         }
     }
 
     /** Carries out the options once {@code job} has been judged and explained. */
     void finish(NodeCheck job, Table table) throws SourceProblem {
-        if (!debug) {
-            return;
+        testFile.ifPresent(file -> table.print(saveTest(file, job)));
+        if (debug) {
+            debug(job, table);
         }
-        Optional<Failure> failure = job.explained().map(Found::failure).or(this::unshrunkFailure);
-        Optional<String> obstacle = failure.isEmpty() ? Optional.of("no run failed") : obstacle(failure.get());
+    }
+
+    private List<String> saveTest(TestFile file, NodeCheck job) {
+        Optional<Failure> shrunk = job.explained().map(Found::failure);
+        Nodes nodes = job.simulated().orElseThrow().nodes();
+        Optional<String> obstacle = unshrunk.isEmpty()
+                ? Optional.of(NO_FAILURE)
+                : file.save(job.target().file(), nodes, unshrunk.get(), shrunk);
+        if (obstacle.isPresent()) {
+            return List.of("    no test was saved, because " + obstacle.get());
+        }
+        return List.of("Saved the failure as a test. To run it: " + TestFile.command(Repository.launcher(), testPath));
+    }
+
+    private void debug(NodeCheck job, Table table) throws SourceProblem {
+        Optional<Failure> failure = job.explained().map(Found::failure).or(() -> unshrunk);
+        Optional<String> obstacle = failure.isEmpty() ? Optional.of(NO_FAILURE) : TestFile.obstacle(failure.get());
         if (obstacle.isPresent()) {
             table.print(List.of("    nothing to debug, because " + obstacle.get()));
             return;
@@ -84,21 +121,5 @@ final class FailureOptions {
         }
         NodeSource source = job.simulated().orElseThrow().source();
         new DebugSession(port(), line -> table.print(List.of(line))).replay(source, failure.get());
-    }
-
-    private Optional<Failure> unshrunkFailure() {
-        return decisiveRun
-                .filter(run -> run.outcome().verdict() == Verdict.FAIL)
-                .map(run -> new Failure(run.trial(), run.outcome()));
-    }
-
-    private static Optional<String> obstacle(Failure failure) {
-        if (failure.outcome().failsFor(Simulation.NOT_DETERMINISTIC)) {
-            return Optional.of("the node is not deterministic, so its failure cannot be replayed");
-        }
-        if (Simulation.isOfTheSource(failure.outcome().gravest())) {
-            return Optional.of("the problem is in the source file, not in a particular run");
-        }
-        return Optional.empty();
     }
 }

@@ -86,6 +86,10 @@ final class StartCommand implements Callable<Integer> {
             print("Updated " + listed(result.replaced()) + " to match the course. The previous versions are in "
                     + result.backups() + ".");
         }
+        if (!result.pomAdditions().isEmpty()) {
+            print("");
+            result.pomAdditions().forEach(this::print);
+        }
     }
 
     private void printNextSteps(Workspace workspace) {
@@ -101,6 +105,7 @@ final class StartCommand implements Callable<Integer> {
         print("Then edit " + workspace.folder().relativize(workspace.file(exercise)) + " (exercise " + exercise.id()
                 + ": " + exercise.title() + ").");
         print("For completion and javadoc, open the folder's pom.xml in your IDE.");
+        print("To run the tests in test/ there, or with `mvn test`, first run ./jbang install.");
     }
 
     private static Path absolute(Path path) {

@@ -22,8 +22,8 @@ public final class TestProject {
         return own;
     }
 
-    /** Returns the project of the test that is running. An IDE makes that the working directory. */
-    public static Path current() {
-        return Path.of(System.getProperty(PROPERTY, ""));
+    /** Returns a file in the project of the test that is running. An IDE makes that the working directory. */
+    public static Path file(String relativePath) {
+        return Path.of(System.getProperty(PROPERTY, "")).resolve(relativePath);
     }
 }

@@ -22,8 +22,11 @@ public sealed interface JudgeEvent {
     /** Answers a request for the HTML report, with its absolute path. */
     record ReportWritten(String file) implements JudgeEvent {}
 
-    /** Answers a request for the HTML report, with a sentence that says why there is none. */
-    record NoReport(String reason) implements JudgeEvent {}
+    /** Answers a request to save the failure as a test. */
+    record TestSaved() implements JudgeEvent {}
+
+    /** Answers a request for a report or a test, with a sentence that says why there is none. */
+    record NotWritten(String reason) implements JudgeEvent {}
 
     /** The judge is idle again. */
     record Finished() implements JudgeEvent {}

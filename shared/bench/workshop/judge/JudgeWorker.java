@@ -31,7 +31,7 @@ public final class JudgeWorker {
     private final PrintStream replies;
     private boolean isCancelled;
 
-    /** Saves a report from judging its submission again. Used on the {@link #judging} thread only. */
+    /** Saves an export from judging its submission again. Used on the {@link #judging} thread only. */
     private Optional<Judged> latest = Optional.empty();
 
     private record Judged(Submission submission, StepwiseJudge judge) {}
@@ -90,7 +90,7 @@ public final class JudgeWorker {
         boolean isReusable = false;
         try {
             latest = latest.filter(judged ->
-                    request.reportFile() != null && judged.submission().equals(request.submission()));
+                    request.export().isPresent() && judged.submission().equals(request.submission()));
             StepwiseJudge judge =
                     latest.map(Judged::judge).orElseGet(() -> new StepwiseJudge(request.submission(), this::report));
             workUntilCancelled(judge, request);
@@ -114,12 +114,17 @@ public final class JudgeWorker {
                 }
                 latest = Optional.of(new Judged(request.submission(), judge));
             }
-            if (request.reportFile() != null) {
-                report(judge.writeReport(Path.of(request.reportFile())));
-            }
+            request.export().ifPresent(export -> report(write(export, judge)));
         } catch (Cancelled e) {
             // Nobody is waiting for the rest.
         }
+    }
+
+    private static JudgeEvent write(WorkerProtocol.Export export, StepwiseJudge judge) {
+        return switch (export) {
+            case WorkerProtocol.HtmlFile(String path) -> judge.writeReport(Path.of(path));
+            case WorkerProtocol.JUnitFile(String path) -> judge.saveTest(Path.of(path));
+        };
     }
 
     private synchronized void report(JudgeEvent event) {

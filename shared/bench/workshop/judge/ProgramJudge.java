@@ -93,7 +93,7 @@ public final class ProgramJudge implements AutoCloseable {
     public void writeReport(Consumer<JudgeEvent> listener) {
         thread.execute(() -> listener.accept(finished.map(judge ->
                         judge.writeReport(previousResults.orElseThrow().path().resolve("report.html")))
-                .orElse(new JudgeEvent.NoReport("No run has finished."))));
+                .orElse(new JudgeEvent.NotWritten("No run has finished."))));
     }
 
     private static JudgeEvent aborted(String message) {

@@ -12,6 +12,8 @@ import bench.explain.Investigation;
 import bench.explain.Investigation.Found;
 import bench.explain.Obstacles;
 import bench.explain.graph.EventGraph;
+import bench.regression.ShortRuns;
+import bench.regression.TestFile;
 import bench.report.Excerpt;
 import bench.report.html.HtmlReport;
 import bench.report.html.ReportedRun;
@@ -37,7 +39,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 
@@ -46,13 +47,6 @@ import java.util.function.Consumer;
  * failures. To judge code that may damage the JVM, use a {@link WarmJudge}.
  */
 public final class StepwiseJudge {
-    /**
-     * Anomalies which say that something did not happen often enough. A correct node can show them in a short run, for
-     * example if a partition lasts for all of it, so the official run decides.
-     */
-    private static final Set<String> NEED_A_FULL_RUN =
-            Set.of("never ok", "mostly unanswered", "never-read", "only-empty-polls", "nothing-read", "nothing-shared");
-
     private static final String NO_EXPLANATION = "No explanation: ";
 
     private final Candidate candidate;
@@ -133,7 +127,7 @@ public final class StepwiseJudge {
             for (Outcome outcome : run(plan, candidate.seeds(step, plan), afterEachRun)) {
                 mayHaveDamagedJvm |= outcome.hasNodeFailure();
                 List<Anomaly> anomalies = outcome.anomalies().stream()
-                        .filter(anomaly -> step != Step.SHORT_RUN || !NEED_A_FULL_RUN.contains(anomaly.type()))
+                        .filter(anomaly -> step != Step.SHORT_RUN || ShortRuns.canProve(anomaly))
                         .toList();
                 if (!anomalies.isEmpty()) {
                     shownRun = Optional.of(new ShownRun(plan, outcome.withOnly(anomalies)));
@@ -246,7 +240,7 @@ public final class StepwiseJudge {
     /** Writes the HTML report of the verdict, with the explanation if {@link #explain} has found one. */
     JudgeEvent writeReport(Path file) {
         if (shownRun.isEmpty()) {
-            return new JudgeEvent.NoReport("The node has not run.");
+            return new JudgeEvent.NotWritten("The node has not run.");
         }
         try {
             ReportedRun run = reportedRun(shownRun.get());
@@ -257,10 +251,32 @@ public final class StepwiseJudge {
             return new JudgeEvent.ReportWritten(
                     file.toAbsolutePath().normalize().toString());
         } catch (SourceProblem e) {
-            return new JudgeEvent.NoReport(e.getMessage());
+            return new JudgeEvent.NotWritten(e.getMessage());
         } catch (IOException e) {
-            return new JudgeEvent.NoReport(file + " cannot be written: " + UserError.reason(e));
+            return new JudgeEvent.NotWritten(file + " cannot be written: " + UserError.reason(e));
         }
+    }
+
+    /** Saves the failure of a simulated node as a JUnit test, shrunk if {@link #explain} has done that. */
+    JudgeEvent saveTest(Path file) {
+        if (failedRun.isEmpty()) {
+            return new JudgeEvent.NotWritten("No run has failed.");
+        }
+        FailedRun run = failedRun.get();
+        var original = new Failure(run.plan().trial(), run.outcome().withOnly(run.anomalies()));
+        Nodes nodes = check.simulated().orElseThrow().nodes();
+        try {
+            return new TestFile(file)
+                    .save(target.file(), nodes, original, explained.map(Found::failure))
+                    .<JudgeEvent>map(obstacle -> new JudgeEvent.NotWritten(sentence(obstacle + ".")))
+                    .orElseGet(JudgeEvent.TestSaved::new);
+        } catch (UserError e) {
+            return new JudgeEvent.NotWritten(sentence(e.getMessage()));
+        }
+    }
+
+    private static String sentence(String text) {
+        return Character.toUpperCase(text.charAt(0)) + text.substring(1);
     }
 
     private ReportedRun reportedRun(ShownRun run) throws SourceProblem {

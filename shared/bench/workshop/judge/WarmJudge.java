@@ -6,9 +6,11 @@ import bench.workshop.exercise.Exercise;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -51,7 +53,8 @@ public final class WarmJudge implements AutoCloseable {
     private WorkerProcess worker;
     private Job running;
     private Job waiting;
-    private Job waitingReport;
+
+    private final Queue<Job> waitingExports = new ArrayDeque<>();
 
     /** A submission and how far it has got. */
     private static final class Job {
@@ -61,19 +64,19 @@ public final class WarmJudge implements AutoCloseable {
         boolean isCompiling;
         boolean owesVerdict;
         boolean owesExplanation;
-        boolean owesReport;
+        boolean owesExport;
         OptionalLong killAtNanos = OptionalLong.empty();
 
         Job(Submission submission, boolean explains, Consumer<JudgeEvent> listener) {
-            this(new WorkerProtocol.Judge(submission, explains, null), listener);
+            this(new WorkerProtocol.Judge(submission, explains, Optional.empty()), listener);
         }
 
         Job(WorkerProtocol.Judge request, Consumer<JudgeEvent> listener) {
             this.request = request;
             this.listener = listener;
-            this.owesReport = request.reportFile() != null;
-            this.owesVerdict = !owesReport;
-            this.isCompiling = !owesReport;
+            this.owesExport = request.export().isPresent();
+            this.owesVerdict = !owesExport;
+            this.isCompiling = !owesExport;
         }
 
         boolean isCancelled() {
@@ -88,7 +91,7 @@ public final class WarmJudge implements AutoCloseable {
                     owesExplanation = request.explains() && judgement instanceof Judgement.Failed;
                 }
                 case JudgeEvent.Explained _, JudgeEvent.Finished _ -> owesExplanation = false;
-                case JudgeEvent.ReportWritten _, JudgeEvent.NoReport _ -> owesReport = false;
+                case JudgeEvent.ReportWritten _, JudgeEvent.TestSaved _, JudgeEvent.NotWritten _ -> owesExport = false;
             }
             if (!isCancelled()) {
                 listener.accept(event);
@@ -103,8 +106,8 @@ public final class WarmJudge implements AutoCloseable {
             if (owesExplanation) {
                 report(new JudgeEvent.Explained(List.of("No explanation. " + reason), Optional.empty()));
             }
-            if (owesReport) {
-                report(new JudgeEvent.NoReport(reason));
+            if (owesExport) {
+                report(new JudgeEvent.NotWritten(reason));
             }
             report(new JudgeEvent.Finished());
         }
@@ -146,17 +149,24 @@ public final class WarmJudge implements AutoCloseable {
      * Writes the HTML report of the latest submission once that has been judged. If its worker has been replaced since,
      * the submission is judged again, and the listener hears about that too.
      */
-    public synchronized void writeReport(Submission latest, Path file, Consumer<JudgeEvent> listener) {
-        var request =
-                new WorkerProtocol.Judge(latest, true, file.toAbsolutePath().toString());
-        waitingReport = new Job(request, listener);
+    public void writeReport(Submission latest, Path file, Consumer<JudgeEvent> listener) {
+        export(latest, new WorkerProtocol.HtmlFile(file.toAbsolutePath().toString()), listener);
+    }
+
+    /** Saves the failure of the latest submission as a JUnit test, in the way that {@link #writeReport} works. */
+    public void saveTest(Submission latest, Path file, Consumer<JudgeEvent> listener) {
+        export(latest, new WorkerProtocol.JUnitFile(file.toAbsolutePath().toString()), listener);
+    }
+
+    private synchronized void export(Submission latest, WorkerProtocol.Export export, Consumer<JudgeEvent> listener) {
+        waitingExports.add(new Job(new WorkerProtocol.Judge(latest, true, Optional.of(export)), listener));
         startWaitingJob();
     }
 
     /** Cancels the current submission, if there is one. */
     public synchronized void cancel() {
         waiting = null;
-        waitingReport = null;
+        waitingExports.clear();
         if (running != null && !running.isCancelled()) {
             Duration grace = running.isCompiling ? CANCEL_GRACE_WHILE_COMPILING : CANCEL_GRACE;
             running.killAtNanos = OptionalLong.of(System.nanoTime() + grace.toNanos());
@@ -171,8 +181,7 @@ public final class WarmJudge implements AutoCloseable {
 
     private void startWaitingJob() {
         if (running == null && waiting == null) {
-            waiting = waitingReport;
-            waitingReport = null;
+            waiting = waitingExports.poll();
         }
         if (running != null || waiting == null) {
             return;
@@ -230,7 +239,7 @@ public final class WarmJudge implements AutoCloseable {
     public synchronized void close() {
         inspector.shutdown();
         waiting = null;
-        waitingReport = null;
+        waitingExports.clear();
         killWorker();
     }
 

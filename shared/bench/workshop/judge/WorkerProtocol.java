@@ -17,9 +17,17 @@ final class WorkerProtocol {
     /**
      * Sent only while the worker is idle.
      *
-     * @param reportFile where to write the HTML report; null if none is wanted
+     * @param export what to write once the submission has been judged
      */
-    record Judge(Submission submission, boolean explains, String reportFile) implements Request {}
+    record Judge(Submission submission, boolean explains, Optional<Export> export) implements Request {}
+
+    /** A file about the verdict, by its absolute path. */
+    @JsonTypeInfo(use = JsonTypeInfo.Id.SIMPLE_NAME)
+    sealed interface Export {}
+
+    record HtmlFile(String path) implements Export {}
+
+    record JUnitFile(String path) implements Export {}
 
     /** Ends the current submission early. The worker still reports {@link Idle}. */
     record Cancel() implements Request {}

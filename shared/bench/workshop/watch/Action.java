@@ -1,5 +1,6 @@
 package bench.workshop.watch;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -11,6 +12,7 @@ enum Action {
     EXPLAIN('e', "explain"),
     LOG('o', "log"),
     REPORT('p', "report"),
+    WRITE_TEST('w', "write-test"),
     NEXT('n', "next"),
     LIST('l', "list"),
     SOLUTION('s', "solution"),
@@ -29,6 +31,11 @@ enum Action {
         return Stream.of(values())
                 .filter(action -> name.equals(action.key()) || name.equals(action.word))
                 .findFirst();
+    }
+
+    /** The footer has room for one row on 80 columns, so a failed verdict offers the key that only it needs. */
+    static List<Action> inFooter() {
+        return Stream.of(values()).filter(action -> action != WRITE_TEST).toList();
     }
 
     String key() {

@@ -93,6 +93,11 @@ public final class JavaSolutions implements Solutions {
         Path file = workspace.folder().resolve("store").resolve("report-" + exercise.id() + ".html");
         latest.ifPresentOrElse(
                 submission -> judge.writeReport(submission, file, listener),
-                () -> listener.accept(new JudgeEvent.NoReport("The node has not run.")));
+                () -> listener.accept(new JudgeEvent.NotWritten("The node has not run.")));
+    }
+
+    @Override
+    public void saveTest(Path file, Consumer<JudgeEvent> listener) {
+        judge.saveTest(latest.orElseThrow(), file, listener);
     }
 }

@@ -151,7 +151,7 @@ final class Layout {
     private List<AttributedString> keyRows(String gap) {
         var keyRows = new ArrayList<AttributedString>();
         var row = new AttributedStringBuilder();
-        for (Action action : Action.values()) {
+        for (Action action : Action.inFooter()) {
             String word = " " + action.word();
             if (row.length() > 0 && row.length() + action.key().length() + word.length() >= columns) {
                 keyRows.add(row.toAttributedString());

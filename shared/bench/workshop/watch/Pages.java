@@ -1,5 +1,6 @@
 package bench.workshop.watch;
 
+import bench.regression.TestFile;
 import bench.workshop.ChapterLink;
 import bench.workshop.ExerciseSource;
 import bench.workshop.Status;
@@ -78,6 +79,16 @@ final class Pages {
 
     static List<Line> report(Path file) {
         return section("The report is ready", "Open it in a browser:\n" + file.toUri());
+    }
+
+    static Line offerOfTest() {
+        return Line.aside("Press " + Action.WRITE_TEST.key() + " to write this failure as a JUnit test.");
+    }
+
+    static List<Line> savedTest(Path file, String launcher) {
+        return section(
+                "The failure is saved as a test",
+                "It fails until the node is fixed. Run it in your IDE, or with:\n" + TestFile.command(launcher, file));
     }
 
     static List<Line> solution(Exercise exercise) {

@@ -40,4 +40,9 @@ public interface Solutions {
 
     /** Writes the HTML report of the latest submission, and tells the listener where it is or why there is none. */
     void writeReport(Exercise exercise, Consumer<JudgeEvent> listener);
+
+    /** Saves the failure of the latest submission as a JUnit test in a new file, or tells the listener why not. */
+    default void saveTest(Path file, Consumer<JudgeEvent> listener) {
+        listener.accept(new JudgeEvent.NotWritten("Only a Java node in the simulator can be replayed exactly."));
+    }
 }

@@ -164,7 +164,7 @@ public final class WatchSession {
             case JudgeEvent.Progressed progress -> showChecklist(checklist.after(progress));
             case JudgeEvent.Judged(Judgement judgement) -> onJudgement(judgement);
             case JudgeEvent.Explained explained -> onExplanation(explained);
-            case JudgeEvent.ReportWritten _, JudgeEvent.NoReport _, JudgeEvent.Finished _ -> {
+            case JudgeEvent.ReportWritten _, JudgeEvent.TestSaved _, JudgeEvent.NotWritten _, JudgeEvent.Finished _ -> {
                 // The verdict and the explanation have said everything.
             }
         }
@@ -200,6 +200,9 @@ public final class WatchSession {
         attempt.explain(explained);
         screen.appendResult(List.of(Line.BLANK));
         screen.appendResult(exercise.isFindTheBug() ? Pages.spoilerWarning() : attempt.explanation());
+        if (!workspace.isForProgram()) {
+            screen.appendResult(List.of(Pages.offerOfTest()));
+        }
         showChecklist(checklist.with(Checklist.State.FAILED));
         if (livePage == LivePage.AWAITED_EXPLANATION) {
             showExplanation();
@@ -236,8 +239,30 @@ public final class WatchSession {
         }
         if (event instanceof JudgeEvent.ReportWritten(String file)) {
             screen.showPage(Pages.report(Path.of(file)), 0);
-        } else if (event instanceof JudgeEvent.NoReport(String reason)) {
+        } else if (event instanceof JudgeEvent.NotWritten(String reason)) {
             showNotice("There is no report. " + reason);
+        }
+    }
+
+    private void saveTest() {
+        if (attempt.failure().isEmpty()) {
+            showNotice("There is no failed run to save as a test.");
+            return;
+        }
+        showNotice("The judge is writing the failure as a test. Its file will appear here.");
+        Attempt subject = attempt;
+        Path file = workspace.newTestFile(exercise);
+        solutions.saveTest(file, event -> tasks.add(() -> onTestEvent(subject, file, event)));
+    }
+
+    private void onTestEvent(Attempt subject, Path file, JudgeEvent event) {
+        if (subject != attempt) {
+            return;
+        }
+        if (event instanceof JudgeEvent.TestSaved) {
+            screen.showPage(Pages.savedTest(file, workspace.launcher()), 0);
+        } else if (event instanceof JudgeEvent.NotWritten(String reason)) {
+            showNotice("No test was saved. " + reason);
         }
     }
 
@@ -319,6 +344,7 @@ public final class WatchSession {
                 case EXPLAIN -> showExplanation();
                 case LOG -> showLog();
                 case REPORT -> writeReport();
+                case WRITE_TEST -> saveTest();
                 case NEXT -> goToNext();
                 case LIST -> showList();
                 case SOLUTION -> offerSolution();

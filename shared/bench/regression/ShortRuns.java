@@ -1,0 +1,20 @@
+package bench.regression;
+
+import bench.checker.Anomaly;
+import java.util.Set;
+
+/** What a run of a few operations cannot show. */
+public final class ShortRuns {
+    private static final Set<String> NEED_A_FULL_RUN =
+            Set.of("never ok", "mostly unanswered", "never-read", "only-empty-polls", "nothing-read", "nothing-shared");
+
+    private ShortRuns() {}
+
+    /**
+     * Returns false if the anomaly says that something did not happen often enough. A correct node can show that in a
+     * short run, for example if a partition lasts for all of it.
+     */
+    public static boolean canProve(Anomaly anomaly) {
+        return !NEED_A_FULL_RUN.contains(anomaly.type());
+    }
+}

@@ -1,0 +1,105 @@
+package bench.regression;
+
+import bench.run.Failure;
+import bench.run.Simulation;
+import bench.source.Nodes;
+import bench.support.ExitCodes;
+import bench.support.Shell;
+import bench.support.UserError;
+import java.io.File;
+import java.io.IOException;
+import java.io.Writer;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.Optional;
+
+/** A new file in which to save a failure as a JUnit test. */
+public final class TestFile {
+    private static final String EXTENSION = ".java";
+
+    private final Path path;
+
+    /** @throws UserError if the file exists, cannot be created, or has a name that no class can have */
+    public TestFile(Path path) {
+        this.path = path;
+        if (!String.valueOf(path.getFileName()).matches("\\p{Lu}[\\p{L}\\d_]*\\.java")) {
+            throw new UserError("cannot save a test as \"" + path
+                    + "\". Name the file after a Java class, such as test/LostValueTest.java.");
+        }
+        if (Files.exists(path, LinkOption.NOFOLLOW_LINKS)) {
+            throw new UserError("cannot save a test as " + path + ": it exists. Name another file, or delete it.");
+        }
+        Path folder = path.toAbsolutePath().getParent();
+        while (!Files.exists(folder) && folder.getParent() != null) {
+            folder = folder.getParent();
+        }
+        if (!Files.isDirectory(folder) || !Files.isWritable(folder)) {
+            throw new UserError("cannot save a test as " + path + ": " + folder + " is not a writable folder.");
+        }
+    }
+
+    /** Returns why a failure cannot be replayed, by a test or in a debugger, or nothing if it can. */
+    public static Optional<String> obstacle(Failure failure) {
+        if (failure.outcome().failsFor(Simulation.NOT_DETERMINISTIC)) {
+            return Optional.of("the node is not deterministic, so its failure cannot be replayed");
+        }
+        if (Simulation.isOfTheSource(failure.outcome().gravest())) {
+            return Optional.of("the problem is in the source file, not in a particular run");
+        }
+        return Optional.empty();
+    }
+
+    /**
+     * Writes the most readable test that fails: the steps of the shrunk run, or else the seed of the original one.
+     *
+     * @param nodes compiled from {@code nodeFile}
+     * @return why no test was written, or nothing if one was
+     * @throws UserError if the file cannot be written
+     */
+    public Optional<String> save(Path nodeFile, Nodes nodes, Failure original, Optional<Failure> shrunk) {
+        Optional<String> obstacle = obstacle(original);
+        if (obstacle.isPresent()) {
+            return obstacle;
+        }
+        String anomaly = original.outcome().gravest().type();
+        Optional<Reproduction> run = shrunk.flatMap(failure -> Reproduction.ofSteps(nodes, failure, anomaly))
+                .or(() -> Reproduction.ofSeed(nodes, original));
+        if (run.isEmpty()) {
+            return Optional.of("the run did not fail when it was repeated");
+        }
+        try {
+            write(run.get(), nodeFile);
+            return Optional.empty();
+        } catch (IOException e) {
+            throw new UserError("cannot save a test as " + path + ": " + UserError.reason(e), ExitCodes.IO_ERROR);
+        }
+    }
+
+    /** Returns the command that runs the test. */
+    public static String command(String launcher, Path test) {
+        return launcher + " test-node " + Shell.quoted(test.toString());
+    }
+
+    private void write(Reproduction run, Path nodeFile) throws IOException {
+        Path folder = path.toAbsolutePath().getParent();
+        if (!Files.isDirectory(folder)) {
+            Files.createDirectories(folder);
+        }
+        String fileName = path.getFileName().toString();
+        String className = fileName.substring(0, fileName.length() - EXTENSION.length());
+        String source = TestSource.of(run, className, pathInProject(nodeFile));
+        try (Writer out = Files.newBufferedWriter(path, StandardOpenOption.CREATE_NEW)) {
+            out.write(source);
+        }
+    }
+
+    /** The path is relative, so that the project can move. That is impossible only across Windows drives. */
+    private String pathInProject(Path nodeFile) throws IOException {
+        Path project = TestProject.of(path);
+        Path node = nodeFile.toAbsolutePath().getParent().toRealPath().resolve(nodeFile.getFileName());
+        Path shown = node.getRoot().equals(project.getRoot()) ? project.relativize(node) : node;
+        return shown.toString().replace(File.separatorChar, '/');
+    }
+}

@@ -1,0 +1,150 @@
+package bench.regression;
+
+import bench.report.Excerpt;
+import bench.run.Limits;
+import bench.run.Schedule;
+import bench.run.Script;
+import bench.run.Strictness;
+import bench.run.Trial;
+import bench.workload.Workloads;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import sim.fault.FaultSchedule;
+
+/** Writes a {@link Reproduction} as the source of a JUnit test. */
+final class TestSource {
+    private static final String TEMPLATE = """
+        %s/**
+         * A failure that the judge found. The test passes once the node is fixed.
+         *
+         * <p>%s
+         */
+        class %s {
+        %s    @%s
+            void %s() {
+                %s.of(%s, %s)
+        %s;
+            }
+        }
+        """;
+
+    private static final String ABOUT_STEPS = """
+        The clients make the operations below, under the faults below. Then the faults end, the clients make
+         * the workload's final reads, if it has any, and the workload's checker judges the history.\
+        """;
+    private static final String ABOUT_SEED = "The seed and the options decide which operations and faults the run has.";
+
+    private static final Pattern COMMENT_LINE = Pattern.compile("\\S.{0,99}(?=\\s|$)|\\S{1,100}");
+    private static final String CALL_INDENT = " ".repeat(16);
+    private static final String NESTED_INDENT = " ".repeat(8);
+
+    private final Reproduction run;
+    private final Trial trial;
+    private final JavaExpressions java;
+    private final List<String> calls = new ArrayList<>();
+
+    private TestSource(Reproduction run, String className) {
+        this.run = run;
+        this.trial = run.trial();
+        this.java = new JavaExpressions(className);
+    }
+
+    /** @param nodeFile the path of the node in the {@link TestProject} */
+    static String of(Reproduction run, String className, String nodeFile) {
+        return new TestSource(run, className).source(className, nodeFile);
+    }
+
+    private String source(String className, String nodeFile) {
+        String annotation = java.type("org.junit.jupiter.api.Test");
+        String check = java.type("junit.WorkloadCheck");
+        String node = java.call(java.type(TestProject.class) + ".file", nodeFile);
+        String workload = java.call(
+                java.type(Workloads.class) + ".named", trial.workload().name());
+        addSettings();
+        calls.add(".scenario(" + JavaExpressions.wholeNumber(run.seed()) + ")");
+        trial.script().ifPresent(script -> script.cues().forEach(this::addOperation));
+        trial.faults().ifPresent(this::addFaults);
+        calls.add(java.call(".assertFixed", run.anomaly().type()));
+        return TEMPLATE.formatted(
+                java.imports(),
+                trial.script().isPresent() ? ABOUT_STEPS : ABOUT_SEED,
+                className,
+                comment(run.anomaly().type() + ": "
+                        + Excerpt.shown(run.anomaly().text())),
+                annotation,
+                methodName(),
+                check,
+                node,
+                workload,
+                calls.stream().map(call -> CALL_INDENT + call).collect(Collectors.joining("\n")));
+    }
+
+    private void addSettings() {
+        calls.add(java.call(".options", run.options()));
+        if (trial.isStrict()) {
+            calls.add(".strict()");
+        } else if (trial.strictness() != Strictness.DEFAULT) {
+            addAdjustment(java.call("with", trial.strictness()));
+        }
+        if (!trial.limits().equals(Limits.NONE)) {
+            calls.add(java.call(".limits", trial.limits()));
+        }
+        if (trial.areStoresCurrent()) {
+            addAdjustment("withCurrentStores()");
+        }
+        if (trial.script().filter(script -> script.cues().isEmpty()).isPresent()) {
+            addAdjustment(java.call("with", trial.script().get()));
+        }
+        trial.schedule()
+                .map(schedule -> java.call(java.type(Schedule.class) + ".parse", schedule.toString()))
+                .ifPresent(schedule -> addAdjustment("with(" + schedule + ")"));
+    }
+
+    private void addAdjustment(String call) {
+        calls.add(".adjust(trial -> trial." + call + ")");
+    }
+
+    private void addOperation(Script.Cue cue) {
+        List<String> nodes = trial.options().nodeIds();
+        Duration start = Duration.ofNanos(cue.timeNanos());
+        String node = nodes.get(cue.thread() % nodes.size());
+        int client = cue.thread() / nodes.size() + 1;
+        calls.add(
+                client == 1
+                        ? java.call(".operation", start, node, cue.action())
+                        : java.call(".operation", start, node, client, cue.action()));
+    }
+
+    private void addFaults(FaultSchedule faults) {
+        if (faults.entries().isEmpty()) {
+            return;
+        }
+        calls.add(".faults(" + java.type(FaultSchedule.class) + ".EMPTY");
+        var faultCalls = new FaultCalls(java);
+        faults.entries().forEach(fault -> calls.add(NESTED_INDENT + faultCalls.of(fault)));
+        calls.add(calls.removeLast() + ")");
+    }
+
+    /** Returns, for example, {@code hasNoWrongFinalReadAnomaly}. */
+    private String methodName() {
+        return Stream.of(run.anomaly().type().split("[^A-Za-z0-9]+"))
+                .filter(word -> !word.isEmpty())
+                .map(word -> Character.toUpperCase(word.charAt(0)) + word.substring(1))
+                .collect(Collectors.joining("", "hasNo", "Anomaly"));
+    }
+
+    /** The text can quote the node. Backslashes are doubled, because Java reads Unicode escapes even in a comment. */
+    private static String comment(String text) {
+        return COMMENT_LINE
+                .matcher(text)
+                .results()
+                .map(MatchResult::group)
+                .map(line -> "    // " + line.strip().replace("\\", "\\\\") + "\n")
+                .collect(Collectors.joining());
+    }
+}

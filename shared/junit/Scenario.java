@@ -1,0 +1,119 @@
+package junit;
+
+import bench.check.DecisiveRun;
+import bench.check.NodeCheck;
+import bench.check.Reports;
+import bench.check.Target;
+import bench.checker.Anomaly;
+import bench.regression.ShortRuns;
+import bench.report.html.ReportedRun;
+import bench.run.Outcome;
+import bench.run.Script;
+import bench.run.Simulation;
+import bench.run.Trial;
+import bench.source.NodeSource;
+import bench.source.SourceProblem;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import sim.fault.FaultSchedule;
+
+/**
+ * One run of a workload, in which a test can spell out the operations and the faults. {@code check --save-test} writes
+ * failures in this form. Times count from the start of the operations.
+ *
+ * {@snippet :
+ * WorkloadCheck.of(BroadcastNode.class, Workloads.named("broadcast"))
+ *         .options("--node-count 2 --time-limit 1")
+ *         .scenario(1)
+ *         .operation(ofMillis(0), "n1", new Broadcast(7))
+ *         .faults(FaultSchedule.EMPTY.drop(ofMillis(0), "n1", "n0"))
+ *         .assertFixed("lost");
+ * }
+ *
+ * <p>A scenario is immutable. It is not shrunk, so a breakpoint in the node fires only in this run, and in one
+ * repetition that makes the report of a failure.
+ */
+public final class Scenario {
+    private final Target target;
+    private final NodeSource source;
+    private final Trial trial;
+    private final long seed;
+
+    Scenario(Target target, NodeSource source, Trial trial, long seed) {
+        this.target = target;
+        this.source = source;
+        this.trial = trial;
+        this.seed = seed;
+    }
+
+    /** Adds an operation by the first client of a node. The workload then generates no operations of its own. */
+    public Scenario operation(Duration start, String node, Object action) {
+        return operation(start, node, 1, action);
+    }
+
+    /**
+     * Adds an operation. It starts later if its client is still waiting for a reply.
+     *
+     * @param client which of the node's clients makes it, counting from 1
+     * @param action one of the workload's actions
+     * @throws IllegalArgumentException if the options provide for no such node or client
+     */
+    public Scenario operation(Duration start, String node, int client, Object action) {
+        List<String> nodes = trial.options().nodeIds();
+        if (!nodes.contains(node)) {
+            throw new IllegalArgumentException("there is no node " + node + "; the nodes are " + nodes);
+        }
+        int thread = (client - 1) * nodes.size() + nodes.indexOf(node);
+        if (client < 1 || thread >= trial.options().concurrency()) {
+            throw new IllegalArgumentException(
+                    node + " has no client " + client + "; clients count from 1, and --concurrency sets their number");
+        }
+        var cues = new ArrayList<>(trial.script().map(Script::cues).orElse(List.of()));
+        cues.add(new Script.Cue(start.toNanos(), thread, action));
+        cues.sort(Comparator.comparingLong(Script.Cue::timeNanos));
+        return new Scenario(target, source, trial.with(new Script(cues)), seed);
+    }
+
+    /** Sets the faults, in place of any random ones. They all end with the time limit and the last operation. */
+    public Scenario faults(FaultSchedule faults) {
+        return new Scenario(target, source, trial.with(faults), seed);
+    }
+
+    /**
+     * Makes the run, and fails if it has the named anomaly. It also fails for any other anomaly, except that a few
+     * listed operations may all time out or read nothing, as those of a correct node can under faults.
+     *
+     * @throws WorkloadFailure if the run fails
+     * @throws AssertionError if the node cannot be compiled or constructed
+     */
+    public void assertFixed(String anomaly) {
+        try {
+            var node = new NodeCheck.Simulated(source, source.load());
+            Outcome outcome = Simulation.run(node.nodes(), trial.workload(), trial, seed);
+            List<Anomaly> failures = outcome.anomalies().stream()
+                    .filter(found -> found.severity() == Anomaly.Severity.FAILS)
+                    .filter(found ->
+                            found.type().equals(anomaly) || trial.script().isEmpty() || ShortRuns.canProve(found))
+                    .toList();
+            if (!failures.isEmpty()) {
+                throw failure(node, outcome.withOnly(failures), TestId.ofCaller());
+            }
+        } catch (SourceProblem e) {
+            throw new AssertionError(e.getMessage());
+        }
+    }
+
+    private WorkloadFailure failure(NodeCheck.Simulated node, Outcome outcome, TestId test) throws SourceProblem {
+        ReportedRun run =
+                Reports.ofSimulated(target.name(), node, new DecisiveRun(trial, outcome), test.replayCommand(seed));
+        ReportFile report = ReportFile.write(run, Settings.SYSTEM.reportFolder(), test.reportName(seed));
+        var lines = new ArrayList<String>();
+        outcome.anomalies().forEach(anomaly -> lines.add(FailedCheck.describe(target, outcome, anomaly)));
+        lines.add(report.line());
+        return new WorkloadFailure(
+                String.join("\n", lines), seed, outcome.gravest().type(), Optional.empty(), report.path());
+    }
+}
