@@ -61,7 +61,8 @@ public final class Course {
                             page("setup", "Setup"),
                             page("workshop", "The workshop"),
                             page("reading-a-run", "Reading a run"),
-                            page("report", "The report"))),
+                            page("report", "The report"),
+                            page("debugging", "Debugging a failure"))),
             new Part(
                     "Echo",
                     List.of(stage(
