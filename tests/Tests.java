@@ -28,6 +28,7 @@
 //SOURCES */*.java
 //SOURCES ../shared/**/*.java
 //SOURCES ../docs/site/*.java
+//SOURCES JvmOptions.java
 //MAIN Tests
 
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClasspathRoots;

@@ -20,7 +20,7 @@ final class Reach {
         queue.add(node);
         while (!queue.isEmpty()) {
             var object = queue.poll();
-            if (object.getClass().getName().startsWith("bench.") || !seen.add(object)) continue;
+            if (isOfTheSimulator(object.getClass()) || !seen.add(object)) continue;
             switch (object) {
                 case Map<?, ?> map ->
                     map.forEach((key, value) -> {
@@ -52,6 +52,10 @@ final class Reach {
                     throw new AssertionError(e);
                 }
             }
+    }
+
+    private static boolean isOfTheSimulator(Class<?> type) {
+        return type.getName().startsWith("bench.") || type.getName().startsWith("sim.");
     }
 
     private static boolean isOfTheJdk(Class<?> type) {
