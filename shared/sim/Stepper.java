@@ -1,5 +1,6 @@
 package sim;
 
+import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CancellationException;
@@ -8,6 +9,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import jdk.management.VirtualThreadSchedulerMXBean;
 import node.Loop;
 import sim.engine.VirtualTime;
 
@@ -108,9 +110,16 @@ final class Stepper {
             isAbandoned = true;
             time.cancel(new Error("the test was interrupted"));
             loopsTurn.release();
+            replaceCarrierThread();
             Thread.currentThread().interrupt();
             throw new CancellationException("interrupted while the simulation was running");
         }
+    }
+
+    /** A node in an endless loop keeps its carrier thread for good, and later tests would find none left. */
+    private static synchronized void replaceCarrierThread() {
+        var scheduler = ManagementFactory.getPlatformMXBean(VirtualThreadSchedulerMXBean.class);
+        scheduler.setParallelism(scheduler.getParallelism() + 1);
     }
 
     /**
