@@ -13,6 +13,7 @@ import org.junit.platform.engine.TestDescriptor;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.engine.discovery.DiscoverySelectors;
 import org.junit.platform.engine.support.descriptor.MethodSource;
+import org.junit.platform.launcher.EngineFilter;
 import org.junit.platform.launcher.LauncherDiscoveryRequest;
 import org.junit.platform.launcher.PostDiscoveryFilter;
 import org.junit.platform.launcher.TestExecutionListener;
@@ -60,6 +61,7 @@ final class TestRun implements TestExecutionListener {
                     .selectors(test.testClassNames().stream()
                             .map(name -> DiscoverySelectors.selectClass(test.loader(), name))
                             .toList())
+                    .filters(EngineFilter.includeEngines("junit-jupiter"))
                     .filters((PostDiscoveryFilter) candidate -> FilterResult.includedIf(isChosen(candidate, method)))
                     .build();
             LauncherFactory.create().execute(request, this);
