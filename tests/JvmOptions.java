@@ -2,4 +2,7 @@
 // to undo the book builder's option that turns the optimising compiler off: simulations and checkers need it.
 //RUNTIME_OPTIONS -XX:TieredStopAtLevel=4
 
-
+/** Holds no code, only the options above. */
+final class JvmOptions {
+    private JvmOptions() {}
+}
