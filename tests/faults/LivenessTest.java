@@ -1,5 +1,8 @@
 package faults;
 
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import bench.run.Refusals;
+import java.time.Instant;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -129,6 +132,84 @@ class LivenessTest {
                 "--time-limit 100 " + fault);
         assertTrue(hasTimeouts(outcome));
         assertEquals(Optional.empty(), unresponsive(outcome));
+    }
+
+    private static Node refusingFrom(int first, int last, int code) {
+        return new EchoNode() {
+            @Override
+            void beforeReply(int requestNumber) {
+                if (requestNumber >= first && requestNumber <= last) {
+                    throw new RpcError(code, "no leader");
+                }
+            }
+        };
+    }
+
+    private static Optional<String> outOfService(Outcome outcome) {
+        return outcome.anomalies().stream()
+                .filter(anomaly -> anomaly.type().equals(Refusals.OUT_OF_SERVICE))
+                .map(Anomaly::text)
+                .findFirst();
+    }
+
+    @Test
+    void warnsOfANodeThatOnlyRepliesWithErrors() {
+        Outcome outcome = run(() -> refusingFrom(1, Integer.MAX_VALUE, RpcError.KEY_DOES_NOT_EXIST), "");
+        String text = outOfService(outcome).orElseThrow();
+        assertTrue(text.matches("no echo request to n1 ever succeeded, .*no leader.*"), text);
+        assertFalse(outcome.failsFor(Refusals.OUT_OF_SERVICE));
+    }
+
+    @Test
+    void warnsOfALongOutageButNotOfABurstOfErrors() {
+        String text = outOfService(run(() -> refusingFrom(10, 110, RpcError.TEMPORARILY_UNAVAILABLE), ""))
+                .orElseThrow();
+        assertTrue(text.matches("n1 served no echo request from \\S+ s to \\S+ s, .*"), text);
+        assertEquals(
+                Optional.empty(), outOfService(run(() -> refusingFrom(1, 20, RpcError.TEMPORARILY_UNAVAILABLE), "")));
+    }
+
+    /** Returns a node that refuses requests for {@code penalty} after it has failed to reach n0. */
+    private static Node suspecting(Duration penalty) {
+        return new EchoNode() {
+            private Instant refusesUntil = Instant.MIN;
+
+            @Override
+            void beforeReply(int requestNumber) {
+                if (now().isBefore(refusesUntil)) {
+                    throw new RpcError(RpcError.TEMPORARILY_UNAVAILABLE, "no leader");
+                }
+                try {
+                    rpc("n0", new Probe());
+                } catch (RpcError e) {
+                    refusesUntil = now().plus(penalty);
+                }
+            }
+        };
+    }
+
+    @Test
+    void aNodeHasTenSecondsToRecoverFromAFault() {
+        String partitions = "--time-limit 100 --faults partition";
+        assertEquals(Optional.empty(), outOfService(run(() -> suspecting(Duration.ofSeconds(8)), partitions)));
+        String text = outOfService(run(() -> suspecting(Duration.ofHours(1)), partitions))
+                .orElseThrow();
+        assertTrue(text.contains("10 s after the last fault had ended, it still replied with"), text);
+    }
+
+    @Test
+    void remarksOnRequestsThatAPeerDoesNotUnderstand() {
+        record Unknown() implements Request<ProbeOk> {}
+        Outcome outcome = run(
+                () -> new EchoNode() {
+                    @Override
+                    void beforeReply(int requestNumber) {
+                        assertThrows(RpcError.class, () -> rpc("n0", new Unknown()));
+                    }
+                },
+                "");
+        String remark = outcome.opinion().remarks().getFirst();
+        assertTrue(remark.matches("servers sent each other \\d+ replies with error 10; .* n0 to n1: .*unknown.*"), remark);
     }
 
     /** Nearly all operations succeed, because the clients of the deadlocked node spend their time waiting. */

@@ -91,7 +91,7 @@ public final class Table {
         if (result.vacuous() != null) {
             out.println("    " + vacuousSeeds(result));
         }
-        for (var remark : result.remarks()) out.println("    " + remark);
+        for (var remark : result.remarks()) out.println("    " + Excerpt.shown(remark));
         details.consistency(result.consistency(), result.verdict().equals("pass"))
                 .forEach(out::println);
         details.seeds(result.seedsRun()).forEach(out::println);

@@ -74,6 +74,10 @@ final class Crew<A> {
             clientId = join(client, engine.nodeIds().size() + thread);
         }
 
+        Liveness.Attempt attempt(Op<A> invocation, long startNanos) {
+            return new Liveness.Attempt(clientId, server, invocation, startNanos);
+        }
+
         void retire() {
             process += options.concurrency();
             if (client.isReusable()) return;
@@ -292,11 +296,9 @@ final class Crew<A> {
         long begunNanos = engine.loop().nanoTime();
         try {
             record(worker, Op.Type.OK, worker.client.invoke(worker.server, action), null);
-            liveness.record(worker.server, invocation, begunNanos, false);
+            liveness.succeeded(worker.attempt(invocation, begunNanos));
         } catch (RpcError e) {
-            boolean timedOut =
-                    e.code() == RpcError.TIMEOUT && engine.clients().isWaitingFor(worker.clientId, worker.server);
-            liveness.record(worker.server, invocation, begunNanos, timedOut);
+            liveness.failed(worker.attempt(invocation, begunNanos), e, worker.client.isExpectedRefusal(e));
             if (e.isMalformedReply())
                 malformed = malformed != null ? malformed.again() : malformed(worker.server, invocation, e);
             boolean failed = e.isDefinite() && worker.client.believesErrors() || worker.client.changesNothing(action);

@@ -132,7 +132,7 @@ public final class Judge {
                     engine.faults().log().hasHeldUp() || trial.options().latencyMillis() > SHORT_HOP_MILLIS;
             if (mayBeHeldUp) remarks = asRemarks(mostlyUnanswered(history));
             else anomalies.addAll(mostlyUnanswered(history));
-            run.unresponsive(reportedAsFailing(history, !mayBeHeldUp)).ifPresent(anomalies::add);
+            anomalies.addAll(run.livenessAnomalies(reportedAsFailing(history, !mayBeHeldUp)));
             remarks = Stream.concat(remarks.stream(), run.remarks().stream()).toList();
         }
         var spared = IdleFaults.reason(engine, trial).orElse(null);

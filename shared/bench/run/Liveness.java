@@ -1,5 +1,7 @@
 package bench.run;
 
+import node.RpcError;
+import java.util.stream.Stream;
 import bench.checker.Anomaly;
 import bench.checker.Evidence;
 import bench.history.Op;
@@ -39,6 +41,13 @@ public final class Liveness {
     /** Between the two, a node must have stopped for good, with at least this many timeouts. */
     private static final int MIN_TIMEOUTS_WITH_LATENCY = 3;
 
+    /**
+     * An operation that has just ended.
+     *
+     * @param startNanos when it began, on the engine's clock
+     */
+    record Attempt(String client, String node, Op<?> invocation, long startNanos) {}
+
     private record Key(String node, String operation) {}
 
     /** The operations of one type at one node. */
@@ -63,34 +72,61 @@ public final class Liveness {
     private final Engine engine;
     private final double latencyMillis;
     private final Map<Key, Tally> tallies = new LinkedHashMap<>();
+    private final Refusals refusals;
 
     Liveness(Engine engine, double latencyMillis) {
         this.engine = engine;
         this.latencyMillis = latencyMillis;
+        this.refusals = new Refusals(engine.faults().log());
     }
 
-    /**
-     * Records an operation that has just ended. An error counts as a reply.
-     *
-     * @param startNanos when it began, on the engine's clock
-     */
-    void record(String node, Op<?> invocation, long startNanos, boolean timedOut) {
-        Tally tally = tallies.computeIfAbsent(new Key(node, invocation.f()), _ -> new Tally());
+    void succeeded(Attempt attempt) {
+        recordTiming(attempt, false);
+        engine.clients().takeRequestTypes(attempt.client()).forEach(type -> refusals.served(attempt.node(), type));
+    }
+
+    /** An operation may consist of several requests. Its error is that of the last one. */
+    void failed(Attempt attempt, RpcError error, boolean isExpectedRefusal) {
+        String node = attempt.node();
+        boolean timedOut = error.code() == RpcError.TIMEOUT && engine.clients().isWaitingFor(attempt.client(), node);
+        recordTiming(attempt, timedOut);
+        List<String> types = engine.clients().takeRequestTypes(attempt.client());
+        for (int i = 0; i < types.size(); i++) {
+            if (i < types.size() - 1 || isExpectedRefusal) {
+                refusals.served(node, types.get(i));
+            } else if (!timedOut) {
+                refusals.refused(node, types.get(i), attempt.invocation(), attempt.startNanos(), Op.error(error));
+            }
+        }
+    }
+
+    private void recordTiming(Attempt attempt, boolean timedOut) {
+        Op<?> invocation = attempt.invocation();
+        Tally tally = tallies.computeIfAbsent(new Key(attempt.node(), invocation.f()), _ -> new Tally());
         tally.total++;
         if (!timedOut) {
             tally.lastReplyIndex = Math.max(tally.lastReplyIndex, invocation.index());
-        } else if (!engine.faults().log().wasDisturbedSince(startNanos - RECOVERY.toNanos())) {
+        } else if (!engine.faults().log().wasDisturbedSince(attempt.startNanos() - RECOVERY.toNanos())) {
             tally.timeouts.add(invocation);
-            tally.waitedNanos += engine.loop().nanoTime() - startNanos;
+            tally.waitedNanos += engine.loop().nanoTime() - attempt.startNanos();
         }
     }
 
     /**
-     * Returns a warning about the node that became unresponsive first. Its count includes the timeouts at all others.
+     * Returns the warnings about nodes that stopped replying, or that only reply with errors.
      *
-     * @param reported types of operation whose timeouts another anomaly reports already
+     * @param reported types of operation whose failures another anomaly reports already
      */
-    Optional<Anomaly> anomaly(Set<String> reported) {
+    List<Anomaly> anomalies(Set<String> reported) {
+        if (latencyMillis >= HIGH_LATENCY_MILLIS) {
+            return List.of();
+        }
+        return Stream.concat(unresponsive(reported).stream(), refusals.anomaly(reported).stream())
+                .toList();
+    }
+
+    /** Names the node that became unresponsive first. The count includes the timeouts at all others. */
+    private Optional<Anomaly> unresponsive(Set<String> reported) {
         List<Map.Entry<Key, Tally>> unresponsive = tallies.entrySet().stream()
                 .filter(entry -> !reported.contains(entry.getKey().operation()) && isUnresponsive(entry.getValue()))
                 .sorted(Comparator.comparingInt(
@@ -109,7 +145,7 @@ public final class Liveness {
     }
 
     private boolean isUnresponsive(Tally tally) {
-        if (tally.waitedNanos < MIN_WAIT.toNanos() || latencyMillis >= HIGH_LATENCY_MILLIS) {
+        if (tally.waitedNanos < MIN_WAIT.toNanos()) {
             return false;
         }
         return latencyMillis <= LOW_LATENCY_MILLIS

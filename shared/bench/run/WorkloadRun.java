@@ -1,5 +1,6 @@
 package bench.run;
 
+import java.util.stream.Stream;
 import bench.checker.Anomaly;
 import bench.history.History;
 import bench.workload.Options;
@@ -151,12 +152,14 @@ final class WorkloadRun<A> {
 
     /** Returns observations about the run that do not affect its verdict. */
     List<String> remarks() {
-        return remarks;
+        boolean hadFaults = engine.faults().log().hasHeldUp();
+        Optional<String> errors = engine.network().traffic().errors().remark(hadFaults);
+        return Stream.concat(remarks.stream(), errors.stream()).toList();
     }
 
-    /** See {@link Liveness#anomaly}. */
-    Optional<Anomaly> unresponsive(Set<String> reported) {
-        return crew == null ? Optional.empty() : crew.liveness().anomaly(reported);
+    /** See {@link Liveness#anomalies}. */
+    List<Anomaly> livenessAnomalies(Set<String> reported) {
+        return crew == null ? List.of() : crew.liveness().anomalies(reported);
     }
 
     History<A> history() {

@@ -55,6 +55,14 @@ public abstract class Client<A> extends Node {
     }
 
     /**
+     * Whether a working node may reply with this error for as long as it likes, as for a compare-and-set that does not
+     * match. A node that keeps replying with other errors is reported as out of service.
+     */
+    public boolean isExpectedRefusal(RpcError error) {
+        return false;
+    }
+
+    /**
      * Carries out {@code action} and awaits the result.
      *
      * @param server the id of the node this client talks to

@@ -1,5 +1,6 @@
 package bench.workload;
 
+import node.RpcError;
 import bench.checker.linearizable.KvAction;
 import bench.checker.linearizable.KvAction.Keyed;
 import java.time.Duration;
@@ -35,6 +36,11 @@ final class LinKvClient extends Client<KvAction> {
     @Override
     public boolean changesNothing(KvAction action) {
         return action instanceof KvAction.Read;
+    }
+
+    @Override
+    public boolean isExpectedRefusal(RpcError error) {
+        return error.code() == RpcError.KEY_DOES_NOT_EXIST || error.code() == RpcError.PRECONDITION_FAILED;
     }
 
     @Override

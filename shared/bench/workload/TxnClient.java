@@ -21,6 +21,11 @@ final class TxnClient extends Client<Txn> {
     }
 
     @Override
+    public boolean isExpectedRefusal(RpcError error) {
+        return error.code() == RpcError.TXN_CONFLICT;
+    }
+
+    @Override
     public Txn invoke(String server, Txn action) {
         var asked = action.txn();
         var answered = ask(server, action).txn();

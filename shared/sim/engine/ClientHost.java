@@ -1,5 +1,7 @@
 package sim.engine;
 
+import java.util.ArrayList;
+import java.util.List;
 import node.Json;
 import node.Message;
 import node.Node;
@@ -10,6 +12,7 @@ import tools.jackson.databind.node.ObjectNode;
 /** Drives a client. It receives replies only, and no fault affects it. What it throws is a bug in the test. */
 final class ClientHost extends Host {
     private final Correspondence correspondence = new Correspondence();
+    private final List<String> recentRequestTypes = new ArrayList<>();
 
     ClientHost(Engine engine, String id, Node node, NodeEnvironment environment) {
         super(engine, id, node, environment);
@@ -31,6 +34,13 @@ final class ClientHost extends Host {
     @Override
     void sending(Message message) {
         correspondence.sent(message);
+        recentRequestTypes.add(message.type());
+    }
+
+    List<String> takeRequestTypes() {
+        List<String> types = List.copyOf(recentRequestTypes);
+        recentRequestTypes.clear();
+        return types;
     }
 
     boolean isWaitingFor(String server) {

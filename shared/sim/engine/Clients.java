@@ -73,6 +73,11 @@ public final class Clients {
         return open.containsKey(client) && open.get(client).isWaitingFor(server);
     }
 
+    /** Returns the type of each request that {@code client} has sent since the last call of this method. */
+    public List<String> takeRequestTypes(String client) {
+        return open.get(client).takeRequestTypes();
+    }
+
     /** Tells the clients that are waiting for {@code server} that their connection is broken. */
     public void disconnectAllFrom(String server) {
         List<String> waiting =

@@ -15,6 +15,7 @@ public final class Traffic {
 
     private final Map<String, Share> shares = new HashMap<>();
     private final Map<String, Long> serversByType = new HashMap<>();
+    private final ErrorReplies errors = new ErrorReplies();
     private long all;
     private long servers;
     private long services;
@@ -27,7 +28,11 @@ public final class Traffic {
         sender.sent++;
         if (envelope.involvesClient()) return;
         servers++;
-        serversByType.merge(envelope.message().type(), 1L, Long::sum);
+        String type = envelope.message().type();
+        serversByType.merge(type, 1L, Long::sum);
+        if (type.equals("error")) {
+            errors.sent(envelope.message());
+        }
         sender.betweenServers++;
         share(envelope.dest()).betweenServers++;
         if (Services.IDS.contains(envelope.src()) || Services.IDS.contains(envelope.dest())) services++;
@@ -71,6 +76,10 @@ public final class Traffic {
                 .mapToLong(node -> share(node).betweenServers)
                 .max()
                 .orElse(0);
+    }
+
+    public ErrorReplies errors() {
+        return errors;
     }
 
     /** Those between a node and a service. */

@@ -1,5 +1,6 @@
 package bench.explain.waits;
 
+import bench.run.Refusals;
 import bench.explain.finding.Facts;
 import bench.explain.finding.Finding;
 import bench.explain.graph.Endpoints;
@@ -52,7 +53,7 @@ public final class FailedRequests {
             case "unavailable", "late answer", "unknown request" -> failedOperation(_ -> true);
             case "never ok" -> failedOperation(this::isOfTheKindThatNeverSucceeds);
             case "never-read" -> failedOperation(this::isReadAfterTheEvidence);
-            case "unanswered", "mostly unanswered", Liveness.UNRESPONSIVE, "false error" ->
+            case "unanswered", "mostly unanswered", Liveness.UNRESPONSIVE, Refusals.OUT_OF_SERVICE, "false error" ->
                 failedOperation(run.evidence()::contains);
             case "malformed answer" -> run.evidence().stream().findFirst().ifPresent(this::follow);
             case "exception" ->
