@@ -105,16 +105,7 @@ public final class WorkloadCheck {
 
     /** Fails a run that sends more messages, or takes longer, than this. */
     public WorkloadCheck limits(Limits limits) {
-        return adjust(current -> new Trial(
-                current.workload(),
-                current.options(),
-                limits,
-                current.script(),
-                current.schedule(),
-                current.faults(),
-                current.spared(),
-                current.areStoresCurrent(),
-                current.strictness()));
+        return adjust(current -> current.with(limits));
     }
 
     /** Changes the run in a way that has no option, for example to give it a script of operations. */

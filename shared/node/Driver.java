@@ -37,5 +37,13 @@ public interface Driver {
 
     /** Receives a call of {@link Invariants#agree}. Only a simulator sees all nodes and can compare their values. */
     default void agree(String name, Object value) {}
+
+    /** Receives a call of {@link SimulatorHints#mark}. */
+    default void mark(String moment) {}
+
+    /** Answers a call of {@link SimulatorHints#vary}. */
+    default int vary(String name, int usual, int[] others) {
+        return usual;
+    }
 }
 // end::driver[]

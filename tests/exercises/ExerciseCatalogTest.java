@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import bench.run.Limits;
 import bench.run.Liveness;
 import bench.run.Outcome;
+import bench.run.Refusals;
 import bench.run.Simulation;
 import bench.run.Stage;
 import bench.workload.Options;
@@ -152,6 +153,7 @@ final class ExerciseCatalogTest {
                 Limits.TOO_MANY_MESSAGES,
                 Limits.TOO_SLOW,
                 Liveness.UNRESPONSIVE,
+                Refusals.OUT_OF_SERVICE,
                 Outcome.NODE_FAILURE,
                 Simulation.HAZARD,
                 Simulation.JBANG_FAILS,

@@ -1,10 +1,8 @@
 package faults;
 
-import static org.junit.jupiter.api.Assertions.assertThrows;
-import bench.run.Refusals;
-import java.time.Instant;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import bench.checker.Anomaly;
@@ -13,11 +11,13 @@ import bench.run.Arguments;
 import bench.run.Limits;
 import bench.run.Liveness;
 import bench.run.Outcome;
+import bench.run.Refusals;
 import bench.run.Simulation;
 import bench.run.Trial;
 import bench.run.Verdict;
 import bench.workload.Workloads;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -209,7 +209,8 @@ class LivenessTest {
                 },
                 "");
         String remark = outcome.opinion().remarks().getFirst();
-        assertTrue(remark.matches("servers sent each other \\d+ replies with error 10; .* n0 to n1: .*unknown.*"), remark);
+        assertTrue(
+                remark.matches("servers sent each other \\d+ replies with error 10; .* n0 to n1: .*unknown.*"), remark);
     }
 
     /** Nearly all operations succeed, because the clients of the deadlocked node spend their time waiting. */

@@ -138,8 +138,8 @@ class StepwiseJudgeTest {
 
         var failed = assertInstanceOf(Judgement.Failed.class, judgement);
         assertEquals("committed-offset-backwards", failed.anomaly());
-        assertEquals(Step.SHORT_RUN, failed.step());
-        assertEquals(Step.SHORT_RUN, steps.getLast());
+        assertEquals(Step.SMALL_RUN, failed.step());
+        assertEquals(Step.SMALL_RUN, steps.getLast());
         String arguments = failed.replay().substring(failed.replay().indexOf(" check ") + 1) + " --no-story";
         String replayed = Check.run(arguments.split(" ")).out();
         assertTrue(replayed.contains(failed.problems().getFirst().example()), replayed);
@@ -158,7 +158,7 @@ class StepwiseJudgeTest {
     void tooFewSuccessesDoNotFailTheShortRun() {
         Judgement judgement = judge("2", SLOW_STARTER, "--availability", "0", "--rate", "70");
 
-        assertTrue(steps.contains(Step.SHORT_RUN));
+        assertTrue(steps.contains(Step.SMALL_RUN));
         assertInstanceOf(Judgement.Passed.class, judgement, judgement::toString);
     }
 }

@@ -98,7 +98,7 @@ class WarmJudgeTest {
         // An hour of simulated time has a short run that would take minutes.
         List<String> endless = List.of("--rate", "10000", "--time-limit", "3600");
         BlockingQueue<JudgeEvent> cancelled = submit(new Submission("1", endless, "Stage1.java", EchoNodes.CORRECT));
-        await(cancelled, event -> event instanceof JudgeEvent.Progressed step && step.step() == Step.SHORT_RUN);
+        await(cancelled, event -> event instanceof JudgeEvent.Progressed step && step.step() == Step.SMALL_RUN);
         ProcessHandle worker = worker();
 
         assertInstanceOf(Judgement.Failed.class, judgeToTheEnd(EchoNodes.WRONG));

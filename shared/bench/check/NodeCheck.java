@@ -5,6 +5,7 @@ import bench.explain.Investigation.Found;
 import bench.report.StageResult;
 import bench.report.Table;
 import bench.run.Judge;
+import bench.run.Limits;
 import bench.run.Outcome;
 import bench.run.Seeds;
 import bench.run.Simulation;
@@ -18,6 +19,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongFunction;
+import java.util.function.UnaryOperator;
 
 /**
  * A target that is ready to be judged. This is the entry point for running a node over several seeds and explaining a
@@ -107,7 +110,7 @@ public final class NodeCheck {
     /** Returns a check whose very first outcome also has {@code anomaly}. */
     public NodeCheck reporting(Anomaly anomaly) {
         Runner amended = (workload, trial, seed, isFirstSeed) -> runner.run(workload, trial, seed, isFirstSeed)
-                .map(outcome -> isFirstSeed && trial == trials.getFirst() ? outcome.with(anomaly) : outcome);
+                .map(outcome -> isFirstSeed && trials.indexOf(trial) <= 0 ? outcome.with(anomaly) : outcome);
         return new NodeCheck(target, trials, amended, simulated, seedsAtOnce);
     }
 
@@ -174,7 +177,7 @@ public final class NodeCheck {
         var runs = new ArrayList<List<Outcome>>();
         var remaining = plan;
         for (var trial : trials) {
-            var outcomes = run(trial, remaining, afterEachRun);
+            var outcomes = run(_ -> trial, UnaryOperator.identity(), remaining, afterEachRun);
             runs.add(outcomes);
             if (stopped || isFarOverLimits(runs.getFirst())) {
                 break;
@@ -182,6 +185,13 @@ public final class NodeCheck {
             remaining = remaining.after(outcomes);
         }
         return result(runs, (System.nanoTime() - beganNanos) / 1e9);
+    }
+
+    /** Makes the varied runs with the seeds of {@code plan}, in place of this check's trials. */
+    public StageResult run(VariedRuns runs, SeedPlan plan, Runnable afterEachRun) {
+        long beganNanos = System.nanoTime();
+        List<Outcome> outcomes = run(runs::trial, runs::narrow, plan, afterEachRun);
+        return result(List.of(outcomes), (System.nanoTime() - beganNanos) / 1e9);
     }
 
     /** Makes a single run of the first trial, with the checks of a first seed. */
@@ -200,15 +210,21 @@ public final class NodeCheck {
         return trials.getFirst().limits().areFarExceeded(firstTrial.getLast());
     }
 
-    private List<Outcome> run(Trial trial, SeedPlan plan, Runnable afterEachRun) {
-        var workload = trial.workload();
+    private List<Outcome> run(
+            LongFunction<Trial> trialOfSeed, UnaryOperator<Outcome> narrow, SeedPlan plan, Runnable afterEachRun) {
+        Limits limits = trialOfSeed.apply(plan.seeds().getFirst()).limits();
         var lowestFailingSeed = new AtomicLong(Long.MAX_VALUE);
         var outcomes = Seeds.eachWithRoom(
                 plan.seeds(),
                 seedsAtOnce,
                 seed -> {
+                    Trial trial = trialOfSeed.apply(seed);
                     var outcome = runner.run(
-                            workload, trial, seed, seed == plan.seeds().getFirst());
+                                    trial.workload(),
+                                    trial,
+                                    seed,
+                                    seed == plan.seeds().getFirst())
+                            .map(narrow);
                     if (outcome.isEmpty()) {
                         stop();
                     }
@@ -217,15 +233,15 @@ public final class NodeCheck {
                     }
                     return outcome.map(judged -> plan.trimmed(judged, lowestFailingSeed.get()));
                 },
-                outcome -> stopped || isLastNeeded(trial, plan, outcome.orElseThrow()),
+                outcome -> stopped || isLastNeeded(limits, plan, outcome.orElseThrow()),
                 outcome -> !stopped && Judge.wasOverfull(outcome.orElseThrow()),
                 afterEachRun);
         return outcomes.stream().flatMap(Optional::stream).toList();
     }
 
-    private static boolean isLastNeeded(Trial trial, SeedPlan plan, Outcome outcome) {
+    private static boolean isLastNeeded(Limits limits, SeedPlan plan, Outcome outcome) {
         return plan.stopsAtFailure() && outcome.verdict() == Verdict.FAIL
                 || outcome.hasNodeFailure()
-                || plan.stopsFarOverLimits() && trial.limits().areFarExceeded(outcome);
+                || plan.stopsFarOverLimits() && limits.areFarExceeded(outcome);
     }
 }

@@ -9,6 +9,7 @@ import bench.check.NodeCheck;
 import bench.check.SeedPlan;
 import bench.check.SeedPlan.Histories;
 import bench.check.Target;
+import bench.check.VariedRuns;
 import bench.checker.Anomaly;
 import bench.edn.EdnHistory;
 import bench.edn.Notation;
@@ -160,6 +161,9 @@ final class CheckCommand implements Callable<Integer> {
     private Searching searching;
 
     @Mixin
+    private Variation variation;
+
+    @Mixin
     private Arguments arguments;
 
     private List<String> given;
@@ -176,6 +180,11 @@ final class CheckCommand implements Callable<Integer> {
         }
         processes.read(words);
         searching.require(processes.isOn(), seedCount != null || testCount != null, seed != null, history != null);
+        variation.read(new Variation.Request(
+                given,
+                strictness.level(),
+                seed != null || seedCount != null || testCount != null,
+                searching.isAsked() || searching.schedule() != null));
         onFailure.requireSimulation(processes.isOn());
         requireValidSeeds();
         if (isBroker()) {
@@ -229,7 +238,7 @@ final class CheckCommand implements Callable<Integer> {
         var table = new Table(new PrintWriter(lines), names(jobs), false);
         for (int i = 0; i < runs.size(); i++)
             if (runs.get(i) instanceof StageResult result)
-                table.print(result, details(jobs.get(i)), replay(jobs.get(i).target(), searching.schedule()));
+                table.print(result, details(jobs.get(i)), replay(jobs.get(i).target(), result));
         return lines.toString();
     }
 
@@ -323,40 +332,76 @@ final class CheckCommand implements Callable<Integer> {
         double wallSeconds = (System.nanoTime() - beganNanos) / 1e9;
         var result = SearchResult.of(job.target().name(), job.target().file().toString(), found, wallSeconds)
                 .with(flaws);
-        choose(job, new DecisiveRun(job.trials().getFirst(), first), null, replay(job.target(), null));
+        choose(job, new DecisiveRun(job.trials().getFirst(), first), null, replay(job.target(), given, null));
         if (!result.failed() && first.verdict() == Verdict.FAIL) {
             table.print(List.of("The search found nothing in " + found.runs() + " small runs, but a full run fails."));
-            return report(job, job.result(List.of(List.of(first)), wallSeconds), table, operations);
+            return report(
+                    job, new Judged(job.result(List.of(List.of(first)), wallSeconds), job.trials()), table, operations);
         }
         var failure = result.failure();
-        var replay = failure == null ? "" : replay(job.target(), failure.schedule()) + failure.seed();
+        var replay = failure == null ? "" : replay(job.target(), given, failure.schedule()) + failure.seed();
         found.failure()
                 .map(run -> new DecisiveRun(run.trial(), run.outcome()))
-                .ifPresent(run -> choose(job, run, null, replay(job.target(), failure.schedule())));
+                .ifPresent(run -> choose(job, run, null, replay(job.target(), given, failure.schedule())));
         table.print(result, replay);
         if (interrupted) table.print(List.of(INTERRUPTED));
         if (failure == null || interrupted || noStory) return result;
         return job.explainer(table, trace).explain(result, found.failure().orElseThrow(), replay);
     }
 
+    /** @param trials those of the result's decisive seed, if its runs are varied */
+    private record Judged(StageResult result, List<Trial> trials) {}
+
     private StageResult judge(NodeCheck job, Table table, Output operations) throws SourceProblem {
-        var plan = new SeedPlan(seeds(job.trials()), seedCount == null, histories());
         if (processes.isOn()) {
             store.open(job.trials());
         }
-        StageResult result;
-        long runs = (long) plan.seeds().size() * job.trials().size();
-        try (var progress = processes.printsLogs()
-                ? Table.Progress.HIDDEN
-                : table.progress(job.target().name(), runs)) {
-            result = job.run(plan, progress::step);
-        }
+        Judged judged = variation
+                .smallRuns(job)
+                .map(runs -> run(job, runs, runs.seeds(), table))
+                .filter(small -> small.result().failed() || job.wasStopped())
+                .or(() -> variation.stressRuns(job).map(runs -> run(job, runs, stressSeeds(runs), table)))
+                .orElseGet(() -> runTrials(job, table));
         interrupted |= job.wasStopped();
-        StageResult reported = report(job, result, table, operations);
-        String replay = replay(job.target(), searching.schedule());
-        store.finish(job.trials(), reported, replay);
-        DecisiveRun.of(job.trials(), reported).ifPresent(run -> choose(job, run, reported.story(), replay));
+        StageResult reported = report(job, judged, table, operations);
+        String replay = replay(job.target(), reported);
+        store.finish(judged.trials(), reported, replay);
+        DecisiveRun.of(judged.trials(), reported).ifPresent(run -> choose(job, run, reported.story(), replay));
         return reported;
+    }
+
+    private Judged runTrials(NodeCheck job, Table table) {
+        SeedPlan plan = plan(seeds(job.trials()));
+        try (var progress =
+                progress(job, table, plan.seeds().size() * job.trials().size())) {
+            return new Judged(job.run(plan, progress::step), job.trials());
+        }
+    }
+
+    private Judged run(NodeCheck job, VariedRuns runs, List<Long> seeds, Table table) {
+        try (var progress = progress(job, table, seeds.size())) {
+            StageResult result = job.run(runs, plan(seeds), progress::step);
+            long decisive = result.failed() ? result.firstFailingSeed() : seeds.getFirst();
+            return new Judged(result.replayedWith(runs.options(decisive)), List.of(runs.trial(decisive)));
+        }
+    }
+
+    private List<Long> stressSeeds(VariedRuns runs) {
+        if (seed != null) {
+            return List.of(seed);
+        }
+        boolean isCounted = seedCount != null || testCount != null || history != null;
+        return isCounted ? DefaultSeeds.first(numberOfSeeds(), List.of()) : runs.seeds();
+    }
+
+    private SeedPlan plan(List<Long> seeds) {
+        return new SeedPlan(seeds, seedCount == null, histories());
+    }
+
+    private Table.Progress progress(NodeCheck job, Table table, long runs) {
+        return processes.printsLogs()
+                ? Table.Progress.HIDDEN
+                : table.progress(job.target().name(), runs);
     }
 
     /** Tells the options that are about a single run which one stands for the check. */
@@ -375,8 +420,9 @@ final class CheckCommand implements Callable<Integer> {
         return seedCount == null && !noStory ? Histories.OF_FAILURES : Histories.NONE;
     }
 
-    private StageResult report(NodeCheck job, StageResult result, Table table, Output operations) throws SourceProblem {
-        table.print(result, details(job), replay(job.target(), searching.schedule()));
+    private StageResult report(NodeCheck job, Judged judged, Table table, Output operations) throws SourceProblem {
+        StageResult result = judged.result();
+        table.print(result, details(job), replay(job.target(), result));
         if (isBroker()) {
             table.print(BrokerCheck.furtherRemarks(result.runs().getFirst(), result.remarks()));
         }
@@ -394,7 +440,7 @@ final class CheckCommand implements Callable<Integer> {
         if (processes.isOn() && result.failed()) {
             table.print(List.of(INEXACT_REPLAY));
         }
-        return isBroker() ? result : explain(job, result, table);
+        return isBroker() ? result : explain(job, judged, table);
     }
 
     /** As Jepsen does where the file's name asks for EDN, and as JSON otherwise. */
@@ -404,15 +450,20 @@ final class CheckCommand implements Callable<Integer> {
     }
 
     /** Says why a stage failed, or shows a run that did not, as far as that is asked. */
-    private StageResult explain(NodeCheck job, StageResult result, Table table) throws SourceProblem {
+    private StageResult explain(NodeCheck job, Judged judged, Table table) throws SourceProblem {
+        StageResult result = judged.result();
         var explainer = job.explainer(table, trace);
-        var replay = replay(job.target(), searching.schedule());
-        if (result.failed()) return noStory ? result : explainer.explain(result, job.trials(), replay);
-        if (trace && (seed != null || processes.isOn())) explainer.show(result, job.trials());
+        var replay = replay(job.target(), result);
+        if (result.failed()) return noStory ? result : explainer.explain(result, judged.trials(), replay);
+        if (trace && (seed != null || processes.isOn())) explainer.show(result, judged.trials());
         else if (trace)
             table.print(List.of("    no trace, because no run failed. To trace a passing run: " + replay
                     + result.runs().getFirst().getFirst().seed() + " --trace"));
         return result;
+    }
+
+    private String replay(Target target, StageResult result) {
+        return replay(target, result.replayOptions().isEmpty() ? given : result.replayOptions(), searching.schedule());
     }
 
     /**
@@ -420,11 +471,11 @@ final class CheckCommand implements Callable<Integer> {
      *
      * @param schedule of that run; null where it has none
      */
-    private String replay(Target target, String schedule) {
+    private String replay(Target target, List<String> options, String schedule) {
         var command = new StringBuilder(command(target));
         command.append(strictness.forReplay());
         command.append(processes.forReplay());
-        for (var word : given) command.append(' ').append(Shell.quoted(word));
+        for (var word : options) command.append(' ').append(Shell.quoted(word));
         if (schedule != null) command.append(" --schedule ").append(Shell.quoted(schedule));
         return command.append(" --seed ").toString();
     }

@@ -75,7 +75,8 @@ record Reproduction(String options, Trial trial, long seed, Anomaly anomaly) {
                 trial.faults(),
                 Set.of(),
                 trial.areStoresCurrent(),
-                trial.strictness());
+                trial.strictness(),
+                trial.stress());
         Outcome outcome = Simulation.run(nodes, written.workload(), written, seed);
         return outcome.anomalies().stream()
                 .filter(found -> found.type().equals(anomaly) && found.severity() == Anomaly.Severity.FAILS)
@@ -89,10 +90,11 @@ record Reproduction(String options, Trial trial, long seed, Anomaly anomaly) {
 
     /** The shrinker makes the stores current where it can, but a test is shorter with their normal behaviour. */
     private static Trial withStaleReads(Trial trial) {
-        return new Trial(trial.workload(), trial.options(), trial.limits())
+        Trial plain = new Trial(trial.workload(), trial.options(), trial.limits())
                 .with(trial.script().orElseThrow())
                 .with(trial.faults().orElseThrow())
                 .with(trial.strictness());
+        return trial.stress().map(plain::with).orElse(plain);
     }
 
     /** Rounds starts down and ends up, so that each fault still covers the messages that it covered. */

@@ -94,6 +94,7 @@ final class TestSource {
         if (!trial.limits().equals(Limits.NONE)) {
             calls.add(java.call(".limits", trial.limits()));
         }
+        trial.stress().ifPresent(stress -> addAdjustment(java.call("with", stress)));
         if (trial.areStoresCurrent()) {
             addAdjustment("withCurrentStores()");
         }

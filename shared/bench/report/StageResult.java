@@ -10,6 +10,7 @@ import bench.run.Outcome;
 import bench.run.Outcome.Stats;
 import bench.run.Verdict;
 import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import java.util.Comparator;
@@ -32,10 +33,16 @@ import java.util.stream.Stream;
  * @param stage the stage's id, or the file's name where it is none
  * @param runs of each of the stage's runs the outcomes of all seeds; the costs that count are those of the first
  * @param story why the first seed that failed did so; null where none did, or nobody could tell
+ * @param replayOptions if the runs were varied by seed, the options that replay the first failing one
  */
 @JsonPropertyOrder({"stage", "file", "verdict", "seeds", "ops", "msgs_per_op", "anomalies"}) // what is read first
 public record StageResult(
-        String stage, String file, @JsonIgnore List<List<Outcome>> runs, Explanation story, double wallS)
+        String stage,
+        String file,
+        @JsonIgnore List<List<Outcome>> runs,
+        Explanation story,
+        double wallS,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> replayOptions)
         implements Result {
     private static final int LOG_ENTRIES = 3;
 
@@ -46,12 +53,16 @@ public record StageResult(
     public record Found(String type, long count, String text, boolean fails, long seed) {}
 
     public StageResult(String stage, String file, List<List<Outcome>> runs, double wallSeconds) {
-        this(stage, file, runs, null, wallSeconds);
+        this(stage, file, runs, null, wallSeconds, List.of());
     }
 
     /** This result, explained. */
     public StageResult with(Explanation story) {
-        return new StageResult(stage, file, runs, story, wallS);
+        return new StageResult(stage, file, runs, story, wallS, replayOptions);
+    }
+
+    public StageResult replayedWith(List<String> options) {
+        return new StageResult(stage, file, runs, story, wallS, options);
     }
 
     /** This result, in which {@code anomaly} is to be said as well of one of its outcomes. */
@@ -61,7 +72,7 @@ public record StageResult(
                         .map(one -> one == outcome ? one.with(anomaly) : one)
                         .toList())
                 .toList();
-        return new StageResult(stage, file, amended, story, wallS);
+        return new StageResult(stage, file, amended, story, wallS, replayOptions);
     }
 
     private Stream<Outcome> outcomes() {

@@ -21,7 +21,7 @@ final class IdleFaults {
      * send. That is no reason as long as another fault has had an effect.
      */
     static Optional<String> reason(Engine engine, Trial trial) {
-        if (trial.faults().isPresent()) {
+        if (trial.faults().isPresent() || trial.stress().isPresent()) {
             return Optional.empty();
         }
         Options options = trial.options();

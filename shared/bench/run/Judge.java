@@ -124,7 +124,13 @@ public final class Judge {
                 .warnings()
                 .forEach((warning, count) -> anomalies.add(Anomaly.warns(warning.type(), count, warning.text())));
         var remarks = List.<String>of();
-        if (isSound && trial.schedule().isEmpty()) { // a few operations may well all fail
+        if (trial.stress().isPresent()) {
+            anomalies.removeIf(anomaly -> !ShortRuns.isAboutSafety(anomaly));
+            if (isSound) {
+                boolean mustRecover = trial.stress().get().requiresRecovery();
+                run.livenessAnomalies(Set.of()).forEach(found -> anomalies.add(mustRecover ? found.strict() : found));
+            }
+        } else if (isSound && trial.schedule().isEmpty()) { // a few operations may well all fail
             anomalies.addAll(beyondTheChecker(history, trial.options(), run.excused()));
             anomalies.addAll(trial.limits()
                     .check((double) traffic.servers() / Math.max(1, invocations), findings.stableLatencyMillis()));

@@ -1,7 +1,5 @@
 package bench.run;
 
-import node.RpcError;
-import java.util.stream.Stream;
 import bench.checker.Anomaly;
 import bench.checker.Evidence;
 import bench.history.Op;
@@ -14,6 +12,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
+import node.RpcError;
 import sim.engine.Engine;
 
 /**

@@ -102,6 +102,12 @@ public record Outcome(
         return new Outcome(seed, history, narrowed, stats, log, trace, faults);
     }
 
+    /** Returns this run without remarks, and without a reason why it is vacuous. */
+    public Outcome withoutRemarks() {
+        var bare = new Judge.Opinion(opinion.findings(), opinion.anomalies(), null);
+        return new Outcome(seed, history, bare, stats, log, trace, faults);
+    }
+
     /** This run, of which {@code anomaly} is to be said as well. */
     public Outcome with(Anomaly anomaly) {
         return new Outcome(seed, history, opinion.with(anomaly), stats, log, trace, faults);

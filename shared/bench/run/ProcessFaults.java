@@ -35,7 +35,7 @@ public final class ProcessFaults {
         return trial.with(options.struckBy(options.partition(), possible));
     }
 
-    private static boolean isPossible(Fault fault) {
+    public static boolean isPossible(Fault fault) {
         return fault == Fault.PAUSE ? Children.canPause() : !SIMULATOR_ONLY.contains(fault);
     }
 

@@ -14,6 +14,7 @@ import sim.fault.Fault;
  * @param excuse why its solution need not survive some of the standard faults
  * @param extraFaults faults that its solution must survive in addition to the standard ones
  * @param isOptional whether {@code check} runs it only when it is named
+ * @param isStressed whether a plain {@code check} of it makes stress runs, after which its nodes must recover
  */
 public record Stage(
         String id,
@@ -21,7 +22,8 @@ public record Stage(
         List<Official> runs,
         Optional<Excuse> excuse,
         Set<Fault> extraFaults,
-        boolean isOptional) {
+        boolean isOptional,
+        boolean isStressed) {
     /**
      * A run as the course asks for it.
      *
@@ -105,7 +107,7 @@ public record Stage(
 
     /** Creates a stage that a plain {@code check} runs, and whose solution must survive the standard faults. */
     public Stage(String id, String title, List<Official> runs) {
-        this(id, title, runs, Optional.empty(), Set.of(), false);
+        this(id, title, runs, Optional.empty(), Set.of(), false, false);
     }
 
     private static Stage stage(String id, String title, String... arguments) {
@@ -119,17 +121,22 @@ public record Stage(
 
     /** Returns this stage, whose solution need not survive the faults of {@code reason}. */
     public Stage excusedBy(Excuse reason) {
-        return new Stage(id, title, runs, Optional.of(reason), extraFaults, isOptional);
+        return new Stage(id, title, runs, Optional.of(reason), extraFaults, isOptional, isStressed);
     }
 
     /** Returns this stage, whose solution must survive {@code faults} too. */
     public Stage alsoSurviving(Fault... faults) {
-        return new Stage(id, title, runs, excuse, Set.of(faults), isOptional);
+        return new Stage(id, title, runs, excuse, Set.of(faults), isOptional, isStressed);
     }
 
     /** Returns this stage, which a plain {@code check} leaves out. */
     public Stage optional() {
-        return new Stage(id, title, runs, excuse, extraFaults, true);
+        return new Stage(id, title, runs, excuse, extraFaults, true, isStressed);
+    }
+
+    /** Returns this stage, which a plain {@code check} judges as {@code --stress} does. */
+    public Stage stressed() {
+        return new Stage(id, title, runs, excuse, extraFaults, isOptional, true);
     }
 
     /** Returns the faults that a solution must survive, which are those that {@code --faults all} injects. */

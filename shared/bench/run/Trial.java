@@ -3,6 +3,7 @@ package bench.run;
 import bench.workload.Options;
 import bench.workload.Workload;
 import bench.workload.Workloads;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 import sim.fault.Act;
@@ -21,6 +22,7 @@ import sim.fault.RandomFaults;
  * @param spared what does not go wrong, though by chance it would
  * @param areStoresCurrent whether seq-kv and lww-kv show nothing but their newest state
  * @param strictness which anomalies fail the run
+ * @param stress what makes it a stress run, if it is one
  */
 public record Trial(
         Workload<?> workload,
@@ -31,7 +33,8 @@ public record Trial(
         Optional<FaultSchedule> faults,
         Set<Act> spared,
         boolean areStoresCurrent,
-        Strictness strictness) {
+        Strictness strictness,
+        Optional<Stress> stress) {
     /** @throws IllegalArgumentException where an operation of the script has no place in the schedule, and would never begin */
     public Trial {
         options = options.withWorkload(workload.name());
@@ -57,23 +60,35 @@ public record Trial(
                 Optional.empty(),
                 Set.of(),
                 false,
-                Strictness.DEFAULT);
+                Strictness.DEFAULT,
+                Optional.empty());
     }
 
     /** Returns this trial with another workload, which need not be a built-in one. */
     public Trial with(Workload<?> workload) {
-        return new Trial(workload, options, limits, script, schedule, faults, spared, areStoresCurrent, strictness);
+        return new Trial(
+                workload, options, limits, script, schedule, faults, spared, areStoresCurrent, strictness, stress);
     }
 
     /** This trial on another scale, or of other faults. It keeps its workload. */
     public Trial with(Options options) {
-        return new Trial(workload, options, limits, script, schedule, faults, spared, areStoresCurrent, strictness);
+        return new Trial(
+                workload, options, limits, script, schedule, faults, spared, areStoresCurrent, strictness, stress);
     }
 
     /** This trial, with these operations only. */
     public Trial with(Script script) {
         return new Trial(
-                workload, options, limits, Optional.of(script), schedule, faults, spared, areStoresCurrent, strictness);
+                workload,
+                options,
+                limits,
+                Optional.of(script),
+                schedule,
+                faults,
+                spared,
+                areStoresCurrent,
+                strictness,
+                stress);
     }
 
     /** This trial, with nothing left to chance and as many nodes as the schedule has; two clients may ask each at once. */
@@ -90,7 +105,8 @@ public record Trial(
                 Optional.empty(),
                 spared,
                 areStoresCurrent,
-                strictness);
+                strictness,
+                stress);
     }
 
     /** Returns this trial with exactly these faults, whichever its options name. */
@@ -104,28 +120,62 @@ public record Trial(
                 Optional.of(faults),
                 Set.of(),
                 areStoresCurrent,
-                strictness);
+                strictness,
+                stress);
     }
 
     /** Returns what the faults are drawn from if the trial has no schedule of them. */
     public RandomFaults randomFaults() {
+        if (stress.isPresent()) {
+            return stress.get().faults(options.faults(), spared);
+        }
         return new RandomFaults(
                 options.faults(),
                 FaultRates.DEFAULT,
                 options.nemesisFaults(),
                 options.partition(),
                 options.nemesisInterval(),
+                Set.of(),
                 spared);
+    }
+
+    /** Returns for how long random faults are drawn. */
+    Duration faultPeriod() {
+        return stress.map(Stress::faultsEnd)
+                .filter(end -> end.compareTo(options.timeLimit()) < 0)
+                .orElse(options.timeLimit());
+    }
+
+    /** Returns this trial with other limits on its cost. */
+    public Trial with(Limits limits) {
+        return new Trial(
+                workload, options, limits, script, schedule, faults, spared, areStoresCurrent, strictness, stress);
+    }
+
+    /** Returns this trial as a stress run. */
+    public Trial with(Stress settings) {
+        return new Trial(
+                workload,
+                options,
+                limits,
+                script,
+                schedule,
+                faults,
+                spared,
+                areStoresCurrent,
+                strictness,
+                Optional.of(settings));
     }
 
     /** This trial, in which all of these do not go wrong. */
     public Trial sparing(Set<Act> acts) {
-        return new Trial(workload, options, limits, script, schedule, faults, acts, areStoresCurrent, strictness);
+        return new Trial(
+                workload, options, limits, script, schedule, faults, acts, areStoresCurrent, strictness, stress);
     }
 
     /** This trial, with stores that show no old state. */
     public Trial withCurrentStores() {
-        return new Trial(workload, options, limits, script, schedule, faults, spared, true, strictness);
+        return new Trial(workload, options, limits, script, schedule, faults, spared, true, strictness, stress);
     }
 
     /** This trial, in which warnings fail. */
@@ -135,7 +185,8 @@ public record Trial(
 
     /** This trial, judged more or less strictly. */
     public Trial with(Strictness strictness) {
-        return new Trial(workload, options, limits, script, schedule, faults, spared, areStoresCurrent, strictness);
+        return new Trial(
+                workload, options, limits, script, schedule, faults, spared, areStoresCurrent, strictness, stress);
     }
 
     public boolean isStrict() {

@@ -1,6 +1,5 @@
 package bench.run;
 
-import java.util.stream.Stream;
 import bench.checker.Anomaly;
 import bench.history.History;
 import bench.workload.Options;
@@ -10,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import node.Loop;
 import node.RpcError;
 import sim.engine.Engine;
@@ -48,6 +48,7 @@ final class WorkloadRun<A> {
 
     /** Runs all phases, as one task of the engine's loop. The main phase is usually {@link #runOperations}. */
     void run(Runnable mainPhase) {
+        trial.stress().ifPresent(stress -> engine.hints().varyConstants(stress.seed()));
         engine.startAll(this::failToInitialise);
         if (engine.incidents().hasFailures()) {
             return;
@@ -92,7 +93,10 @@ final class WorkloadRun<A> {
         if (trial.faults().isPresent()) {
             nemesis.start(trial.faults().get());
         } else {
-            nemesis.start(trial.randomFaults(), trial.options().timeLimit());
+            nemesis.start(trial.randomFaults(), trial.faultPeriod());
+            if (!trial.faultPeriod().equals(trial.options().timeLimit())) {
+                engine.loop().after(trial.faultPeriod().toNanos(), nemesis::stop);
+            }
         }
         return nemesis;
     }

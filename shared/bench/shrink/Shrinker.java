@@ -406,7 +406,8 @@ public final class Shrinker {
                 trial.faults(),
                 trial.spared(),
                 trial.areStoresCurrent(),
-                trial.strictness());
+                trial.strictness(),
+                trial.stress());
     }
 
     /** Replaces each action by the simplest form with which the run still fails. */

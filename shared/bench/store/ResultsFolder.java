@@ -110,7 +110,8 @@ public final class ResultsFolder {
     }
 
     private Path folderOf(Trial trial, long seed) {
-        String prefix = trials.size() == 1 ? "" : "run-" + (trials.indexOf(trial) + 1) + "-";
+        String prefix =
+                trials.size() == 1 || trial.stress().isPresent() ? "" : "run-" + (trials.indexOf(trial) + 1) + "-";
         return folder.resolve(OTHER_RUNS).resolve(prefix + "seed-" + seed);
     }
 

@@ -1,11 +1,11 @@
 package bench.workload;
 
-import node.RpcError;
 import bench.checker.linearizable.KvAction;
 import bench.checker.linearizable.KvAction.Keyed;
 import java.time.Duration;
 import node.Json;
 import node.Request;
+import node.RpcError;
 import tools.jackson.databind.JsonNode;
 
 /** Sends operations on keys to one node. That there is no such key, or another value, is an error answer and so a failure. */

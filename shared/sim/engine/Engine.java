@@ -58,6 +58,7 @@ public final class Engine {
     private final RunawayLimits limits;
     private final Incidents incidents = new Incidents();
     private final Agreements agreements = new Agreements();
+    private final Hints hints = new Hints(this);
     private final Map<String, Server> servers = new LinkedHashMap<>();
     private final Map<String, Integer> incarnations = new HashMap<>();
     private BiConsumer<String, String> logListener = (_, _) -> {};
@@ -249,6 +250,10 @@ public final class Engine {
 
     public Incidents incidents() {
         return incidents;
+    }
+
+    public Hints hints() {
+        return hints;
     }
 
     RunawayLimits limits() {

@@ -36,7 +36,7 @@ public final class ErrorReplies {
         Message first = tally.first();
         String count = String.format(Locale.ROOT, "%,d", tally.count());
         String text = first.body().has("text") ? ": " + first.body().get("text") : "";
-        return "servers sent each other " + count + (tally.count() == 1 ? " reply" : " replies") + " with error "
-                + code + "; the first was from " + first.src() + " to " + first.dest() + text;
+        return "servers sent each other " + count + (tally.count() == 1 ? " reply" : " replies") + " with error " + code
+                + "; the first was from " + first.src() + " to " + first.dest() + text;
     }
 }

@@ -7,6 +7,7 @@ import node.Loop;
 import node.Message;
 import node.Node;
 import node.Storage;
+import sim.fault.Aim;
 import sim.runtime.NodeEnvironment;
 import sim.runtime.NodeOutput;
 import tools.jackson.databind.JsonNode;
@@ -119,6 +120,20 @@ final class NodeHost extends Host {
             engine.recorder().declared(id, name, snapshot);
             engine.agreements().declare(id, name, snapshot, loop().nanoTime());
         }
+    }
+
+    @Override
+    public void mark(String moment) {
+        requireOwnThread();
+        if (!isStopped()) {
+            engine.hints().moment(Aim.MARK, id);
+        }
+    }
+
+    @Override
+    public int vary(String name, int usual, int[] others) {
+        requireOwnThread();
+        return engine.hints().constant(id, name, usual, others);
     }
 
     @Override

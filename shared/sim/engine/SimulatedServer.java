@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Supplier;
 import node.Node;
+import sim.fault.Aim;
 import sim.runtime.NodeEnded;
 import sim.runtime.NodeEnvironment;
 import sim.runtime.NodeOutput;
@@ -28,6 +29,7 @@ public final class SimulatedServer<N extends Node> implements Server {
     private void finishSyncAfter(Duration delay, Runnable finish) {
         host.after(delay, () -> {
             engine.recorder().synced(id);
+            engine.hints().moment(Aim.SYNC, id);
             finish.run();
         });
     }

@@ -78,6 +78,11 @@ public final class Traffic {
                 .orElse(0);
     }
 
+    /** Returns how many messages of this type servers have sent each other. */
+    public long betweenServers(String type) {
+        return serversByType.getOrDefault(type, 0L);
+    }
+
     public ErrorReplies errors() {
         return errors;
     }

@@ -12,7 +12,7 @@ public final class Chance {
         return least * StrictMath.pow(most / least, random.nextDouble());
     }
 
-    static <T> T oneOf(List<T> things, RandomGenerator random) {
+    public static <T> T oneOf(List<T> things, RandomGenerator random) {
         return things.get((int) (random.nextDouble() * things.size()));
     }
 }

@@ -1,5 +1,6 @@
 package sim.fault;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -45,9 +46,14 @@ public record Cut(Map<String, Set<String>> deafTo) implements Effect {
     /** One node hears no other server, or no other server hears it. */
     public static Cut oneWay(List<String> nodes, List<String> services, RandomGenerator random) {
         var node = Chance.oneOf(nodes, random);
-        boolean isDeaf = random.nextBoolean();
-        var others = new TreeSet<>(nodes);
-        others.addAll(services);
+        var servers = new ArrayList<>(nodes);
+        servers.addAll(services);
+        return oneWay(node, servers, random.nextBoolean());
+    }
+
+    /** The node receives nothing from the other servers if {@code isDeaf}, and otherwise they receive nothing from it. */
+    public static Cut oneWay(String node, List<String> servers, boolean isDeaf) {
+        var others = new TreeSet<>(servers);
         others.remove(node);
         if (isDeaf) return new Cut(Map.of(node, others));
         var deafTo = new TreeMap<String, Set<String>>();

@@ -14,6 +14,7 @@ import java.util.Set;
  * @param paced those of the kinds that last for {@code interval} on average instead, with gaps of the same length
  * @param hasJepsenPartitions whether there are also partitions exactly as Maelstrom's {@code --nemesis partition} makes
  *     them, at the pace of {@code interval}
+ * @param aims the moments at which further faults of these kinds are aimed
  * @param omitted faults that are drawn but do not occur. All others stay the same, which shrinking relies on.
  */
 public record RandomFaults(
@@ -22,6 +23,7 @@ public record RandomFaults(
         Set<Fault> paced,
         boolean hasJepsenPartitions,
         Duration interval,
+        Set<Aim> aims,
         Set<Act> omitted) {
     private static final Duration DEFAULT_INTERVAL = Duration.ofSeconds(10);
 
@@ -36,15 +38,21 @@ public record RandomFaults(
 
     public static RandomFaults of(Fault... kinds) {
         return new RandomFaults(
-                Set.copyOf(List.of(kinds)), FaultRates.DEFAULT, Set.of(), false, DEFAULT_INTERVAL, Set.of());
+                Set.copyOf(List.of(kinds)), FaultRates.DEFAULT, Set.of(), false, DEFAULT_INTERVAL, Set.of(), Set.of());
     }
 
     public RandomFaults withRates(FaultRates newRates) {
-        return new RandomFaults(kinds, newRates, paced, hasJepsenPartitions, interval, omitted);
+        return new RandomFaults(kinds, newRates, paced, hasJepsenPartitions, interval, aims, omitted);
     }
 
     /** Returns these faults with a mean duration, and a mean gap, of {@code mean} or a fifth of the run if that is less. */
     public RandomFaults withInterval(Duration mean) {
-        return new RandomFaults(kinds, rates, kinds, hasJepsenPartitions, mean, omitted);
+        return new RandomFaults(kinds, rates, kinds, hasJepsenPartitions, mean, aims, omitted);
+    }
+
+    /** Returns these faults, plus partitions, pauses and crashes that hit a node just after the given moments. */
+    public RandomFaults aimedAt(Aim... moments) {
+        return new RandomFaults(
+                kinds, rates, paced, hasJepsenPartitions, interval, Set.copyOf(List.of(moments)), omitted);
     }
 }

@@ -60,6 +60,9 @@ public final class Nemesis {
         if (faults.hasJepsenPartitions()) {
             RecurringFault.startJepsenPartitions(context);
         }
+        if (!faults.aims().isEmpty()) {
+            intercept(new AimedFaults(context));
+        }
         if (!faults.kinds().isEmpty()) {
             intercept(messageFaults);
         }

@@ -25,7 +25,11 @@ final class RecurringFault {
             RandomFaults faults,
             RandomMessageFaults messageFaults,
             Duration duration,
-            long endNanos) {}
+            long endNanos) {
+        boolean isOver() {
+            return nemesis.isStopped() || engine.loop().nanoTime() >= endNanos;
+        }
+    }
 
     /** A fault lasts for this fraction of the run, which is sometimes longer than clients wait. */
     private static final double MIN_LENGTH = 0.01;
@@ -98,7 +102,7 @@ final class RecurringFault {
     }
 
     private void strike() {
-        if (isOver()) {
+        if (context.isOver()) {
             return;
         }
         if (kind.befallsSingleMessages()) {
@@ -118,7 +122,7 @@ final class RecurringFault {
     }
 
     private void endOrRetarget() {
-        if (isOver()) {
+        if (context.isOver()) {
             return;
         }
         Effect other = draw(randomTargets); // even if it is not needed, so that later draws stay the same
@@ -141,10 +145,6 @@ final class RecurringFault {
 
     private boolean isOmitted(Act act) {
         return context.faults().omitted().contains(act);
-    }
-
-    private boolean isOver() {
-        return context.nemesis().isStopped() || engine.loop().nanoTime() >= context.endNanos();
     }
 
     // tag::draw[]

@@ -21,8 +21,8 @@ import java.util.Set;
  */
 public final class DataFlow {
     /** Anomalies whose evidence is an operation, although nothing is wrong with a value in it. */
-    private static final Set<String> NOT_ABOUT_VALUES =
-            Set.of("unanswered", "mostly unanswered", "unresponsive", "out of service", "malformed answer", "never-read");
+    private static final Set<String> NOT_ABOUT_VALUES = Set.of(
+            "unanswered", "mostly unanswered", "unresponsive", "out of service", "malformed answer", "never-read");
 
     private DataFlow() {}
 

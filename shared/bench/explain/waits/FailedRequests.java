@@ -1,6 +1,5 @@
 package bench.explain.waits;
 
-import bench.run.Refusals;
 import bench.explain.finding.Facts;
 import bench.explain.finding.Finding;
 import bench.explain.graph.Endpoints;
@@ -11,6 +10,7 @@ import bench.explain.graph.TracedOperation;
 import bench.explain.graph.Words;
 import bench.run.Liveness;
 import bench.run.Outcome;
+import bench.run.Refusals;
 import bench.run.Symptom;
 import java.util.Comparator;
 import java.util.List;

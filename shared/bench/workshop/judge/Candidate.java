@@ -2,9 +2,9 @@ package bench.workshop.judge;
 
 import bench.check.NodeCheck;
 import bench.check.Target;
+import bench.check.VariedRuns;
 import bench.source.SourceProblem;
 import java.util.List;
-import java.util.Optional;
 
 /** What a {@link StepwiseJudge} judges: a Java node in the simulator, or a program as processes. */
 interface Candidate {
@@ -16,10 +16,13 @@ interface Candidate {
     /** Compiles or builds the node, and returns a check that can run any of the plans. */
     NodeCheck build() throws SourceProblem;
 
-    /** Returns the short run of a plan, if it needs one. */
-    Optional<RunPlan> shortened(RunPlan plan);
+    /** Returns the runs that come before the official ones. */
+    List<VariedRuns> smallRuns();
 
-    /** Returns the seeds of a step. Together, the last two steps have at least {@value Figure#SEEDS}. */
+    /** Returns the runs that come after the official ones, if the stage has any. */
+    List<VariedRuns> stressRuns();
+
+    /** Returns the seeds of one of the last two steps. Together, they have at least {@value Figure#SEEDS}. */
     List<Long> seeds(Step step, RunPlan plan);
 
     /** Returns the arguments that name the node to {@code check}, quoted for a shell. */

@@ -1,8 +1,13 @@
 package bench.workshop.judge;
 
 import bench.check.NodeCheck;
+import bench.check.SmallRuns;
+import bench.check.StressRuns;
 import bench.check.Target;
+import bench.check.VariedRuns;
 import bench.run.Stage;
+import bench.run.Strictness;
+import bench.run.Trial;
 import bench.source.Compilation;
 import bench.source.NodeSource;
 import bench.source.SourceProblem;
@@ -44,13 +49,26 @@ final class JavaCandidate implements Candidate {
     }
 
     @Override
-    public Optional<RunPlan> shortened(RunPlan plan) {
-        return plan.shortened();
+    public List<VariedRuns> smallRuns() {
+        return List.of(new SmallRuns(target, submission.options(), Strictness.STRICT));
+    }
+
+    @Override
+    public List<VariedRuns> stressRuns() {
+        if (!isStressed()) {
+            return List.of();
+        }
+        List<Trial> official = plans().stream().map(RunPlan::trial).toList();
+        return List.of(new StressRuns(target, official, submission.options(), StressRuns.Backend.SIMULATOR));
+    }
+
+    private boolean isStressed() {
+        return target.stage().orElseThrow().isStressed();
     }
 
     @Override
     public List<Long> seeds(Step step, RunPlan plan) {
-        List<Long> seeds = plan.seeds();
+        List<Long> seeds = isStressed() ? plan.seeds().subList(0, Figure.SEEDS) : plan.seeds();
         return step == Step.MORE_SEEDS ? seeds.subList(1, seeds.size()) : seeds.subList(0, 1);
     }
 

@@ -5,6 +5,7 @@ import bench.check.NodeCheck;
 import bench.check.ProcessRunner;
 import bench.check.SideBySide;
 import bench.check.Target;
+import bench.check.VariedRuns;
 import bench.run.Trial;
 import bench.source.SourceProblem;
 import bench.store.ResultsFolder;
@@ -17,7 +18,6 @@ import java.util.stream.Stream;
 
 /** A program in any language, which runs as processes in real time. */
 final class ProgramCandidate implements Candidate {
-    private static final long SHORT_RUN_SECONDS = 2;
 
     private final Project project;
     private final ProgramJudge.Launcher launcher;
@@ -36,7 +36,8 @@ final class ProgramCandidate implements Candidate {
 
     /** Returns every trial that judging may run. */
     List<Trial> trials() {
-        Stream<RunPlan> shortPlans = plans.stream().flatMap(plan -> shortened(plan).stream());
+        Stream<RunPlan> shortPlans =
+                smallRuns().stream().map(run -> RunPlan.of(run, run.seeds().getFirst()));
         return Stream.concat(shortPlans, plans.stream()).map(RunPlan::trial).toList();
     }
 
@@ -70,10 +71,15 @@ final class ProgramCandidate implements Candidate {
         }
     }
 
-    /** In real time every official run is long. */
     @Override
-    public Optional<RunPlan> shortened(RunPlan plan) {
-        return Optional.of(plan.cutTo(SHORT_RUN_SECONDS));
+    public List<VariedRuns> smallRuns() {
+        return plans().stream().<VariedRuns>map(ShortenedRun::new).toList();
+    }
+
+    /** They would take minutes in real time. */
+    @Override
+    public List<VariedRuns> stressRuns() {
+        return List.of();
     }
 
     /** The official run takes as many seeds as fit side by side, because they cost no extra time. */
@@ -81,7 +87,7 @@ final class ProgramCandidate implements Candidate {
     public List<Long> seeds(Step step, RunPlan plan) {
         List<Long> seeds = plan.seeds();
         return switch (step) {
-            case COMPILE, SHORT_RUN -> seeds.subList(0, 1);
+            case COMPILE, SMALL_RUN -> seeds.subList(0, 1);
             case OFFICIAL_RUN -> seeds.subList(0, seedsAtOnce);
             case MORE_SEEDS -> seeds.subList(seedsAtOnce, Math.max(seedsAtOnce, Figure.SEEDS));
         };

@@ -3,7 +3,7 @@ package bench.workshop.judge;
 /** The steps of judging, from the cheapest to the most thorough. */
 public enum Step {
     COMPILE("compile"),
-    SHORT_RUN("short run"),
+    SMALL_RUN("small runs"),
     OFFICIAL_RUN("official run"),
     MORE_SEEDS("more seeds");
 

@@ -5,14 +5,13 @@ import bench.check.NodeCheck;
 import bench.check.Reports;
 import bench.check.SeedPlan;
 import bench.check.Target;
-import bench.checker.Anomaly;
+import bench.check.VariedRuns;
 import bench.explain.Explanation;
 import bench.explain.ExplanationText;
 import bench.explain.Investigation;
 import bench.explain.Investigation.Found;
 import bench.explain.Obstacles;
 import bench.explain.graph.EventGraph;
-import bench.regression.ShortRuns;
 import bench.regression.TestFile;
 import bench.report.Excerpt;
 import bench.report.html.HtmlReport;
@@ -62,7 +61,7 @@ public final class StepwiseJudge {
     /** The run that a report shows: the one that failed, or else the first official run. */
     private record ShownRun(RunPlan plan, Outcome outcome) {}
 
-    private record FailedRun(Step step, RunPlan plan, Outcome outcome, List<Anomaly> anomalies) {}
+    private record FailedRun(Step step, RunPlan plan, Outcome outcome) {}
 
     /** @param progress called from any thread */
     public StepwiseJudge(Submission submission, Consumer<JudgeEvent.Progressed> progress) {
@@ -93,12 +92,10 @@ public final class StepwiseJudge {
         } catch (SourceProblem e) {
             return new Judgement.NotRunnable(e.getMessage());
         }
-        List<RunPlan> shortPlans = plans.stream()
-                .flatMap(plan -> candidate.shortened(plan).stream())
-                .toList();
-        failedRun = runStep(Step.SHORT_RUN, shortPlans)
+        failedRun = runVaried(Step.SMALL_RUN, candidate.smallRuns())
                 .or(() -> runStep(Step.OFFICIAL_RUN, plans))
-                .or(() -> runStep(Step.MORE_SEEDS, plans));
+                .or(() -> runStep(Step.MORE_SEEDS, plans))
+                .or(() -> runVaried(Step.MORE_SEEDS, candidate.stressRuns()));
         return failedRun.map(this::failed).orElseGet(() -> passedOrInconclusive(plans));
     }
 
@@ -112,28 +109,34 @@ public final class StepwiseJudge {
         return failedRun.map(run -> new Failure(run.plan().trial(), run.outcome()));
     }
 
-    private Optional<FailedRun> runStep(Step step, List<RunPlan> plans) {
-        int runs = plans.stream()
-                .mapToInt(plan -> candidate.seeds(step, plan).size())
-                .sum();
-        if (runs == 0) {
-            return Optional.empty();
+    private Optional<FailedRun> runVaried(Step step, List<VariedRuns> groups) {
+        Runnable afterEachRun = begin(
+                step, groups.stream().mapToInt(runs -> runs.seeds().size()).sum());
+        for (VariedRuns runs : groups) {
+            for (Outcome outcome : nextCheck()
+                    .run(runs, seedPlan(runs.seeds()), afterEachRun)
+                    .runs()
+                    .getFirst()) {
+                if (!outcome.anomalies().isEmpty()) {
+                    return Optional.of(fail(step, RunPlan.of(runs, outcome.seed()), outcome));
+                }
+            }
         }
-        var runsDone = new AtomicInteger();
-        progress.accept(new JudgeEvent.Progressed(step, 0, runs));
-        Runnable afterEachRun =
-                () -> progress.accept(new JudgeEvent.Progressed(step, runsDone.incrementAndGet(), runs));
+        return Optional.empty();
+    }
+
+    private Optional<FailedRun> runStep(Step step, List<RunPlan> plans) {
+        Runnable afterEachRun = begin(
+                step,
+                plans.stream()
+                        .mapToInt(plan -> candidate.seeds(step, plan).size())
+                        .sum());
         for (RunPlan plan : plans) {
             for (Outcome outcome : run(plan, candidate.seeds(step, plan), afterEachRun)) {
-                mayHaveDamagedJvm |= outcome.hasNodeFailure();
-                List<Anomaly> anomalies = outcome.anomalies().stream()
-                        .filter(anomaly -> step != Step.SHORT_RUN || ShortRuns.canProve(anomaly))
-                        .toList();
-                if (!anomalies.isEmpty()) {
-                    shownRun = Optional.of(new ShownRun(plan, outcome.withOnly(anomalies)));
-                    return Optional.of(new FailedRun(step, plan, outcome, anomalies));
+                if (!outcome.anomalies().isEmpty()) {
+                    return Optional.of(fail(step, plan, outcome));
                 }
-                if (step == Step.OFFICIAL_RUN && shownRun.isEmpty()) {
+                if (shownRun.isEmpty()) {
                     shownRun = Optional.of(new ShownRun(plan, outcome));
                 }
                 outcomes.computeIfAbsent(plan, _ -> new ArrayList<>()).add(outcome.withoutHistory());
@@ -142,19 +145,48 @@ public final class StepwiseJudge {
         return Optional.empty();
     }
 
-    /** The very first run is the cheapest, so only that one runs twice to check that the node is deterministic. */
+    /** Reports that a step has begun, unless it has no runs. Returns what to call after each run. */
+    private Runnable begin(Step step, int runs) {
+        if (runs > 0) {
+            progress.accept(new JudgeEvent.Progressed(step, 0, runs));
+        }
+        var runsDone = new AtomicInteger();
+        return () -> progress.accept(new JudgeEvent.Progressed(step, runsDone.incrementAndGet(), runs));
+    }
+
+    private FailedRun fail(Step step, RunPlan plan, Outcome outcome) {
+        mayHaveDamagedJvm |= outcome.hasNodeFailure();
+        shownRun = Optional.of(new ShownRun(plan, outcome));
+        return new FailedRun(step, plan, outcome);
+    }
+
     private List<Outcome> run(RunPlan plan, List<Long> seeds, Runnable afterEachRun) {
-        NodeCheck ofPlan = check.with(List.of(plan.trial()));
-        check = check.withoutFirstSeedChecks();
-        var histories =
-                check.simulated().isPresent() ? SeedPlan.Histories.OF_FAILURES : SeedPlan.Histories.OF_DECISIVE_RUNS;
-        return ofPlan.run(new SeedPlan(seeds, true, histories), afterEachRun)
+        if (seeds.isEmpty()) {
+            return List.of();
+        }
+        return nextCheck()
+                .with(List.of(plan.trial()))
+                .run(seedPlan(seeds), afterEachRun)
                 .runs()
                 .getFirst();
     }
 
+    /**
+     * Only the first small run and the first official run are made twice, to check that the node is deterministic.
+     * Two runs of a few operations often agree by luck.
+     */
+    private NodeCheck nextCheck() {
+        return shownRun.isEmpty() ? check : check.withoutFirstSeedChecks();
+    }
+
+    private SeedPlan seedPlan(List<Long> seeds) {
+        boolean isSimulated = check.simulated().isPresent();
+        return new SeedPlan(
+                seeds, true, isSimulated ? SeedPlan.Histories.OF_FAILURES : SeedPlan.Histories.OF_DECISIVE_RUNS);
+    }
+
     private Judgement failed(FailedRun run) {
-        List<Judgement.Problem> problems = run.anomalies().stream()
+        List<Judgement.Problem> problems = run.outcome().anomalies().stream()
                 .map(anomaly -> new Judgement.Problem(anomaly.type(), anomaly.count(), Excerpt.shown(anomaly.text())))
                 .toList();
         String description = run.plan().describe() + ", seed " + run.outcome().seed();
@@ -212,7 +244,7 @@ public final class StepwiseJudge {
      */
     public List<String> explain() {
         FailedRun run = failedRun.orElseThrow();
-        Outcome outcome = run.outcome().withOnly(run.anomalies());
+        Outcome outcome = run.outcome();
         Optional<String> obstacle = Obstacles.of(outcome);
         if (obstacle.isPresent()) {
             return List.of(NO_EXPLANATION + obstacle.get() + ".");
@@ -263,7 +295,7 @@ public final class StepwiseJudge {
             return new JudgeEvent.NotWritten("No run has failed.");
         }
         FailedRun run = failedRun.get();
-        var original = new Failure(run.plan().trial(), run.outcome().withOnly(run.anomalies()));
+        var original = new Failure(run.plan().trial(), run.outcome());
         Nodes nodes = check.simulated().orElseThrow().nodes();
         try {
             return new TestFile(file)

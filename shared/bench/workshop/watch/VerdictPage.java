@@ -5,7 +5,6 @@ import bench.workshop.ChapterLink;
 import bench.workshop.exercise.Exercise;
 import bench.workshop.judge.Figure;
 import bench.workshop.judge.Judgement;
-import bench.workshop.judge.Step;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -47,9 +46,11 @@ final class VerdictPage {
     }
 
     private static List<Line> failed(Judgement.Failed failed) {
-        String run = failed.step() == Step.MORE_SEEDS
-                ? "with another seed"
-                : "the " + failed.step().label();
+        String run = switch (failed.step()) {
+            case SMALL_RUN -> "a small run";
+            case MORE_SEEDS -> "with another seed";
+            case COMPILE, OFFICIAL_RUN -> "the " + failed.step().label();
+        };
         var lines = new ArrayList<Line>();
         lines.add(Line.failure("✗ Failed " + run + ": " + failed.anomaly()));
         lines.add(Line.aside("  " + failed.run()));

@@ -1,0 +1,104 @@
+package bench.check;
+
+import bench.run.Arguments;
+import bench.run.Outcome;
+import bench.run.ShortRuns;
+import bench.run.Strictness;
+import bench.run.Trial;
+import bench.workload.Options;
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.random.RandomGenerator;
+import java.util.stream.LongStream;
+import sim.fault.Chance;
+import sim.runtime.Randomness;
+
+/**
+ * Tiny runs that come before the official ones, because most bugs need only a few operations, and a small failure is
+ * quick to explain. They keep the stage's nodes, clients and kinds of fault, and vary length, keys and timing. Only
+ * safety counts in them.
+ */
+public final class SmallRuns implements VariedRuns {
+    private static final int RUNS = 48;
+
+    /** The runs grow from the first of these numbers of operations to the second. */
+    private static final double MIN_OPERATIONS = 4;
+
+    private static final double MAX_OPERATIONS = 128;
+
+    /** A run's rate is up to this many times higher or lower than the official one. */
+    private static final double RATE_FACTOR = 8;
+
+    /** The mean length of a partition, as a fraction of the run, is between this and 1. */
+    private static final double MIN_PARTITION_LENGTH = 0.1;
+
+    private static final double MIN_SECONDS = 0.001;
+    private static final int MAX_KEYS = 4;
+    private static final MathContext TWO_DIGITS = new MathContext(2);
+
+    private final Target target;
+    private final List<String> given;
+    private final List<Trial> official;
+    private final Strictness strictness;
+
+    /** @param given options and their values, which apply to the official runs too */
+    public SmallRuns(Target target, List<String> given, Strictness strictness) {
+        this.target = target;
+        this.given = given;
+        this.official = target.trials(given);
+        this.strictness = strictness;
+    }
+
+    @Override
+    public List<Long> seeds() {
+        return LongStream.rangeClosed(1, RUNS).boxed().toList();
+    }
+
+    @Override
+    public Trial trial(long seed) {
+        return target.trials(options(seed)).getFirst().with(strictness);
+    }
+
+    @Override
+    public List<String> options(long seed) {
+        RandomGenerator random = new Randomness(seed).stream("small run");
+        Options base = official.get((int) (seed % official.size())).options();
+        double operations = MIN_OPERATIONS * StrictMath.pow(MAX_OPERATIONS / MIN_OPERATIONS, (double) seed / RUNS);
+        double rate = base.rate() * Chance.logUniform(1 / RATE_FACTOR, RATE_FACTOR, random);
+        double seconds = Math.min(operations / rate, base.timeLimit().toNanos() / 1e9);
+
+        Map<String, String> values = new LinkedHashMap<>();
+        for (int i = 0; i + 1 < given.size(); i += 2) {
+            values.put(given.get(i), given.get(i + 1));
+        }
+        values.put("--rate", rounded(rate));
+        values.put("--time-limit", rounded(Math.max(MIN_SECONDS, seconds)));
+        if (base.partition()) {
+            double interval = seconds * Chance.logUniform(MIN_PARTITION_LENGTH, 1, random);
+            if (!official.getFirst().options().partition()) {
+                values.put("--nemesis", "partition");
+            }
+            values.put("--nemesis-interval", rounded(Math.max(MIN_SECONDS, interval)));
+        }
+        if (Arguments.misplaced(List.of("--key-count"), Set.of(base.workload())).isEmpty()) {
+            values.put("--key-count", Integer.toString(1 + random.nextInt(MAX_KEYS)));
+        }
+        var words = new ArrayList<String>();
+        values.forEach((option, value) -> words.addAll(List.of(option, value)));
+        return words;
+    }
+
+    private static String rounded(double number) {
+        return new BigDecimal(number, TWO_DIGITS).stripTrailingZeros().toPlainString();
+    }
+
+    @Override
+    public Outcome narrow(Outcome outcome) {
+        return ShortRuns.safetyOnly(outcome);
+    }
+}

@@ -1,0 +1,190 @@
+package bench.check;
+
+import bench.run.Limits;
+import bench.run.ProcessFaults;
+import bench.run.Stage;
+import bench.run.Stress;
+import bench.run.Trial;
+import bench.workload.Options;
+import bench.workload.Options.LatencyDist;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import java.util.random.RandomGenerator;
+import java.util.stream.LongStream;
+import sim.fault.Chance;
+import sim.fault.Fault;
+import sim.runtime.Randomness;
+
+/**
+ * The runs of {@code --stress}. Each seed draws a cluster, clients, latency, and some of the allowed faults at a pace of
+ * their own. Whatever the user has set with an option stays as it is.
+ */
+public final class StressRuns implements VariedRuns {
+    public static final String OPTION = "--stress";
+
+    /** The limits of what a backend can run. */
+    public enum Backend {
+        SIMULATOR(200, 0.01, 40),
+
+        /** Processes run in real time, and need time to restart. */
+        PROCESSES(6, 0.3, 10);
+
+        private final int runs;
+        private final double minPaceSeconds;
+        private final double maxFaultSeconds;
+
+        Backend(int runs, double minPaceSeconds, double maxFaultSeconds) {
+            this.runs = runs;
+            this.minPaceSeconds = minPaceSeconds;
+            this.maxFaultSeconds = maxFaultSeconds;
+        }
+    }
+
+    private static final double MAX_PACE_SECONDS = 5;
+
+    /** The faults go on for this many times their pace, but at least long enough for nodes to get going. */
+    private static final double MIN_PACES = 8;
+
+    private static final double MAX_PACES = 80;
+    private static final double MIN_FAULT_SECONDS = 3;
+
+    private static final double MIN_OPERATIONS = 30;
+    private static final double MAX_OPERATIONS = 600;
+
+    /** Every third run goes on without faults for longer than nodes may take to recover. */
+    private static final int RUNS_PER_CALM_PERIOD = 3;
+
+    private static final Duration CALM_PERIOD = Duration.ofSeconds(16);
+
+    /** Enough to ask each node for each type of operation several times in the calm period. */
+    private static final double CALM_RATE = 20;
+
+    private static final double MIN_LATENCY_MILLIS = 1;
+    private static final double MAX_LATENCY_MILLIS = 20;
+
+    private final Trial base;
+    private final List<String> given;
+    private final Backend backend;
+    private final List<Fault> allowed;
+    private final boolean requiresRecovery;
+
+    /**
+     * @param trials the runs that the target would get without stress
+     * @param given Maelstrom's options from the command line
+     */
+    public StressRuns(Target target, List<Trial> trials, List<String> given, Backend backend) {
+        this.base = trials.getLast();
+        this.given = given;
+        this.backend = backend;
+        this.allowed = allowedFaults(target).stream()
+                .filter(fault -> backend == Backend.SIMULATOR || ProcessFaults.isPossible(fault))
+                .toList();
+        this.requiresRecovery = target.stage().filter(Stage::isStressed).isPresent();
+    }
+
+    /** Without a stage, nothing says that the nodes should survive a crash. */
+    private Set<Fault> allowedFaults(Target target) {
+        Set<Fault> faults = EnumSet.noneOf(Fault.class);
+        if (given.contains("--faults") || given.contains("--nemesis")) {
+            faults.addAll(base.options().faults());
+            if (base.options().partition()) {
+                faults.add(Fault.PARTITION);
+            }
+        } else if (target.stage().isPresent()) {
+            faults.addAll(target.stage().get().chapter());
+        } else {
+            faults.addAll(Fault.STANDARD);
+            faults.remove(Fault.CRASH);
+        }
+        return faults;
+    }
+
+    @Override
+    public List<Long> seeds() {
+        return LongStream.rangeClosed(1, backend.runs).boxed().toList();
+    }
+
+    @Override
+    public List<String> options(long seed) {
+        var words = new ArrayList<>(given);
+        words.add(OPTION);
+        return words;
+    }
+
+    @Override
+    public Trial trial(long seed) {
+        RandomGenerator random = new Randomness(seed).stream("stress run");
+        Options official = base.options();
+        boolean hasCalmPeriod = seed % RUNS_PER_CALM_PERIOD == 0;
+        Duration calm = hasCalmPeriod ? CALM_PERIOD : Duration.ZERO;
+
+        double paceSeconds = Chance.logUniform(backend.minPaceSeconds, MAX_PACE_SECONDS, random);
+        double faultSeconds = Math.clamp(
+                paceSeconds * Chance.logUniform(MIN_PACES, MAX_PACES, random),
+                MIN_FAULT_SECONDS,
+                backend.maxFaultSeconds);
+        double operations = Chance.logUniform(MIN_OPERATIONS, MAX_OPERATIONS, random);
+        double rate = hasCalmPeriod ? CALM_RATE : Math.ceil(operations / faultSeconds);
+        Duration timeLimit = choose(
+                "--time-limit", official.timeLimit(), seconds(faultSeconds).plus(calm));
+        Duration faultsEnd = timeLimit.compareTo(calm) > 0 ? timeLimit.minus(calm) : timeLimit;
+        Duration pace = choose("--nemesis-interval", official.nemesisInterval(), seconds(paceSeconds));
+
+        Options options = withCluster(choose("--rate", official.rate(), rate), timeLimit, random)
+                .delayedBy(
+                        choose("--latency", official.latencyMillis(), drawLatencyMillis(random)),
+                        choose(
+                                "--latency-dist",
+                                official.latencyDist(),
+                                Chance.oneOf(List.of(LatencyDist.values()), random)))
+                .struckBy(false, drawFaults(random));
+        return base.with(options).with(Limits.NONE).with(new Stress(seed, pace, faultsEnd, requiresRecovery));
+    }
+
+    private <T> T choose(String option, T givenValue, T drawn) {
+        return given.contains(option) ? givenValue : drawn;
+    }
+
+    /** A stage for one node keeps one node. */
+    private Options withCluster(double rate, Duration timeLimit, RandomGenerator random) {
+        Options official = base.options();
+        List<Integer> sizes = official.nodeCount() == 1 ? List.of(1) : List.of(official.nodeCount(), 3, 5);
+        int nodes = choose("--node-count", official.nodeCount(), Chance.oneOf(sizes, random));
+        List<Integer> clientsPerNode = choose(
+                "--concurrency", List.of(Math.ceilDiv(official.concurrency(), official.nodeCount())), List.of(1, 2, 4));
+        List<Options> possible = clientsPerNode.stream()
+                .map(clients -> official.scaledTo(nodes, clients * nodes, rate, timeLimit))
+                .filter(base.workload()::canRun)
+                .toList();
+        return possible.isEmpty()
+                ? official.scaledTo(official.nodeCount(), official.concurrency(), rate, timeLimit)
+                : Chance.oneOf(possible, random);
+    }
+
+    private double drawLatencyMillis(RandomGenerator random) {
+        double other = Math.round(Chance.logUniform(MIN_LATENCY_MILLIS, MAX_LATENCY_MILLIS, random));
+        return random.nextBoolean() ? base.options().latencyMillis() : other;
+    }
+
+    /** With every fault at once, a cluster makes no progress, and so no mistakes. Most runs get only a few. */
+    private Set<Fault> drawFaults(RandomGenerator random) {
+        Set<Fault> faults = EnumSet.noneOf(Fault.class);
+        double share = random.nextDouble(0.1, 0.7);
+        for (Fault fault : allowed) {
+            if (random.nextDouble() < share) {
+                faults.add(fault);
+            }
+        }
+        if (faults.isEmpty() && !allowed.isEmpty()) {
+            faults.add(Chance.oneOf(allowed, random));
+        }
+        return faults;
+    }
+
+    private static Duration seconds(double seconds) {
+        return Duration.ofMillis(Math.round(seconds * 1000));
+    }
+}

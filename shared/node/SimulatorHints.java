@@ -1,0 +1,34 @@
+package node;
+
+/**
+ * Tells the simulator where a node is most likely to go wrong, so that stress runs find its bugs sooner:
+ *
+ * <pre>{@code
+ * hints.mark("became leader");
+ * int batchSize = hints.vary("batch size", 64, 1, 2);
+ * }</pre>
+ *
+ * <p>In any other run, and in a process, hints change nothing.
+ */
+public final class SimulatorHints {
+    private final Node node;
+
+    public SimulatorHints(Node node) {
+        this.node = node;
+    }
+
+    /** Marks a moment at which a fault of this node would be awkward. A stress run may aim one at it. */
+    public void mark(String moment) {
+        node.requireStarted("SimulatorHints.mark()").mark(moment);
+    }
+
+    /**
+     * Returns {@code usual}, or in a stress run any of the values. All nodes get the same value for the whole run. The
+     * node must be correct with each of them.
+     *
+     * @param others values that make rare code run often, such as a tiny batch size
+     */
+    public int vary(String name, int usual, int... others) {
+        return node.requireStarted("SimulatorHints.vary()").vary(name, usual, others);
+    }
+}

@@ -1,0 +1,16 @@
+package sim.fault;
+
+/** A kind of moment at which a fault can be aimed. The fault hits the node that the moment belongs to. */
+public enum Aim {
+    /** The node has sent more messages than any other lately. It is often a leader or a hub. */
+    BUSIEST_SENDER,
+
+    /** The node sends, or is about to receive, a message of a type that is rare in this run, such as a vote. */
+    RARE_MESSAGE,
+
+    /** A sync of the node's disk has returned. */
+    SYNC,
+
+    /** The node calls {@link node.SimulatorHints#mark}. */
+    MARK
+}

@@ -1,0 +1,78 @@
+package sim;
+
+import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofSeconds;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import node.Disk;
+import node.Node;
+import node.Notice;
+import node.SimulatorHints;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import sim.fault.Aim;
+import sim.fault.Cut;
+import sim.fault.Effect;
+import sim.fault.Fault;
+import sim.fault.FaultSchedule;
+import sim.fault.RandomFaults;
+
+class AimedFaultsTest {
+    private record Heartbeat() implements Notice {}
+
+    private record Vote() implements Notice {}
+
+    /** All nodes send heartbeats. Only n2 sends more of them, sends votes, syncs and marks moments. */
+    private static final class Member extends Node {
+        private final Disk disk = new Disk(this);
+        private final SimulatorHints hints = new SimulatorHints(this);
+
+        Member() {
+            on(Heartbeat.class, _ -> {});
+            on(Vote.class, _ -> {});
+            every(ofMillis(20), this::sendHeartbeats);
+            every(ofSeconds(1), this::doSomethingRare);
+        }
+
+        private void sendHeartbeats() {
+            int copies = id().equals("n2") ? 3 : 1;
+            for (int i = 0; i < copies; i++) {
+                peers().forEach(peer -> send(peer, new Heartbeat()));
+            }
+        }
+
+        private void doSomethingRare() {
+            if (id().equals("n2")) {
+                send("n2", new Vote());
+                hints.mark("became leader");
+                disk.sync();
+            }
+        }
+    }
+
+    private static List<FaultSchedule.Entry> faultsOfRun(RandomFaults faults) {
+        try (var simulator = new Simulator(1)) {
+            Cluster<Member> cluster = simulator.cluster(3, Member::new);
+            cluster.inject(faults, ofSeconds(10));
+            cluster.runFor(ofSeconds(10));
+            return cluster.faults().entries();
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void hitsOnlyTheNodeOfTheMoment(Aim moment) {
+        RandomFaults partitions = RandomFaults.of(Fault.PARTITION).withInterval(ofSeconds(2));
+        List<FaultSchedule.Entry> random = faultsOfRun(partitions);
+
+        Set<Effect> aimed = faultsOfRun(partitions.aimedAt(moment)).stream()
+                .filter(fault -> !random.contains(fault))
+                .map(fault -> ((FaultSchedule.Interval) fault).effect())
+                .collect(Collectors.toSet());
+
+        assertEquals(Set.of(Cut.off("n2", List.of("n0", "n1", "n2"))), aimed);
+    }
+}
