@@ -134,10 +134,14 @@ class VariedRunsTest {
     void everySolutionPassesSmallRunsAndStress(String stage) throws SourceProblem {
         Target target = Target.named(stage);
         var small = new SmallRuns(target, List.of(), Strictness.STRICT);
-        var result = NodeCheck.simulated(target, NodeSource.read(target.file()), List.of())
-                .run(small, SeedPlan.untilFirstFailure(small.seeds()), () -> {});
+        NodeCheck check = NodeCheck.simulated(target, NodeSource.read(target.file()), List.of());
+        var result = small.run(check, SeedPlan.untilFirstFailure(small.seeds()), () -> {});
         assertEquals(List.of(), result.anomalies());
 
-        Check.run("check", stage, "--stress", "--strict", "--seeds", "15").passes();
+        Check stressed = Check.run("check", stage, "--stress", "--seeds", "15");
+        stressed.passes();
+        // As its chapter says, a node of stage 4 serves old totals just after a restart.
+        List<String> warnings = stressed.out().lines().filter(line -> line.contains("warning: ")).map(line -> line.strip().split(" ")[1]).toList();
+        assertEquals(stage.equals("4") ? List.of("stale") : List.of(), warnings);
     }
 }

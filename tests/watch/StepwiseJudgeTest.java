@@ -107,7 +107,7 @@ class StepwiseJudgeTest {
         assertTrue(passed.runs().getFirst().startsWith("1 node, 5 operations/s for 10 s: 20 seeds"), passed::toString);
         assertEquals("n0: hello", passed.log().getFirst());
         assertEquals(
-                List.of(Step.COMPILE, Step.OFFICIAL_RUN, Step.MORE_SEEDS),
+                List.of(Step.COMPILE, Step.SMALL_RUN, Step.OFFICIAL_RUN, Step.MORE_SEEDS),
                 steps.stream().distinct().toList());
     }
 

@@ -177,7 +177,7 @@ public final class NodeCheck {
         var runs = new ArrayList<List<Outcome>>();
         var remaining = plan;
         for (var trial : trials) {
-            var outcomes = run(_ -> trial, UnaryOperator.identity(), remaining, afterEachRun);
+            var outcomes = runSeeds(_ -> trial, UnaryOperator.identity(), remaining, afterEachRun);
             runs.add(outcomes);
             if (stopped || isFarOverLimits(runs.getFirst())) {
                 break;
@@ -187,10 +187,14 @@ public final class NodeCheck {
         return result(runs, (System.nanoTime() - beganNanos) / 1e9);
     }
 
-    /** Makes the varied runs with the seeds of {@code plan}, in place of this check's trials. */
-    public StageResult run(VariedRuns runs, SeedPlan plan, Runnable afterEachRun) {
+    /**
+     * Runs a trial of its own for each seed of {@code plan}, in place of this check's trials.
+     *
+     * @param narrow removes from an outcome what such a run cannot prove
+     */
+    public StageResult run(LongFunction<Trial> trialOfSeed, UnaryOperator<Outcome> narrow, SeedPlan plan, Runnable afterEachRun) {
         long beganNanos = System.nanoTime();
-        List<Outcome> outcomes = run(runs::trial, runs::narrow, plan, afterEachRun);
+        List<Outcome> outcomes = runSeeds(trialOfSeed, narrow, plan, afterEachRun);
         return result(List.of(outcomes), (System.nanoTime() - beganNanos) / 1e9);
     }
 
@@ -210,7 +214,7 @@ public final class NodeCheck {
         return trials.getFirst().limits().areFarExceeded(firstTrial.getLast());
     }
 
-    private List<Outcome> run(
+    private List<Outcome> runSeeds(
             LongFunction<Trial> trialOfSeed, UnaryOperator<Outcome> narrow, SeedPlan plan, Runnable afterEachRun) {
         Limits limits = trialOfSeed.apply(plan.seeds().getFirst()).limits();
         var lowestFailingSeed = new AtomicLong(Long.MAX_VALUE);

@@ -1,5 +1,9 @@
 package bench.check;
 
+import java.util.stream.Stream;
+import bench.run.Simulation;
+import bench.checker.Anomaly;
+import bench.report.StageResult;
 import bench.run.Arguments;
 import bench.run.Outcome;
 import bench.run.ShortRuns;
@@ -97,8 +101,20 @@ public final class SmallRuns implements VariedRuns {
         return new BigDecimal(number, TWO_DIGITS).stripTrailingZeros().toPlainString();
     }
 
+    /**
+     * Returns a result with a single run: the first that fails, or else the first with a warning. A warning does not
+     * end the runs even if it counts as a failure, because a proven violation makes the better lesson.
+     */
     @Override
-    public Outcome narrow(Outcome outcome) {
-        return ShortRuns.safetyOnly(outcome);
+    public StageResult run(NodeCheck check, SeedPlan plan, Runnable afterEachRun) {
+        var keepingAll = new SeedPlan(plan.seeds(), true, SeedPlan.Histories.ALL);
+        StageResult lenient = check.run(seed -> trial(seed).with(Strictness.DEFAULT), ShortRuns::safetyOnly, keepingAll, afterEachRun);
+        List<Outcome> outcomes = lenient.runs().getFirst();
+        Outcome chosen = lenient.failed()
+                ? outcomes.getLast()
+                : outcomes.stream().filter(outcome -> !outcome.anomalies().isEmpty()).findFirst().orElse(outcomes.getFirst());
+        Stream<Anomaly> ofSource = outcomes.getFirst().anomalies().stream().filter(Simulation::isOfTheSource);
+        List<Anomaly> anomalies = Stream.concat(chosen.anomalies().stream(), ofSource).distinct().map(strictness::apply).toList();
+        return check.result(List.of(List.of(chosen.withOnly(anomalies))), lenient.wallS());
     }
 }

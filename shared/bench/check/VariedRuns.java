@@ -1,6 +1,7 @@
 package bench.check;
 
-import bench.run.Outcome;
+import java.util.function.UnaryOperator;
+import bench.report.StageResult;
 import bench.run.Trial;
 import java.util.List;
 
@@ -17,8 +18,8 @@ public interface VariedRuns {
     /** Returns the options of {@code check} that, with {@code --seed}, replay this seed's run. */
     List<String> options(long seed);
 
-    /** Returns the outcome without the findings that such a run cannot prove. */
-    default Outcome narrow(Outcome outcome) {
-        return outcome;
+    /** Makes these runs of the check's node, with the seeds of {@code plan}. */
+    default StageResult run(NodeCheck check, SeedPlan plan, Runnable afterEachRun) {
+        return check.run(this::trial, UnaryOperator.identity(), plan, afterEachRun);
     }
 }

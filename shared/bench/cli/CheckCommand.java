@@ -380,7 +380,7 @@ final class CheckCommand implements Callable<Integer> {
 
     private Judged run(NodeCheck job, VariedRuns runs, List<Long> seeds, Table table) {
         try (var progress = progress(job, table, seeds.size())) {
-            StageResult result = job.run(runs, plan(seeds), progress::step);
+            StageResult result = runs.run(job, plan(seeds), progress::step);
             long decisive = result.failed() ? result.firstFailingSeed() : seeds.getFirst();
             return new Judged(result.replayedWith(runs.options(decisive)), List.of(runs.trial(decisive)));
         }

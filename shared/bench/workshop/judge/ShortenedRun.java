@@ -1,5 +1,8 @@
 package bench.workshop.judge;
 
+import bench.check.SeedPlan;
+import bench.check.NodeCheck;
+import bench.report.StageResult;
 import bench.check.VariedRuns;
 import bench.run.Limits;
 import bench.run.Outcome;
@@ -40,7 +43,11 @@ record ShortenedRun(RunPlan official) implements VariedRuns {
     }
 
     @Override
-    public Outcome narrow(Outcome outcome) {
+    public StageResult run(NodeCheck check, SeedPlan plan, Runnable afterEachRun) {
+        return check.run(this::trial, ShortenedRun::narrow, plan, afterEachRun);
+    }
+
+    private static Outcome narrow(Outcome outcome) {
         return outcome.withOnly(
                 outcome.anomalies().stream().filter(ShortRuns::canProve).toList());
     }

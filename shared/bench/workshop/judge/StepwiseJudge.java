@@ -113,8 +113,7 @@ public final class StepwiseJudge {
         Runnable afterEachRun = begin(
                 step, groups.stream().mapToInt(runs -> runs.seeds().size()).sum());
         for (VariedRuns runs : groups) {
-            for (Outcome outcome : nextCheck()
-                    .run(runs, seedPlan(runs.seeds()), afterEachRun)
+            for (Outcome outcome : runs.run(nextCheck(), seedPlan(runs.seeds()), afterEachRun)
                     .runs()
                     .getFirst()) {
                 if (!outcome.anomalies().isEmpty()) {
