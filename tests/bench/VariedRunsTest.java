@@ -141,7 +141,11 @@ class VariedRunsTest {
         Check stressed = Check.run("check", stage, "--stress", "--seeds", "15");
         stressed.passes();
         // As its chapter says, a node of stage 4 serves old totals just after a restart.
-        List<String> warnings = stressed.out().lines().filter(line -> line.contains("warning: ")).map(line -> line.strip().split(" ")[1]).toList();
+        List<String> warnings = stressed.out()
+                .lines()
+                .filter(line -> line.contains("warning: "))
+                .map(line -> line.strip().split(" ")[1])
+                .toList();
         assertEquals(stage.equals("4") ? List.of("stale") : List.of(), warnings);
     }
 }

@@ -192,7 +192,8 @@ public final class NodeCheck {
      *
      * @param narrow removes from an outcome what such a run cannot prove
      */
-    public StageResult run(LongFunction<Trial> trialOfSeed, UnaryOperator<Outcome> narrow, SeedPlan plan, Runnable afterEachRun) {
+    public StageResult run(
+            LongFunction<Trial> trialOfSeed, UnaryOperator<Outcome> narrow, SeedPlan plan, Runnable afterEachRun) {
         long beganNanos = System.nanoTime();
         List<Outcome> outcomes = runSeeds(trialOfSeed, narrow, plan, afterEachRun);
         return result(List.of(outcomes), (System.nanoTime() - beganNanos) / 1e9);

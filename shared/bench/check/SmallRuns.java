@@ -1,12 +1,11 @@
 package bench.check;
 
-import java.util.stream.Stream;
-import bench.run.Simulation;
 import bench.checker.Anomaly;
 import bench.report.StageResult;
 import bench.run.Arguments;
 import bench.run.Outcome;
 import bench.run.ShortRuns;
+import bench.run.Simulation;
 import bench.run.Strictness;
 import bench.run.Trial;
 import bench.workload.Options;
@@ -19,6 +18,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.random.RandomGenerator;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import sim.fault.Chance;
 import sim.runtime.Randomness;
 
@@ -108,13 +108,20 @@ public final class SmallRuns implements VariedRuns {
     @Override
     public StageResult run(NodeCheck check, SeedPlan plan, Runnable afterEachRun) {
         var keepingAll = new SeedPlan(plan.seeds(), true, SeedPlan.Histories.ALL);
-        StageResult lenient = check.run(seed -> trial(seed).with(Strictness.DEFAULT), ShortRuns::safetyOnly, keepingAll, afterEachRun);
+        StageResult lenient = check.run(
+                seed -> trial(seed).with(Strictness.DEFAULT), ShortRuns::safetyOnly, keepingAll, afterEachRun);
         List<Outcome> outcomes = lenient.runs().getFirst();
         Outcome chosen = lenient.failed()
                 ? outcomes.getLast()
-                : outcomes.stream().filter(outcome -> !outcome.anomalies().isEmpty()).findFirst().orElse(outcomes.getFirst());
+                : outcomes.stream()
+                        .filter(outcome -> !outcome.anomalies().isEmpty())
+                        .findFirst()
+                        .orElse(outcomes.getFirst());
         Stream<Anomaly> ofSource = outcomes.getFirst().anomalies().stream().filter(Simulation::isOfTheSource);
-        List<Anomaly> anomalies = Stream.concat(chosen.anomalies().stream(), ofSource).distinct().map(strictness::apply).toList();
+        List<Anomaly> anomalies = Stream.concat(chosen.anomalies().stream(), ofSource)
+                .distinct()
+                .map(strictness::apply)
+                .toList();
         return check.result(List.of(List.of(chosen.withOnly(anomalies))), lenient.wallS());
     }
 }

@@ -1,9 +1,9 @@
 package bench.check;
 
-import java.util.function.UnaryOperator;
 import bench.report.StageResult;
 import bench.run.Trial;
 import java.util.List;
+import java.util.function.UnaryOperator;
 
 /**
  * Runs whose settings depend on their seed. No single setting finds every bug, so each run tries another; this is known

@@ -1,9 +1,9 @@
 package bench.workshop.judge;
 
-import bench.check.SeedPlan;
 import bench.check.NodeCheck;
-import bench.report.StageResult;
+import bench.check.SeedPlan;
 import bench.check.VariedRuns;
+import bench.report.StageResult;
 import bench.run.Limits;
 import bench.run.Outcome;
 import bench.run.ShortRuns;
