@@ -101,6 +101,7 @@ class DependencyTest {
         EXPLAIN_FINDING("bench.explain.finding", "bench.explain.graph", "sim.event"),
         EXPLAIN_FLOW(
                 "bench.explain.flow",
+                "class sim.runtime.Probes",
                 "bench.explain.graph",
                 "bench.explain.finding",
                 "sim.event",
@@ -124,15 +125,12 @@ class DependencyTest {
                 "node"),
         EXPLAIN_LINES(
                 "bench.explain.lines",
-                "sim.runtime",
+                "bench.explain.finding",
                 "bench.explain.limits",
                 "bench.explain.graph",
-                "bench.run",
                 "bench.source",
                 "sim.event",
-                "bench.workload",
-                "bench.checker",
-                "node"),
+                "bench.checker"),
         EXPLAIN_WAITS(
                 "bench.explain.waits",
                 "bench.explain.graph",

@@ -1,5 +1,7 @@
 package explain;
 
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.ParameterizedTest;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -79,8 +81,63 @@ class DataFlowTest {
         TracedFailure run = set("--node-count 2", ONE_ELEMENT, SEND_ONCE + """
             on(Copy.class, (Copy m) -> { if (m.count() > 1) seen.add(m.element()); });
             """);
-        assertFinding(run.finding(), null, 4, "n1 received 701 in n0's `copy`", "never stored it");
+        assertFinding(run.finding(), null, 4, "n1 received 701 in n0's `copy`", "never stored it", "`1 > 1` was false");
         assertWire(run, null, "n1 received 701 in n0's `copy`", "later n1 replied `[]`");
+    }
+
+    @Tag("long")
+    @ParameterizedTest
+    @CsvSource(delimiter = '~', quoteCharacter = '\'', textBlock = """
+        if (m.element() <= 800) return;                     ~ `701 <= 800` was true
+        if (m.element() / 2.0 < 400) return;                ~ `350.5 < 400.0` was true
+        if (!seen.contains(m.element())) return;            ~ `contains(701)` was false
+        if (id().equals("n1")) return;                      ~ `n1.equals(n1)` was true
+        if (id().compareTo("n0") > 0) return;               ~ `n1.compareTo(n0) > 0` was true
+        Long last = null; if (last == null) return;         ~ `last == null` was true
+        boolean busy = m.count() > 0; if (busy) return;     ~ `busy` was true
+        for (var peer : peers()) if (peer.isEmpty() || m.count() == 2) ~ `1 == 2` was false
+        """)
+    void showsTheBranchThatSkippedAStore(String guard, String decision) throws Exception {
+        String handler = "on(Copy.class, (Copy m) -> { " + guard + " seen.add(m.element()); });\n";
+        TracedFailure run = set("--node-count 2", ONE_ELEMENT, SEND_ONCE + handler);
+        assertFinding(run.finding(), null, 4, "n1 skipped the call of `add` because " + decision + " at line 4");
+    }
+
+    @Test
+    void showsTheBranchThatSkippedASendAndGivesNoAdvice() throws Exception {
+        TracedFailure run = set("--node-count 2", ONE_ELEMENT, """
+            on(Add.class, m -> { seen.add(m.element()); return new AddOk(); });
+            every(Duration.ofSeconds(1), () -> { if (seen.size() < 5) return;
+                seen.forEach(element -> send(peers().getFirst(), new Copy(element, 0))); });
+            """);
+        assertFinding(run.finding(), null, 3, "n0 skipped the call of `forEach` at line 4 because `1 < 5` was true at line 3");
+    }
+
+    @Test
+    void showsTheTimerThatHadNotFired() throws Exception {
+        TracedFailure run = set("--node-count 2", ONE_ELEMENT, """
+            on(Add.class, m -> { seen.add(m.element());
+                after(Duration.ofSeconds(300), () -> send(peers().getFirst(), new Copy(m.element(), 0)));
+                return new AddOk(); });
+            """);
+        assertFinding(run.finding(), Cause.LATE_TIMER, 3, "n0 had set a timer of 300.0 s at line 3");
+    }
+
+    @Test
+    void showsTheReadTheOtherWriteAndTheStaleUse() throws Exception {
+        TracedFailure run = counter("--node-count 1 --concurrency 2", TWO_ADDS, """
+            on(Add.class, m -> { long old = sum;
+                sleep(Duration.ofMillis(50));
+                sum = old + m.delta(); return new AddOk(); });
+            on(Read.class, m -> new ReadOk(sum));
+            """);
+        assertFinding(
+                run.finding(),
+                Cause.INTERLEAVED,
+                4,
+                "read `sum` at line 2 and waited at line 3",
+                "Meanwhile n0 changed `sum` from 0 to 10",
+                "went on and changed it from 10 to 100 at line 4");
     }
 
     @Test
@@ -89,7 +146,7 @@ class DataFlowTest {
             on(Add.class, m -> { long old = lin.read("sum").orElse(0L); sleep(Duration.ofMillis(50));
                 lin.write("sum", old + m.delta()); return new AddOk(); });
             """ + READ_KEY);
-        assertFinding(run.finding(), Cause.INTERLEAVED, 3, "stored the add of 10", "from 10 to 100");
+        assertFinding(run.finding(), Cause.INTERLEAVED_IN_STORE, 3, "read nothing from key `sum`", "from 10 to 100");
         assertWire(run, Cause.OVERWRITTEN, "n1 changed key `sum` of lin-kv from 10 to 100");
     }
 

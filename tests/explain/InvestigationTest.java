@@ -1,5 +1,6 @@
 package explain;
 
+import bench.run.Limits;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -35,9 +36,12 @@ class InvestigationTest {
     /** A compiled node and its first failing run. */
     private record Subject(NodeSource source, Nodes nodes, Failure failure) {
         static Subject of(String file, String options) throws SourceProblem {
+            return of(file, Exhibit.trials(options).getFirst());
+        }
+
+        static Subject of(String file, Trial trial) throws SourceProblem {
             NodeSource source = NodeSource.read(Path.of(file));
             Nodes nodes = source.load();
-            Trial trial = Exhibit.trials(options).getFirst();
             Failure failure = LongStream.rangeClosed(1, 20)
                     .mapToObj(seed -> Simulation.run(
                             nodes, Workloads.named(trial.options().workload()), trial, seed))
@@ -93,6 +97,34 @@ class InvestigationTest {
                 .map(Explanation.Line::what)
                 .toList();
         assertEquals(List.of("apply_ok"), dropped);
+    }
+
+    /** The starter also reads stale values, which would take fewer operations to show. */
+    @Tag("long")
+    @Test
+    void aLostUpdateDoesNotShrinkToAStaleRead() throws SourceProblem {
+        String options = "-w g-counter --node-count 3 --rate 100 --time-limit 2";
+        Explanation explanation = Subject.of("challenges/exercises/4-counter.java", options).explain();
+        assertEquals("interleaved in store", explanation.cause());
+    }
+
+    @Tag("long")
+    @Test
+    void divergedReplicasShowTheirOrdersOfWrites() throws SourceProblem {
+        String options = "-w txn-rw-register --node-count 2 --rate 500 --time-limit 1 --consistency-models read-committed";
+ Trial trial = Exhibit.trials(options).getFirst().strict();
+        String why = Subject.of("challenges/exercises/6b-bug-timestamps.java", trial).explain().why();
+        assertTrue(why.matches("For key \\d+, n0 stored .*70\\d; n1 stored .*isNewerThan.* was false at line .*"), why);
+    }
+
+    @Tag("long")
+    @Test
+    void equalNumbersThatAreComparedByIdentityComeFirst() throws SourceProblem {
+        String options = "-w broadcast --node-count 2 --rate 200 --time-limit 2";
+        Trial trial = new Trial(Exhibit.trials(options).getFirst().options(), new Limits(0.1, null, null));
+        Explanation explanation = Subject.of("tests/explain/nodes/broadcast-compares-boxed.java", trial).explain();
+        assertEquals("compared by identity", explanation.cause());
+        assertTrue(explanation.quotes().getFirst().text().contains("=="), explanation::toString);
     }
 
     /** A single node has no peers, so its stride is 0 and it repeats its own id. That is another failure. */

@@ -1,11 +1,16 @@
 package bench.explain;
 
+import bench.explain.finding.Cause;
 import bench.explain.finding.Facts;
 import bench.explain.finding.Finding;
 import bench.explain.flow.DataFlow;
+import bench.explain.graph.EventGraph;
 import bench.explain.graph.FailedRun;
+import bench.explain.graph.Words;
 import bench.explain.waits.FailedRequests;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Chooses the analysis for an anomaly. */
 final class Analyses {
@@ -20,5 +25,25 @@ final class Analyses {
             run.evidence().reversed().forEach(each -> each.reply().ifPresent(reply -> facts.cite(reply.sent())));
             return facts.toFinding(List.of());
         });
+    }
+
+    /** Adds the first line at which {@code ==} told equal strings or numbers apart, which a node never means to do. */
+    static Finding withIdentityComparison(EventGraph graph, Finding finding) {
+        return graph.trace().toldApart().entrySet().stream()
+                .findFirst()
+                .map(first -> new Finding(
+                        Optional.of(Cause.COMPARED_BY_IDENTITY),
+                        "%s The comparison%s took two `%s` objects with the value %s to be different."
+                                .formatted(
+                                        finding.statement(),
+                                        graph.where(first.getKey()),
+                                        first.getValue().getClass().getSimpleName(),
+                                        Words.quote(first.getValue().toString())),
+                        finding.events(),
+                        finding.culprits(),
+                        Stream.concat(Stream.of(first.getKey()), finding.lines().stream())
+                                .distinct()
+                                .toList()))
+                .orElse(finding);
     }
 }

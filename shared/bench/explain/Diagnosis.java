@@ -11,14 +11,17 @@ import bench.explain.finding.Premise;
 import bench.explain.graph.FailedRun;
 import bench.explain.graph.Phrases;
 import bench.explain.graph.TracedMessage;
-import bench.explain.lines.SuspectLines;
+import bench.explain.lines.SuspectLines.Quote;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import sim.event.Event;
 
-/** Everything that is known about a failed run, before it is cut down to fit a screen. */
-record Diagnosis(FailedRun run, Finding finding, List<Experiment> experiments, SuspectLines suspects) {
+/**
+ * Everything that is known about a failed run, before it is cut down to fit a screen.
+ *
+ * @param finding has no cause if {@code experiment} has refuted it
+ */
+record Diagnosis(FailedRun run, Finding finding, Optional<Experiment> experiment, List<Quote> quotes) {
     /** The timeline gets the lines that the rest leaves of these, but no fewer than {@link #MIN_TIMELINE}. */
     private static final int TARGET_LINES = 16;
 
@@ -36,7 +39,9 @@ record Diagnosis(FailedRun run, Finding finding, List<Experiment> experiments, S
     }
 
     private Explanation explanation(Heading heading, List<Line> events) {
-        var cause = confirmedCause();
+        var cause = finding.cause()
+                .filter(each -> each.premise() != Premise.FAULT
+                        || !run.graph().effectiveFaults().isEmpty());
         return new Explanation(
                 heading.subject(),
                 run.anomaly().type(),
@@ -47,41 +52,16 @@ record Diagnosis(FailedRun run, Finding finding, List<Experiment> experiments, S
                 run.anomaly().text(),
                 cause.map(Cause::label).orElse(null),
                 finding.statement() + caveat(heading),
-                tested(cause),
+                experiment.map(Experiment::sentence).stream().toList(),
                 culprits(),
-                suspects.quotes(),
+                quotes,
                 cause.map(Cause::advice).orElse(null),
                 heading.replay());
-    }
-
-    /** Beside a repair, a re-run that supports no stated cause would suggest a race or a fault that is not to blame. */
-    private List<String> tested(Optional<Cause> cause) {
-        var premise = cause.map(Cause::premise).orElse(Premise.NONE);
-        var relevant = experiments.stream().filter(each -> suspects.repair().isEmpty() || each.premise() == premise);
-        return Stream.concat(relevant.map(Experiment::sentence), suspects.repair().stream())
-                .toList();
     }
 
     private String caveat(Heading heading) {
         boolean lacksState = heading.shrunk() != null && !run.graph().trace().looksIntoNodes();
         return lacksState ? " The run is too large to trace the nodes' state throughout." : "";
-    }
-
-    /** A wrong cause is worse than none. */
-    private Optional<Cause> confirmedCause() {
-        return finding.cause().filter(cause -> holds(cause.premise()));
-    }
-
-    /** Without a re-run the graph's evidence counts, unless a small change shows that the bug is an ordinary slip. */
-    private boolean holds(Premise premise) {
-        if (premise == Premise.FAULT && run.graph().effectiveFaults().isEmpty()) {
-            return false;
-        }
-        return experiments.stream()
-                .filter(experiment -> experiment.premise() == premise)
-                .findFirst()
-                .map(Experiment::confirms)
-                .orElse(!suspects.isSlip());
     }
 
     private List<Culprit> culprits() {

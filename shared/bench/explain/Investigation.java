@@ -7,7 +7,7 @@ import bench.explain.experiment.Experiment;
 import bench.explain.experiment.Experiments;
 import bench.explain.experiment.Replays;
 import bench.explain.finding.Cause;
-import bench.explain.finding.Premise;
+import bench.explain.finding.Finding;
 import bench.explain.graph.EventGraph;
 import bench.explain.graph.FailedRun;
 import bench.explain.graph.FaultPhrases;
@@ -107,10 +107,7 @@ public final class Investigation {
         var graph = EventGraph.of(outcome.history(), trace);
         var limit = MissedLimit.of(failure, trial, graph);
         var run = new FailedRun(anomaly, graph, Optional.empty());
-        var finding = limit.finding();
-        var clues = new SuspectLines.Clues(failure, failure, run, finding.lines(), false);
-        var suspects = SuspectLines.find(replays.source(), clues, replays::isStopped);
-        var diagnosis = new Diagnosis(run, finding, List.of(), suspects);
+        var diagnosis = diagnose(run, Analyses.withIdentityComparison(graph, limit.finding()), Optional.empty());
         var heading = new Heading(subject, failure.seed(), replay, null, limit.overrun());
         return new Found(diagnosis.explanation(heading), outcome, trace, failure);
     }
@@ -141,20 +138,21 @@ public final class Investigation {
         var idle = traced.trace().looksIntoNodes() ? idle(shrunk.failure()) : Optional.<EventGraph>empty();
         var run = new FailedRun(anomaly(traced.outcome(), type), graph, idle);
 
-        var finding = Analyses.of(run);
-        if (replays.isStopped()) { // There is no time to test a cause.
-            finding = finding.withoutCause();
-        }
-        var premise = finding.cause().map(Cause::premise).orElse(Premise.NONE);
-        var experiments = new Experiments(shrunk.failure(), run, replays).results(premise);
-        boolean hasCause = finding.cause().isPresent() && experiments.stream().allMatch(Experiment::confirms);
-        var clues = new SuspectLines.Clues(original, shrunk.failure(), run, finding.lines(), hasCause);
-        var suspects = SuspectLines.find(replays.source(), clues, replays::isStopped);
-        var diagnosis = new Diagnosis(run, finding, experiments, suspects);
+        var finding = Analyses.withIdentityComparison(graph, Analyses.of(run));
+        var experiments = new Experiments(shrunk.failure(), run, replays);
+        var experiment = finding.cause().map(Cause::premise).flatMap(experiments::test);
+        // A wrong cause is worse than none, and after a stop there is no time to test one.
+        boolean isDoubtful =
+                replays.isStopped() || !experiment.map(Experiment::confirms).orElse(true);
+        var diagnosis = diagnose(run, isDoubtful ? finding.withoutCause() : finding, experiment);
 
         var summary = shrunk.summary(graph);
         var heading = new Heading(subject, original.seed(), replay, summary, null);
         return new Found(diagnosis.explanation(heading), traced.outcome(), traced.trace(), shrunk.failure());
+    }
+
+    private Diagnosis diagnose(FailedRun run, Finding finding, Optional<Experiment> experiment) throws SourceProblem {
+        return new Diagnosis(run, finding, experiment, SuspectLines.find(replays.source(), run, finding));
     }
 
     private static Anomaly anomaly(Outcome outcome, String type) {

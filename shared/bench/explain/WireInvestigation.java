@@ -5,7 +5,6 @@ import bench.explain.Investigation.Found;
 import bench.explain.graph.EventGraph;
 import bench.explain.graph.FailedRun;
 import bench.explain.limits.MissedLimit;
-import bench.explain.lines.SuspectLines;
 import bench.run.Failure;
 import java.util.List;
 import java.util.Optional;
@@ -31,7 +30,7 @@ public final class WireInvestigation {
                 : Optional.empty();
         var finding = limit.map(MissedLimit::finding).orElseGet(() -> Analyses.of(run));
         var overrun = limit.map(MissedLimit::overrun).orElse(null);
-        var diagnosis = new Diagnosis(run, finding, List.of(), new SuspectLines(List.of(), Optional.empty(), false));
+        var diagnosis = new Diagnosis(run, finding, Optional.empty(), List.of());
         var explanation = diagnosis.explanation(new Heading(subject, failure.seed(), replay, null, overrun));
         return new Found(explanation, failure.outcome(), trace, failure);
     }

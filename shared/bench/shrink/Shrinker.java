@@ -132,6 +132,9 @@ public final class Shrinker {
             var trace = Trace.withoutStates();
             needsUndisturbed = failsUndisturbed(runner.run(best.trial(), best.seed(), trace), trace);
         }
+        // A node may both lose updates and read stale values. A small run must not swap the first bug for the second.
+        if (readsFromStore() && !best.trial().areStoresCurrent())
+            fails(best.trial().withCurrentStores(), best.seed());
         lookForSmallRun();
         var script = Script.of(best.outcome().history(), options());
         if (!failsWithSomeSeed(best.trial().with(script), MOST_SEEDS)) return best;
@@ -153,6 +156,10 @@ public final class Shrinker {
         } while (best != before);
         nameValues(best.trial().workload());
         return best;
+    }
+
+    private boolean readsFromStore() {
+        return best.outcome().stats().serverMessagesByType().containsKey("read");
     }
 
     /** Whether a few operations may fail, as those do that a fault hits: they are not what is wrong. */

@@ -138,12 +138,13 @@ public final class Guard {
         var file = classFileContext(classes);
         var parsed = file.parse(Substitutes.replaceClasses(classFile));
         var guards = new Guards(parsed, classes);
-        var guarded = file.transformClass(parsed, probed ? Probe.in(parsed).andThen(guards) : guards);
+        var guarded =
+                file.transformClass(parsed, probed ? Probe.in(parsed, classes).andThen(guards) : guards);
         return MonitorRewrite.apply(file, guarded);
     }
 
     /** Returns a context that can compute stack maps for code that uses {@code classes}. */
-    static ClassFile classFileContext(Map<String, byte[]> classes) {
+    private static ClassFile classFileContext(Map<String, byte[]> classes) {
         var resolver = ClassHierarchyResolver.ofResourceParsing((ClassDesc name) -> {
                     var bytes = classes.get(binaryName(name));
                     return bytes == null ? null : new ByteArrayInputStream(bytes);

@@ -233,21 +233,6 @@ public record NodeSource(Path file, String text, Optional<CompiledNode> compiled
         return new Nodes(remaker(type), () -> remaker(reload.get()), hazards);
     }
 
-    /** Loads the classes that {@link Mutants} made of this source. Their code asks {@code mutants} what to execute. */
-    Nodes loadMutants(Map<String, byte[]> classes, Mutants mutants) throws SourceProblem {
-        Map<String, byte[]> guarded = guarded(classes, false);
-        GuardedLoader loader = new MutantLoader(guarded, compiled, mutants);
-        // Reflection links a class, so invalid bytecode is rejected now and not in the middle of a run.
-        classes.keySet().forEach(name -> loader.named(name).getDeclaredConstructors());
-        Class<?> type = nodeClass(loader, classes);
-        Supplier<Class<?>> reload = () -> new MutantLoader(guarded, compiled, mutants).named(type.getName());
-        if (Statics.mayHoldState(classes.values())) {
-            Supplier<Node> maker = () -> remake(reload.get());
-            return new Nodes(maker, () -> maker, List.of());
-        }
-        return new Nodes(remaker(type), () -> remaker(reload.get()), List.of());
-    }
-
     private static Map<String, byte[]> guarded(Map<String, byte[]> classes, boolean probed) {
         var guarded = new TreeMap<String, byte[]>();
         classes.forEach((name, bytes) -> guarded.put(name, Guard.guard(bytes, classes, probed)));
@@ -370,23 +355,8 @@ public record NodeSource(Path file, String text, Optional<CompiledNode> compiled
                 + (isStatic ? "static initialiser " : "constructor ") + what + hint);
     }
 
-    /** Lets mutated code find its {@link Mutants} through its own class, so that searches share no static state. */
-    static final class MutantLoader extends GuardedLoader {
-        private final Mutants mutants;
-
-        MutantLoader(Map<String, byte[]> classes, Optional<CompiledNode> compiled, Mutants mutants) {
-            super(classes, compiled);
-            this.mutants = mutants;
-            mutants.countLoad();
-        }
-
-        Mutants mutants() {
-            return mutants;
-        }
-    }
-
     /** Loads the classes of one source. */
-    private static class GuardedLoader extends ClassLoader {
+    private static final class GuardedLoader extends ClassLoader {
         private final Map<String, byte[]> classes;
         private final Optional<CompiledNode> compiled;
 

@@ -1,10 +1,12 @@
 package bench.source;
 
 import java.lang.classfile.Attributes;
+import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassModel;
 import java.lang.classfile.ClassTransform;
 import java.lang.classfile.CodeBuilder;
 import java.lang.classfile.CodeElement;
+import java.lang.classfile.CodeModel;
 import java.lang.classfile.CodeTransform;
 import java.lang.classfile.Opcode;
 import java.lang.classfile.instruction.ArrayStoreInstruction;
@@ -15,6 +17,8 @@ import java.lang.classfile.instruction.ReturnInstruction;
 import java.lang.constant.ClassDesc;
 import java.lang.constant.ConstantDescs;
 import java.lang.constant.MethodTypeDesc;
+import java.util.HashMap;
+import java.util.Map;
 import sim.runtime.Probes;
 
 /**
@@ -30,14 +34,25 @@ final class Probe {
 
     private Probe() {}
 
-    static ClassTransform in(ClassModel type) {
+    /** @param classes the class files that were compiled together, by class name */
+    static ClassTransform in(ClassModel type, Map<String, byte[]> classes) {
         boolean isRecord = type.superclass()
                 .filter(parent -> parent.asInternalName().equals("java/lang/Record"))
                 .isPresent(); // whose fields are read after the handler
         var file = type.findAttribute(Attributes.sourceFile())
                 .map(source -> source.sourceFile().stringValue())
                 .orElse("?");
-        return ClassTransform.transformingMethodBodies(CodeTransform.ofStateful(() -> new Steps(file, !isRecord)));
+        Map<ClassDesc, ClassModel> own = new HashMap<>();
+        classes.forEach(
+                (name, bytes) -> own.put(ClassDesc.of(name), ClassFile.of().parse(bytes)));
+        return ClassTransform.transformingMethods((method, element) -> {
+            if (element instanceof CodeModel code) {
+                var branches = new BranchProbe(file, code, new Branches(code, own));
+                method.transformCode(code, branches.andThen(new Steps(file, !isRecord)));
+            } else {
+                method.with(element);
+            }
+        });
     }
 
     private static final class Steps implements CodeTransform {
@@ -70,7 +85,7 @@ final class Probe {
 
         private static boolean mayChangeSomething(CodeElement element) {
             return switch (element) {
-                case InvokeInstruction call -> true;
+                case InvokeInstruction call -> !call.owner().matches(SELF);
                 case ArrayStoreInstruction store -> true;
                 case FieldInstruction field -> field.opcode() == Opcode.PUTFIELD;
                 default -> false;

@@ -56,6 +56,7 @@ abstract sealed class Host implements Driver, Endpoint permits NodeHost, ClientH
     @Override
     public void after(Duration delay, Runnable task) {
         requireOwnThread();
+        recorder.scheduled(id, delay);
         Optional<Integer> setBy = recorder.runningTask();
         Runnable timerTask = recorder.isRecording() ? recorded(() -> recorder.woke(id, setBy), task) : task;
         loop().after(TimeUnit.NANOSECONDS.convert(delay), () -> {

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
+import node.Node;
 import sim.runtime.NodeCode;
 
 /** A line of a node's source. */
@@ -17,6 +18,20 @@ public record Place(String file, int line) {
         return STACK.walk(frames -> frames.filter(Place::isOfANode)
                 .findFirst()
                 .map(frame -> new Place(frame.getFileName(), frame.getLineNumber())));
+    }
+
+    /** Returns the lines of a node's own code on the calling thread's stack, the innermost first. */
+    static List<Place> stack() {
+        return STACK.walk(frames -> frames.filter(Place::isOfANode)
+                .map(frame -> new Place(frame.getFileName(), frame.getLineNumber()))
+                .toList());
+    }
+
+    /** Returns whether the kernel's code for an rpc is nearer on the stack than any of a node's own. */
+    static boolean isInRpc() {
+        return STACK.walk(frames -> frames.takeWhile(frame -> !isOfANode(frame))
+                .anyMatch(frame -> frame.getDeclaringClass() == Node.class
+                        && frame.getMethodName().contains("rpc")));
     }
 
     /** Returns the distinct lines of a node's source in the stack traces of an exception, from its root cause up. */

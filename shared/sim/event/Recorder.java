@@ -1,5 +1,6 @@
 package sim.event;
 
+import java.time.Duration;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 import node.Message;
@@ -44,6 +45,9 @@ public interface Recorder {
 
     /** A message starts a task on the calling thread, which lasts until {@link #ended}. */
     default void received(long message, Message content, String node) {}
+
+    /** A node sets a timer. */
+    default void scheduled(String node, Duration delay) {}
 
     /** A timer starts a task on the calling thread, which lasts until {@link #ended}. */
     default void woke(String node, Optional<Integer> setBy) {}

@@ -143,7 +143,7 @@ final class State {
         return (ordered ? words : words.sorted()).toList();
     }
 
-    private String word(Object value) {
+    String word(Object value) {
         looked++;
         return switch (value) {
             case null -> "nothing";

@@ -1,15 +1,18 @@
 package sim.event;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import node.Message;
@@ -32,6 +35,8 @@ public final class Trace implements Recorder {
     /** Values looked at in nodes' states; from then on it notes no more changes, since that would take minutes. */
     private static final long MOST_LOOKED = 30_000_000;
 
+    private static final int MAX_DECISIONS_PER_TASK = 100;
+
     private final Map<Thread, Task> running = new HashMap<>(); // a task stays on its thread while it awaits
     private final Map<String, State> states = new HashMap<>(); // of the nodes under test
     private final Map<Integer, Place> lastPlaces = new HashMap<>(); // by task
@@ -40,6 +45,11 @@ public final class Trace implements Recorder {
     private long looked; // values in their states
     private final Map<Integer, Set<String>> fieldsSeen = new HashMap<>(); // by task
     private final Map<Integer, Set<Place>> linesRun = new HashMap<>(); // by task
+    private final Map<Integer, List<FieldRead>> fieldReads = new HashMap<>(); // by task
+    private final Map<Integer, List<Decision>> decisions = new HashMap<>(); // by task
+    private final Map<Integer, Integer> awaits = new HashMap<>(); // how many, by task
+    private final Map<Place, Object> toldApart = new LinkedHashMap<>();
+    private final List<Timer> timers = new ArrayList<>();
     private LongSupplier clock;
     private int tasks;
     private MemoryBudget wireBudget; // null in the simulator
@@ -143,6 +153,34 @@ public final class Trace implements Recorder {
         return List.copyOf(linesRun.getOrDefault(task, Set.of()));
     }
 
+    /** Returns a task's reads of fields, in order. They are recorded as long as states are. */
+    public List<FieldRead> fieldReads(int task) {
+        return List.copyOf(fieldReads.getOrDefault(task, List.of()));
+    }
+
+    /** Returns the branches at which a task skipped a store or a send, in order. */
+    public List<Decision> decisions(int task) {
+        return List.copyOf(decisions.getOrDefault(task, List.of()));
+    }
+
+    /** Returns the timers that the nodes set, in order. */
+    public List<Timer> timers() {
+        return Collections.unmodifiableList(timers);
+    }
+
+    /** Returns the lines at which {@code ==} told two equal strings or numbers apart, each with the first such value. */
+    public Map<Place, Object> toldApart() {
+        return Collections.unmodifiableMap(toldApart);
+    }
+
+    @Override
+    public void scheduled(String node, Duration delay) {
+        if (looksIntoNodes && servers.contains(node) && delay.isPositive() && !Place.isInRpc()) {
+            long dueNanos = clock.getAsLong() + Math.min(TimeUnit.NANOSECONDS.convert(delay), Long.MAX_VALUE / 2);
+            timers.add(new Timer(events.size(), node, runningTask(), delay, dueNanos, Place.here()));
+        }
+    }
+
     /** From now on notes what changes in {@code node}, which is at the beginning of its life. */
     @Override
     public void watch(String id, Node node) {
@@ -211,6 +249,7 @@ public final class Trace implements Recorder {
     /** What a task does at each of its lines. */
     private final class Steps implements Probes.Listener {
         private final Task task;
+        private final Map<String, Integer> readAfter = new HashMap<>(); // by field: the task's awaits before the read
 
         Steps(Task task) {
             this.task = task;
@@ -224,6 +263,37 @@ public final class Trace implements Recorder {
         @Override
         public void looked(String field) {
             fieldsSeen.computeIfAbsent(task.number, number -> new HashSet<>()).add(field);
+            Integer awaited = awaits.getOrDefault(task.number, 0);
+            if (looksIntoNodes && !awaited.equals(readAfter.get(field))) {
+                readAfter.put(field, awaited);
+                fieldReads
+                        .computeIfAbsent(task.number, _ -> new ArrayList<>())
+                        .add(new FieldRead(events.size(), field, Place.stack()));
+            }
+        }
+
+        @Override
+        public void skipped(Probes.Branch branch, List<Object> operands) {
+            State state = states.get(task.node);
+            List<Decision> earlier = decisions.computeIfAbsent(task.number, _ -> new ArrayList<>());
+            if (state == null || earlier.size() >= MAX_DECISIONS_PER_TASK) {
+                return;
+            }
+            List<String> words = Probes.unobserved(() -> operands.stream().map(state::word).toList());
+            earlier.add(new Decision(
+                    events.size(),
+                    new Place(branch.file(), branch.line()),
+                    branch.condition(),
+                    words,
+                    branch.held(),
+                    branch.action(),
+                    branch.skipped(),
+                    new Place(branch.file(), branch.skippedLine())));
+        }
+
+        @Override
+        public void toldApart(Object value, String file, int line) {
+            toldApart.putIfAbsent(new Place(file, line), value);
         }
 
         @Override
@@ -236,7 +306,7 @@ public final class Trace implements Recorder {
     private void look(Task task, Place place) {
         if (place != null) lastPlaces.put(task.number, place);
         var state = states.get(task.node);
-        if (state == null) return;
+        if (state == null || !looksIntoNodes) return;
         long before = state.looked();
         // Writing a record as JSON calls its accessors and an enum's values(), whose probes would lead back here.
         for (var change : Probes.unobserved(state::changes))
@@ -248,7 +318,6 @@ public final class Trace implements Recorder {
 
     private void lookNoMore() {
         looksIntoNodes = false;
-        states.clear();
         add(new Event.Unseen(clock.getAsLong()));
     }
 
@@ -322,6 +391,7 @@ public final class Trace implements Recorder {
     @Override
     public void awaits() {
         task().ifPresent(task -> {
+            awaits.merge(task.number, 1, Integer::sum);
             Optional<Place> place = here(task.node);
             place.ifPresent(line -> lastPlaces.put(task.number, line)); // where a timeout would be thrown
             add(new Event.Awaits(clock.getAsLong(), task.number, task.node, place));

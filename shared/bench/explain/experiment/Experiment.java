@@ -1,11 +1,9 @@
 package bench.explain.experiment;
 
-import bench.explain.finding.Premise;
-
 /**
  * The result of repeating a failing run without something that it seemed to need.
  *
  * @param confirms whether the failure went away
  * @param sentence the result, for the reader
  */
-public record Experiment(Premise premise, boolean confirms, String sentence) {}
+public record Experiment(boolean confirms, String sentence) {}

@@ -12,7 +12,6 @@ import bench.run.Script;
 import bench.run.Trial;
 import bench.run.Verdict;
 import bench.shrink.Shrinker;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -32,24 +31,18 @@ public record Experiments(Failure failure, FailedRun run, Replays replays) {
 
     private static final Set<String> STALE_STORES = Set.of("seq-kv", "lww-kv");
 
-    /**
-     * Returns the experiments that apply to a run and have a clear result.
-     *
-     * @param claimed the premise of the suspected cause
-     */
-    public List<Experiment> results(Premise claimed) {
-        var results = new ArrayList<Experiment>();
+    /** Tests the premise of a suspected cause. Returns nothing if the run allows no test with a clear result. */
+    public Optional<Experiment> test(Premise premise) {
         try {
-            withoutFaults().ifPresent(results::add);
-            withCurrentStores().ifPresent(results::add);
-            // Moving the operations also moves them away from the faults, which would pass for the wrong reason.
-            if (claimed == Premise.RACE || run.graph().effectiveFaults().isEmpty()) {
-                withoutOverlap().ifPresent(results::add);
-            }
+            return switch (premise) {
+                case NONE -> Optional.empty();
+                case FAULT -> withoutFaults();
+                case STALE_STORE -> withCurrentStores();
+                case RACE -> withoutOverlap();
+            };
         } catch (Shrinker.Abandoned _) {
-            return results;
+            return Optional.empty();
         }
-        return results;
     }
 
     private Optional<Experiment> withoutFaults() {
@@ -66,7 +59,7 @@ public record Experiments(Failure failure, FailedRun run, Replays replays) {
                 .distinct()
                 .toList();
         var removed = nouns.size() > 1 ? "faults" : Phrases.noun(faults.size(), nouns.getFirst());
-        return test(Premise.FAULT, calm, "without the " + removed);
+        return repeat(calm, "without the " + removed);
     }
 
     private Optional<Experiment> withCurrentStores() {
@@ -79,7 +72,7 @@ public record Experiments(Failure failure, FailedRun run, Replays replays) {
             return Optional.empty();
         }
         var condition = "when reads of " + Phrases.list(stores) + " are never stale";
-        return test(Premise.STALE_STORE, failure.trial().withCurrentStores(), condition);
+        return repeat(failure.trial().withCurrentStores(), condition);
     }
 
     private Optional<Experiment> withoutOverlap() {
@@ -91,7 +84,7 @@ public record Experiments(Failure failure, FailedRun run, Replays replays) {
             return Optional.empty();
         }
         Script script = trial.script().get();
-        return test(Premise.RACE, Shrinker.oneAfterAnother(trial, script), "when the operations do not overlap");
+        return repeat(Shrinker.oneAfterAnother(trial, script), "when the operations do not overlap");
     }
 
     private static boolean hasOverlap(EventGraph graph) {
@@ -106,18 +99,18 @@ public record Experiments(Failure failure, FailedRun run, Replays replays) {
     }
 
     /** Returns nothing if the changed run fails in another way, since that neither confirms nor refutes anything. */
-    private Optional<Experiment> test(Premise premise, Trial changed, String condition) {
+    private Optional<Experiment> repeat(Trial changed, String condition) {
         boolean isSmall = failure.outcome().stats().allMessages() <= MAX_MESSAGES_FOR_MORE_SEEDS;
         int seeds = isSmall && changed.schedule().isEmpty() ? SEEDS : 1;
         List<Outcome> outcomes = LongStream.range(0, seeds)
                 .mapToObj(offset -> replays.runUnlessStopped(changed, failure.seed() + offset, null))
                 .toList();
         if (outcomes.stream().anyMatch(outcome -> outcome.failsFor(run.anomaly().type()))) {
-            return Optional.of(new Experiment(premise, false, "The failure can also occur " + condition + "."));
+            return Optional.of(new Experiment(false, "The failure can also occur " + condition + "."));
         }
         if (outcomes.stream().anyMatch(outcome -> outcome.verdict() == Verdict.FAIL)) {
             return Optional.empty();
         }
-        return Optional.of(new Experiment(premise, true, "This run passes " + condition + "."));
+        return Optional.of(new Experiment(true, "This run passes " + condition + "."));
     }
 }

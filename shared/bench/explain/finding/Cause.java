@@ -6,8 +6,15 @@ import java.util.Locale;
 public enum Cause {
     NOT_SENT(
             Premise.NONE,
-            "Nodes share no memory. Every update must reach every node that serves reads, in a message or through a"
-                    + " store. Check who is meant to send this one, and to whom."),
+            "Every update must reach every node that serves reads, in a message or through a store. Check which node is"
+                    + " meant to send this one, and to whom."),
+    FORGOTTEN(
+            Premise.NONE,
+            "The sender let go of the value before this receiver had it. Keep it for each receiver until that receiver"
+                    + " has acknowledged that value."),
+    LATE_TIMER(Premise.NONE, "If that timer is meant to send the update, check the size and the unit of its delay."),
+    COMPARED_BY_IDENTITY(
+            Premise.NONE, "On strings and boxed numbers, == asks whether they are the same object. Use equals."),
     OVERWRITTEN(
             Premise.NONE,
             "That change assumes that the old content is no longer needed. Merge with what is there, remove only what"
@@ -26,8 +33,12 @@ public enum Cause {
                     + " view up to date. Otherwise use lin-kv."),
     INTERLEAVED(
             Premise.RACE,
-            "Other requests run while a handler waits, so what it read earlier may be out of date. Read and write"
-                    + " without waiting in between, or write with cas and start over if that fails."),
+            "Other tasks run while this one waits, and they may change its fields. Finish the update before the wait,"
+                    + " or allow for their changes after it."),
+    INTERLEAVED_IN_STORE(
+            Premise.RACE,
+            "Other requests can change a key after a handler has read it. Write with cas, and start over if that"
+                    + " fails."),
     WRONG_OUTCOME(
             Premise.NONE,
             "A reply must match what happened. Acknowledge only a write that is known to have succeeded, and send a"

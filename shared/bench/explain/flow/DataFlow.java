@@ -9,8 +9,11 @@ import bench.explain.graph.TracedMessage;
 import bench.explain.graph.Words;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * Explains failures in which a value is wrong or missing, by following the data.
@@ -44,9 +47,11 @@ public final class DataFlow {
         BackwardSlice read = new BackwardSlice(memory, witness.reply());
         WrongValue wrong = new WrongValue(memory, read, facts);
         switch (witness) {
-            case Witness.Missing missing ->
-                new MissingValue(memory, missing.value(), new ForwardSlice(memory, missing.value()), read, facts)
-                        .explain(missing.instead());
+            case Witness.Missing missing -> explainMissing(memory, missing, read, facts);
+            case Witness.Diverged diverged -> {
+                reportOrders(run, memory, diverged, facts);
+                explainMissing(memory, diverged.missing(), read, facts);
+            }
             case Witness.Extra extra -> wrong.explainExtra(extra.value());
             case Witness.Collision both -> wrong.explainCollision(both.what(), new BackwardSlice(memory, both.other()));
             case Witness.Miscomputed miscomputed -> wrong.explainComputation(miscomputed.observation());
@@ -56,13 +61,46 @@ public final class DataFlow {
                 }
             }
         }
-        int start = witness instanceof Witness.Missing missing
-                ? missing.value().request().sent()
-                : 0;
+        int start = switch (witness) {
+            case Witness.Missing missing -> missing.value().request().sent();
+            case Witness.Diverged diverged ->
+                diverged.missing().value().request().sent();
+            default -> 0;
+        };
         Exceptions.report(run, start, read.end(), facts);
         read.cite(facts);
         facts.show(read.end());
         return facts.toFinding(culprits(run.graph(), facts.firstEvent().orElseThrow(), read.end()));
+    }
+
+    private static void explainMissing(Memory memory, Witness.Missing missing, BackwardSlice read, Facts facts) {
+        Value value = missing.value();
+        new MissingValue(memory, value, new ForwardSlice(memory, value), read, facts).explain(missing.instead());
+    }
+
+    /** Says in which order each replica stored the key's values in the fields that its read used. */
+    private static void reportOrders(FailedRun run, Memory memory, Witness.Diverged diverged, Facts facts) {
+        Map<String, String> orders = new TreeMap<>();
+        for (TracedMessage reply :
+                run.evidence().stream().flatMap(each -> each.reply().stream()).toList()) {
+            BackwardSlice read = new BackwardSlice(memory, reply);
+            Map<Integer, Value> byTime = new TreeMap<>();
+            for (Value value : diverged.writes()) {
+                new ForwardSlice(memory, value)
+                        .holdingsAt(read.author()).stream()
+                                .filter(holding -> read.reads(holding.cell())
+                                        && holding.gain().time() < read.end())
+                                .forEach(holding -> byTime.put(holding.gain().time(), value));
+            }
+            String order =
+                    byTime.values().stream().map(Value::toString).distinct().collect(Collectors.joining(", then "));
+            if (!order.isEmpty()) {
+                orders.put(read.author(), read.author() + " stored " + (order.contains(",") ? "" : "only ") + order);
+            }
+        }
+        if (orders.size() > 1) {
+            facts.say("For key " + diverged.key() + ", " + String.join("; ", orders.values()));
+        }
     }
 
     /** The culprits are the wrong reply and the first event, with its reply if it is a read of a store. */

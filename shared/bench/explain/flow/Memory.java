@@ -94,9 +94,13 @@ final class Memory {
 
     /** Returns {@code n0 changed `sum` from 10 to 20 in a background task}. */
     String describe(Write write) {
-        String change = " from " + content(changedPart(write.before(), write.after())) + " to "
+        return write.node() + " changed " + write.cell() + fromTo(write) + " " + during(write.event());
+    }
+
+    /** Returns {@code " from 10 to 20"}. */
+    static String fromTo(Write write) {
+        return " from " + content(changedPart(write.before(), write.after())) + " to "
                 + content(changedPart(write.after(), write.before()));
-        return write.node() + " changed " + write.cell() + change + " " + during(write.event());
     }
 
     /** Returns what the node was doing: {@code while handling n1's `gossip`}, {@code in a background task}. */
@@ -159,7 +163,7 @@ final class Memory {
     }
 
     /** A trace records a field as text, or as a list of texts. Records and numbers in it are JSON. */
-    private JsonNode json(Object state) {
+    JsonNode json(Object state) {
         if (state instanceof List<?> list) {
             List<JsonNode> elements = list.stream().map(this::json).toList();
             return Json.MAPPER.createArrayNode().addAll(elements);

@@ -38,11 +38,12 @@ record MissingValue(Memory memory, Value value, ForwardSlice trail, BackwardSlic
             Write gain = late.get().gain();
             facts.say(gain.node() + " stored " + value + " in " + gain.cell() + " "
                     + memory.graph().when(gain.time()) + tooLate());
+            decisions().notReturned(read, gain.cell());
             facts.show(gain.event()).show(read.end());
         } else if (!arrivals.isEmpty()) {
             arrived(arrivals, instead);
         } else {
-            new Transport(memory, value, trail, reader, facts).explain();
+            new Transport(memory, value, trail, reader, read.end(), facts).explain();
         }
         trail.cite(facts);
     }
@@ -62,6 +63,10 @@ record MissingValue(Memory memory, Value value, ForwardSlice trail, BackwardSlic
                         .max(Comparator.comparing(Holding::end))
                         .stream())
                 .findFirst();
+    }
+
+    private Decisions decisions() {
+        return new Decisions(memory, value, trail, facts);
     }
 
     private String tooLate() {
@@ -88,11 +93,9 @@ record MissingValue(Memory memory, Value value, ForwardSlice trail, BackwardSlic
             facts.say(stored + " and lost it when it crashed " + memory.graph().when(holding.end()));
             facts.because(Cause.LOST_IN_RESTART).show(holding.gain().event()).show(holding.end());
         } else if (holding.end() < read.timeOfRead(cell)) {
-            facts.say(stored + ". Then " + memory.describe(holding.removal().orElseThrow()));
-            overwritten(holding.gain(), holding.removal().orElseThrow());
+            overwritten(stored, holding.gain(), holding.removal().orElseThrow());
         } else if (stale.isPresent()) {
             new WrongValue(memory, read, facts).reportStale(stale.get());
-
         } else {
             facts.say(stored + ", but " + Words.reply(read.reply()));
             if (!read.reads(cell) && read.isComplete()) {
@@ -114,24 +117,28 @@ record MissingValue(Memory memory, Value value, ForwardSlice trail, BackwardSlic
         }
     }
 
-    private void overwritten(Write gain, Write removal) {
-        Optional<TracedTask> task = memory.graph().taskOf(removal.event());
-        Optional<Integer> await = task.flatMap(each -> WrongValue.awaitAround(memory.graph(), each, gain.time()));
-        boolean hadRead = !removal.cell().isInStore()
-                || memory.reads().stream()
-                        .filter(each -> each.cell().equals(gain.cell()) && each.time() < gain.time())
-                        .anyMatch(each -> each.request().sender().equals(task));
+    private void overwritten(String stored, Write gain, Write removal) {
+        // A replica may only copy the result of a race at another node.
+        Optional<AwaitRace> race = AwaitRace.behind(memory, gain, removal)
+                .or(() -> trail.holdings(_ -> true).stream()
+                        .flatMap(other ->
+                                other.removal().flatMap(end -> AwaitRace.behind(memory, other.gain(), end)).stream())
+                        .filter(other -> other.intruder()
+                                .cell()
+                                .name()
+                                .equals(gain.cell().name()))
+                        .findFirst());
+        if (race.isPresent()) {
+            race.get().report(facts);
+            return;
+        }
         boolean isGoneFromNode =
                 trail.holdingsAt(gain.cell().owner()).stream().noneMatch(other -> other.covers(read.end(), read.end()));
         // In a register, replacing a value is what a write is for.
         boolean isRegister =
                 Set.of("write", "cas", "txn").contains(value.request().type());
-        facts.show(removal.event());
-        if (await.isPresent() && hadRead && !task.equals(memory.graph().taskOf(gain.event()))) {
-            facts.say("That task had started before the value was stored")
-                    .because(Cause.INTERLEAVED)
-                    .show(await.get());
-        } else if (isGoneFromNode && !isRegister) {
+        facts.say(stored + ". Then " + memory.describe(removal)).show(removal.event());
+        if (isGoneFromNode && !isRegister) {
             facts.because(Cause.OVERWRITTEN);
         }
     }
@@ -161,9 +168,10 @@ record MissingValue(Memory memory, Value value, ForwardSlice trail, BackwardSlic
             facts.say(received + ", then " + arrival(instead.orElseThrow(), overwrite.get()));
             facts.say("Later " + Words.reply(read.reply())).show(overwrite.get().start());
         } else {
-            facts.say(received
-                    + (isNeverStored ? " and never stored it. Later " : ", but later ")
-                    + Words.reply(read.reply()));
+            facts.say(received + (isNeverStored ? " and never stored it" : ", but later " + Words.reply(read.reply())));
+            if (trail.holdingsAt(node).isEmpty()) {
+                decisions().notStored(first);
+            }
             facts.citeEndOf(message.request().flatMap(TracedMessage::sender).orElse(first));
         }
         facts.show(message.sent());

@@ -19,20 +19,31 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import sim.event.Event;
 
-/** Explains why a value never reached the node {@code target}: every copy was dropped or rejected, or none was sent. */
-record Transport(Memory memory, Value value, ForwardSlice trail, String target, Facts facts) {
+/** Explains why a value had not reached {@code target} by the event {@code end}: no copy was sent, or none accepted. */
+record Transport(Memory memory, Value value, ForwardSlice trail, String target, int end, Facts facts) {
     void explain() {
         List<TracedMessage> sent = trail.carriers().stream()
                 .filter(copy -> copy.dest().equals(target))
                 .toList();
         String sender = sent.isEmpty() ? value.request().dest() : sent.getLast().src();
+        Optional<TracedMessage> query = sent.isEmpty() ? unansweredQuery() : Optional.empty();
         if (sent.isEmpty()) {
-            unansweredQuery().ifPresentOrElse(this::leftOut, this::neverSent);
+            query.ifPresentOrElse(this::leftOut, this::neverSent);
         } else {
             dropped(sent);
         }
-        reportEnd(sender);
-        showDecisions(
+        int lastMove = sent.isEmpty() ? value.request().sent() : sent.getLast().sent();
+        if (query.isEmpty()
+                && !reportEnd(sender)
+                && !new Decisions(memory, value, trail, facts).notSent(sender, target, lastMove, end)) {
+            generalCause(sent).ifPresent(facts::because);
+        }
+        Stream<TracedMessage> shown = sent.isEmpty()
+                ? Stream.concat(trail.carriers().stream(), messagesToTarget(lastMove))
+                        .limit(query.isEmpty() ? 2 : 0)
+                : Stream.of(sent.getLast(), sent.getFirst());
+        shown.forEach(message -> facts.show(message.sent()));
+        showChanges(
                 sender,
                 sent.isEmpty()
                         ? value.request().deliveries()
@@ -47,10 +58,6 @@ record Transport(Memory memory, Value value, ForwardSlice trail, String target, 
         facts.say(senders + " sent " + value + " to " + target + " " + Words.times(sent.size()) + ", "
                 + Words.some(fates) + (sent.size() > 1 ? " each time" : "") + ", and "
                 + notContained("later message", last.sent()));
-        facts.show(last.sent()).show(sent.getFirst().sent());
-        if (last.rejection().isEmpty()) {
-            facts.because(Cause.NOT_RESENT);
-        }
     }
 
     private static String fate(TracedMessage copy) {
@@ -89,18 +96,19 @@ record Transport(Memory memory, Value value, ForwardSlice trail, String target, 
         facts.say(request.dest() + " received " + value + " from " + request.src()
                 + (receivers.isEmpty() ? "" : ". It was sent on to " + receivers) + ", but "
                 + notContained("message", request.sent()));
-        // A node may encode its values in a way that the judge does not recognise.
-        boolean isRecognisable =
-                !receivers.isEmpty() || !trail.holdings(_ -> true).isEmpty();
-        boolean isSilent = messagesToTarget(request.sent()).findAny().isEmpty();
+    }
+
+    /** Returns the cause if nothing more specific is known. A node that sent the target something else has tried. */
+    private Optional<Cause> generalCause(List<TracedMessage> sent) {
+        if (!sent.isEmpty()) {
+            return Optional.of(Cause.NOT_RESENT).filter(_ -> sent.getLast().rejection().isEmpty());
+        }
+        int start = value.request().sent();
+        boolean reachedOthers = !trail.carriers().isEmpty() && !isUncertain(start);
+        boolean isSilent = messagesToTarget(start).findAny().isEmpty();
         boolean noneDropped =
                 trail.carriers().stream().allMatch(copy -> copy.drop().isEmpty());
-        if (noneDropped && (isSilent || isRecognisable && !isUncertain(request.sent()))) {
-            facts.because(Cause.NOT_SENT);
-        }
-        Stream.concat(trail.carriers().stream(), messagesToTarget(request.sent()))
-                .limit(2)
-                .forEach(shown -> facts.show(shown.sent()));
+        return Optional.of(Cause.NOT_SENT).filter(_ -> noneDropped && (isSilent || reachedOthers));
     }
 
     /** Says that no message had the value, but more cautiously if one had a number that may be the value. */
@@ -123,28 +131,49 @@ record Transport(Memory memory, Value value, ForwardSlice trail, String target, 
                         message.isBetweenServers() && message.dest().equals(target) && message.sent() > after);
     }
 
-    /** Reports that the sender lost the value in a crash, or took it out of a field such as an outbox. */
-    private void reportEnd(String sender) {
+    /** Reports that the sender lost the value in a crash, or took it out of a field such as an outbox, if it did. */
+    private boolean reportEnd(String sender) {
         List<Holding> holdings = trail.holdingsAt(sender);
-        holdings.stream()
+        List<Holding> ended = holdings.stream()
                 .filter(holding -> holdings.stream()
                         .noneMatch(other -> other.cell().equals(holding.cell()) && other.end() > holding.end()))
-                .filter(holding -> holding.end() < Integer.MAX_VALUE)
+                .filter(holding -> holding.end() < end)
+                .toList();
+        Optional<Holding> last = ended.stream()
                 .max(Comparator.comparing((Holding holding) -> mentionsTarget(holding.gain()))
-                        .thenComparing(Holding::end))
-                .ifPresent(holding -> {
-                    if (holding.crash().isPresent()) {
-                        facts.say(sender + " crashed " + memory.graph().when(holding.end()))
-                                .because(Cause.LOST_IN_RESTART);
-                    } else {
-                        facts.say(sender + " removed it from " + holding.cell() + " " + memory.during(holding.end()));
-                    }
-                    facts.show(holding.end());
-                });
+                        .thenComparing(Holding::end));
+        if (last.isEmpty()) {
+            return false;
+        }
+        Holding holding = last.get();
+        Optional<AwaitRace> race =
+                holding.removal().flatMap(removal -> AwaitRace.behind(memory, holding.gain(), removal));
+        if (holding.crash().isPresent()) {
+            facts.say(sender + " crashed " + memory.graph().when(holding.end())).because(Cause.LOST_IN_RESTART);
+        } else if (race.isPresent()) {
+            race.get().report(facts);
+        } else {
+            List<Holding> together = ended.stream()
+                    .filter(other -> isSameLineOfTask(other.end(), holding.end()))
+                    .toList();
+            facts.say(
+                    sender + " removed it from " + Words.some(together.stream().map(Holding::cell))
+                            + memory.graph().where(holding.end()) + ", " + memory.during(holding.end()));
+            boolean isStillHeld = holdings.stream().anyMatch(other -> other.covers(end, end));
+            facts.because(isStillHeld ? Cause.FORGOTTEN : Cause.OVERWRITTEN);
+        }
+        facts.show(holding.end());
+        return true;
+    }
+
+    private boolean isSameLineOfTask(int change, int other) {
+        EventGraph graph = memory.graph();
+        return graph.taskOf(change).equals(graph.taskOf(other))
+                && graph.placeOf(change).equals(graph.placeOf(other));
     }
 
     /** Shows what the tasks that had the value changed or threw, and the sender's last notes about the target. */
-    private void showDecisions(String sender, List<TracedTask> tasks) {
+    private void showChanges(String sender, List<TracedTask> tasks) {
         EventGraph graph = memory.graph();
         tasks.stream()
                 .flatMap(task -> task.events().reversed().stream())

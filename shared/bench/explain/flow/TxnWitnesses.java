@@ -26,6 +26,9 @@ final class TxnWitnesses {
         }
     }
 
+    /** The order of more writes than this does not fit into a sentence. */
+    private static final int MAX_ORDERED_WRITES = 6;
+
     private final FailedRun run;
     private final List<Step> writes = new ArrayList<>();
     private final List<Step> reads = new ArrayList<>();
@@ -59,7 +62,8 @@ final class TxnWitnesses {
                 named.flatMap(write -> witness(write, run.evidence().getLast(), Witness.Extra::new));
             case "G1b" -> named.flatMap(write -> witness(lastWrite(write), first, Witness.Missing::new));
             case "diverged", "incompatible-order" ->
-                missed(write -> reads.stream().anyMatch(read -> read.sees(write)));
+                missed(write -> reads.stream().anyMatch(read -> read.sees(write)))
+                        .map(this::withAllWrites);
             default -> missed(write -> run.evidence().contains(write.txn()));
         };
     }
@@ -68,6 +72,21 @@ final class TxnWitnesses {
             Step write, TracedOperation reader, BiFunction<Value, TracedMessage, Witness> kind) {
         return Witnesses.of(
                 run.graph(), write.txn(), write.op().key(), write.op().value(), reader, kind);
+    }
+
+    private Witness withAllWrites(Witness witness) {
+        Object key = run.anomaly().evidence().key();
+        if (key == null || !(witness instanceof Witness.Missing missing) || writes.size() > MAX_ORDERED_WRITES) {
+            return witness;
+        }
+        List<Value> values = writes.stream()
+                .filter(write -> write.op().value() instanceof Long
+                        && !write.txn().requests().isEmpty())
+                .<Value>map(
+                        write -> new Literal(run.graph(), write.txn().requests().getLast(), key, (Long)
+                                write.op().value()))
+                .toList();
+        return new Witness.Diverged(missing, key, values);
     }
 
     /** Returns the last write of the same transaction to the same key. */

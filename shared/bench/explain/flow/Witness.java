@@ -1,6 +1,7 @@
 package bench.explain.flow;
 
 import bench.explain.graph.TracedMessage;
+import java.util.List;
 import java.util.Optional;
 
 /** What the checker's evidence says about a reply, in terms that are the same for every workload. */
@@ -11,6 +12,14 @@ sealed interface Witness {
     record Missing(Value value, TracedMessage reply, Optional<Value> instead) implements Witness {
         Missing(Value value, TracedMessage reply) {
             this(value, reply, Optional.empty());
+        }
+    }
+
+    /** Replicas disagree about a key, and one of them misses a value. {@code writes} are all values of that key. */
+    record Diverged(Missing missing, Object key, List<Value> writes) implements Witness {
+        @Override
+        public TracedMessage reply() {
+            return missing.reply();
         }
     }
 

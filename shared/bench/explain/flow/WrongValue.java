@@ -5,7 +5,6 @@ import bench.explain.finding.Facts;
 import bench.explain.flow.ForwardSlice.Holding;
 import bench.explain.flow.Memory.StoreRead;
 import bench.explain.flow.Memory.Write;
-import bench.explain.graph.EventGraph;
 import bench.explain.graph.TracedMessage;
 import bench.explain.graph.TracedTask;
 import bench.explain.graph.Words;
@@ -13,7 +12,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import node.RpcError;
-import sim.event.Event;
 
 /** Explains a reply that contains something wrong, by working backwards from it. */
 record WrongValue(Memory memory, BackwardSlice read, Facts facts) {
@@ -117,15 +115,12 @@ record WrongValue(Memory memory, BackwardSlice read, Facts facts) {
             // A read of a store includes every write before it.
             boolean wasSeen = slice.storeReads().stream()
                     .anyMatch(each -> each.cell().equals(write.cell()) && each.time() > write.time());
-            for (TracedTask task : slice.tasks()) {
-                Optional<Integer> await = awaitAround(memory.graph(), task, write.time());
-                boolean isShared = write.cell().isInStore() || write.node().equals(task.node());
-                if (await.isPresent() && isShared && !wasSeen && !slice.made(write)) {
-                    facts.say(Words.name(task) + " waited" + memory.graph().where(await.get()));
-                    facts.say("Meanwhile " + memory.describe(write));
-                    facts.because(Cause.INTERLEAVED).show(write.event()).show(await.get());
-                    return true;
-                }
+            Optional<AwaitRace> race = slice.tasks().stream()
+                    .flatMap(task -> AwaitRace.find(memory, task, write).stream())
+                    .findFirst();
+            if (race.isPresent() && !wasSeen && !slice.made(write)) {
+                race.get().report(facts);
+                return true;
             }
         }
         return false;
@@ -138,13 +133,5 @@ record WrongValue(Memory memory, BackwardSlice read, Facts facts) {
                 + " when key " + Words.quote(stale.cell().name()) + " held " + Memory.content(latest.after())
                 + ", which " + latest.node() + " had written " + memory.graph().when(latest.time()));
         facts.because(Cause.STALE_READ).show(stale.request().sent()).show(latest.event());
-    }
-
-    /** Returns the await in which a task was suspended at the given event. */
-    static Optional<Integer> awaitAround(EventGraph graph, TracedTask task, int time) {
-        return task.events().reversed().stream()
-                .filter(event -> event <= time && time < task.events().getLast())
-                .findFirst()
-                .filter(event -> graph.event(event) instanceof Event.Awaits);
     }
 }

@@ -119,9 +119,11 @@ public final class EventGraph {
 
     /** Returns {@code " at line 30"}, or {@code " at 4.java:30"} if several files ran. It is empty without a line. */
     public String where(int id) {
-        return placeOf(id)
-                .map(place -> " at " + (isOnlyFile(place.file()) ? "line " + place.line() : place))
-                .orElse("");
+        return placeOf(id).map(this::where).orElse("");
+    }
+
+    public String where(Place place) {
+        return " at " + (isOnlyFile(place.file()) ? "line " + place.line() : place);
     }
 
     private boolean isOnlyFile(String file) {

@@ -28,22 +28,22 @@ final class Coverage {
             run.graph().trace().linesRun(task.number()).forEach(line -> tasks.merge(line, 1, Integer::sum));
         }
         List<Site> ran = program.sites.stream()
-                .filter(site -> tasks.containsKey(site.place) && !site.isInInitialiser())
+                .filter(site -> tasks.containsKey(site.place()) && !site.isInInitialiser())
                 .toList();
         Map<MethodModel, Integer> tasksByMethod = new IdentityHashMap<>();
-        ran.forEach(site -> tasksByMethod.merge(site.method, tasks.get(site.place), Math::max));
+        ran.forEach(site -> tasksByMethod.merge(site.method(), tasks.get(site.place()), Math::max));
 
-        Predicate<Site> leaves = site -> program.text(site.place).matches(LEAVES_NORMAL_FLOW);
+        Predicate<Site> leaves = site -> program.text(site.place()).matches(LEAVES_NORMAL_FLOW);
         List<Predicate<Site>> criteria = List.of(
-                site -> site.instruction.opcode().name().matches("IF.*|GOTO"),
+                site -> site.instruction().opcode().name().matches("IF.*|GOTO"),
                 leaves,
-                site -> program.text(site.place).contains("catch ("),
-                site -> site.instruction.opcode() == Opcode.POP,
-                site -> tasks.get(site.place) < tasksByMethod.get(site.method));
+                site -> program.text(site.place()).contains("catch ("),
+                site -> site.instruction().opcode() == Opcode.POP,
+                site -> tasks.get(site.place()) < tasksByMethod.get(site.method()));
         Map<Place, Integer> points = new LinkedHashMap<>();
-        ran.stream().filter(leaves.or(Coverage::computes)).forEach(site -> points.put(site.place, 0));
+        ran.stream().filter(leaves.or(Coverage::computes)).forEach(site -> points.put(site.place(), 0));
         for (Predicate<Site> criterion : criteria) {
-            var lines = ran.stream().filter(criterion).map(site -> site.place).distinct();
+            var lines = ran.stream().filter(criterion).map(site -> site.place()).distinct();
             lines.forEach(line -> points.computeIfPresent(line, (_, count) -> count + 1));
         }
         return points;
@@ -51,10 +51,10 @@ final class Coverage {
 
     /** A line that only builds an object, returns a value or logs has no such instruction. */
     private static boolean computes(Site site) {
-        if (site.instruction instanceof InvokeInstruction call) {
+        if (site.instruction() instanceof InvokeInstruction call) {
             return !call.name().stringValue().matches("<init>|log|valueOf");
         }
-        String opcode = site.instruction.opcode().name();
+        String opcode = site.instruction().opcode().name();
         return opcode.matches("IF.*|ATHROW|PUT.*|IINC|.(ADD|SUB|MUL|DIV|REM|SHL|OR|AND)|.*SWITCH");
     }
 }

@@ -1,11 +1,14 @@
 package bench.explain.lines;
 
+import bench.explain.finding.Cause;
+import bench.explain.finding.Finding;
+import bench.explain.graph.FailedRun;
 import bench.explain.limits.MissedLimit;
-import bench.explain.lines.SuspectLines.Clues;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import sim.event.Place;
 
@@ -25,34 +28,39 @@ final class Ranking {
     /** A node misses a limit when it is badly tuned. The compiler inlines constants, so only the text shows them. */
     private static final Pattern CONSTANT = Pattern.compile(".*\\bstatic final (int|long|double|Duration) \\w+ *=.*");
 
+    /** The trace has no line for a periodic task that a constructor schedules. */
+    private static final Pattern SCHEDULE = Pattern.compile(".*\\b(every|atMostEvery)\\(.*");
+
     private static final Pattern NO_CODE = Pattern.compile("\\W*(else|try|finally|do)?\\W*");
 
     private final Program program;
     private final Map<Place, Integer> points;
     private final Map<Place, Double> votes = new LinkedHashMap<>();
 
-    Ranking(Program program, Clues clues) {
+    Ranking(Program program, FailedRun run, Finding finding) {
         this.program = program;
-        points = Coverage.points(clues.run(), program);
+        points = Coverage.points(run, program);
         points.keySet().removeIf(line -> matches(line, NO_CODE));
-        List<Place> named = clues.lines().stream().distinct().toList();
+        List<Place> named = finding.lines();
         for (int rank = 0; rank < named.size(); rank++) {
             Place line = named.get(rank);
             if (points.containsKey(line) || rank < TRUSTED_LINES && !matches(line, NO_CODE)) {
                 votes.put(line, damped(ANALYSIS_WEIGHT, rank));
             }
         }
-        if (clues.hasCause()) {
+        if (finding.cause().isPresent()) {
             vote(named.stream().limit(1).toList(), CAUSE_WEIGHT);
         }
-        if (MissedLimit.isLimit(clues.run().anomaly().type())) {
-            var constants = program.lines.keySet().stream().filter(line -> matches(line, CONSTANT));
-            vote(constants.toList(), CONSTANT_WEIGHT);
+        if (finding.cause().equals(Optional.of(Cause.LATE_TIMER))) {
+            vote(linesLike(SCHEDULE), CAUSE_WEIGHT);
+        }
+        if (MissedLimit.isLimit(run.anomaly().type())) {
+            vote(linesLike(CONSTANT), CONSTANT_WEIGHT);
         }
     }
 
     /** The first of {@code lines} gains {@code weight}, and each further one less. */
-    void vote(List<Place> lines, double weight) {
+    private void vote(List<Place> lines, double weight) {
         List<Place> distinct = lines.stream().distinct().toList();
         for (int rank = 0; rank < distinct.size(); rank++) {
             votes.merge(distinct.get(rank), damped(weight, rank), Double::sum);
@@ -72,6 +80,12 @@ final class Ranking {
         Map<Place, Double> totals = new LinkedHashMap<>(votes);
         scores.forEach((line, score) -> totals.merge(line, score, Double::sum));
         return sorted(totals);
+    }
+
+    private List<Place> linesLike(Pattern pattern) {
+        return program.lines.keySet().stream()
+                .filter(line -> matches(line, pattern))
+                .toList();
     }
 
     private boolean matches(Place line, Pattern pattern) {
