@@ -96,7 +96,8 @@ class LinearizabilityTest {
         now(7, read(1, 3));
         assertEquals(
                 "key 1: process 7's read of 3, from 0.004 s to 0.005 s, cannot be linearized:"
-                        + " in every valid order of the 2 operations completed by then, the key has 4",
+                        + " it began after process 0's write of 4 had finished,"
+                        + " and no write of 3 can have come in between",
                 assertNotLinearizable());
     }
 
@@ -146,7 +147,8 @@ class LinearizabilityTest {
         now(0, cas(1, null, 2));
         assertTrue(assertNotLinearizable()
                 .endsWith("cas from nil to 2, from 0.004 s to 0.005 s, cannot be linearized:"
-                        + " in every valid order of the 2 operations completed by then, the key has 1"));
+                        + " it began after process 0's cas from nil to 1 had finished,"
+                        + " and no write of nil can have come in between"));
     }
 
     @Test
@@ -221,13 +223,14 @@ class LinearizabilityTest {
         now(0, read(1, 3));
         assertLinearizable();
         now(0, read(1, 4));
-        assertNotLinearizable();
+        assertTrue(assertNotLinearizable().endsWith("process 1's write of 4 would explain it, but that failed"));
+        assertEquals(List.of(2), check().anomalies().getFirst().evidence().context());
     }
 
     @Test
     void aValueFromNowhereIsWrong() {
         now(0, read(1, 3));
-        assertTrue(assertNotLinearizable().endsWith("the key has no value"));
+        assertTrue(assertNotLinearizable().endsWith("no write of 3 had begun by then"));
     }
 
     @Test
@@ -282,8 +285,8 @@ class LinearizabilityTest {
         refused(5, cas(1, 3, 4), "error 22: another value");
         assertFalseError(
                 "key 1: process 5's cas from 3 to 4, from 0.004 s to 0.005 s, was rejected because the key has a"
-                    + " different value, but in every valid order of the 2 operations completed by then, the key has"
-                    + " 3");
+                        + " different value, but it began after process 0's write of 3 had finished,"
+                        + " and no write of another value can have come in between");
     }
 
     @Test
@@ -292,8 +295,8 @@ class LinearizabilityTest {
         now(0, read(1, 3));
         refused(5, read(1, null), "error 20: key does not exist");
         assertFalseError(
-                "key 1: process 5's read, from 0.004 s to 0.005 s, was rejected because the key does not exist, but in"
-                        + " every valid order of the 2 operations completed by then, the key has 3");
+                "key 1: process 5's read, from 0.004 s to 0.005 s, was rejected because the key does not exist, but"
+                        + " it began after process 0's write of 3 had finished");
     }
 
     /** Had the compare-and-set found another value than 3, the write of 4 would have come, and nobody could have read 3. */
@@ -308,7 +311,8 @@ class LinearizabilityTest {
         assertFalseError(
                 "key 1: process 5's cas from 3 to 5, from 0.003 s to 0.004 s, was rejected because the key has a"
                     + " different value; if that were true, process 0's read of 3, from 0.005 s to 0.006 s, could not"
-                    + " be linearized");
+                    + " be linearized: it began after process 5's cas from 3 to 5 had finished, and no write of 3 can"
+                    + " have come in between");
     }
 
     @Test
@@ -425,7 +429,8 @@ class LinearizabilityTest {
         now(20, write(0, 1));
         now(20, write(0, 2));
         now(21, read(0, 1));
-        assertTrue(assertNotLinearizable().endsWith("the key has 2"));
+        assertTrue(assertNotLinearizable()
+                .endsWith("write of 2 had finished, and no write of 1 can have come in between"));
     }
 
     @Test

@@ -8,7 +8,7 @@ import java.util.stream.Stream;
  * What an anomaly rests on, as data: the case that its text tells.
  *
  * @param lines of the history, by {@link Op#index()}, in the order in which the text names them; each stands for its operation
- * @param context further lines, for who has only the history: where the values came from that the text names
+ * @param context the invocations of the other operations that together with {@code lines} fit no order, in time order
  * @param key the register, list or log concerned; null where there is none, or more than one
  * @param value the message, element or id concerned; null where there is none
  * @param cycle if the first lines are transactions in a cycle, the kind of dependency from each to the next: ww, wr,
@@ -29,6 +29,11 @@ public record Evidence(List<Integer> lines, List<Integer> context, Object key, O
 
     public Evidence in(List<Integer> context) {
         return new Evidence(lines, context, key, value, cycle);
+    }
+
+    /** Returns {@code lines}, and then {@code context}. */
+    public List<Integer> allLines() {
+        return Stream.concat(lines.stream(), context.stream()).toList();
     }
 
     public Evidence ofKey(Object key) {

@@ -42,6 +42,9 @@ public final class Timeline {
         var evidence = requestsOf(run.evidence());
         Set<Integer> candidates =
                 new LinkedHashSet<>(evidence.subList(0, Math.min(MAX_EVIDENCE_FIRST, evidence.size())));
+        candidates.addAll(requestsOf(run.anomaly().evidence().context().stream()
+                .flatMap(line -> run.graph().operationAt(line).stream())
+                .toList()));
         candidates.addAll(finding.culprits());
         candidates.addAll(timeline.operationsIfAtMost(2));
         var events =

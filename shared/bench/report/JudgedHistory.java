@@ -1,7 +1,5 @@
 package bench.report;
 
-import static java.util.stream.Collectors.toSet;
-
 import bench.checker.Anomaly;
 import bench.checker.Anomaly.Severity;
 import bench.checker.Evidence;
@@ -12,6 +10,7 @@ import bench.checker.txn.ConsistencyModels;
 import bench.explain.Explanation;
 import bench.explain.ExplanationText;
 import bench.explain.Timeline;
+import bench.explain.graph.Phrases;
 import bench.history.History;
 import bench.history.Op;
 import bench.history.Operation;
@@ -23,7 +22,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.stream.Stream;
+import java.util.Set;
 
 /**
  * A recorded history, judged. This is what {@code judge --json} writes, names in snake case.
@@ -104,24 +103,31 @@ public record JudgedHistory(
                 .min(Comparator.comparing(Anomaly::severity)) // what fails the history comes first
                 .map(Anomaly::evidence)
                 .orElse(Evidence.NONE);
-        var lines =
-                Stream.concat(found.lines().stream(), found.context().stream()).collect(toSet());
+        var lines = Set.copyOf(found.allLines());
         return history.operations().stream()
                 .filter(operation -> lines.contains(operation.invocation().index())
                         || operation.completion() != null
                                 && lines.contains(operation.completion().index()))
-                .map(operation -> line(operation, found.key()))
+                .map(operation -> line(operation, found))
                 .toList();
     }
 
-    /** Shows the position in the file instead of a time that the history does not have. */
-    private static Explanation.Line line(Operation<?> operation, Object key) {
-        var line = Timeline.line(operation, key);
+    /**
+     * Shows the position in the file instead of a time that the history does not have. Where operations fit no order,
+     * it matters which of them overlap, so their ends are shown too.
+     */
+    private static Explanation.Line line(Operation<?> operation, Evidence evidence) {
+        var line = Timeline.line(operation, evidence.key());
         var invocation = operation.invocation();
-        if (invocation.hasTime()) {
-            return line;
+        var note = line.note();
+        if (!evidence.context().isEmpty() && !operation.isIndefinite()) {
+            var end = operation.completion();
+            note = (operation.isOk() ? "ok" : note) + " at "
+                    + (end.hasTime() ? Phrases.time(end.timeNanos()) : end.when());
         }
-        return new Explanation.Line(invocation.when(), null, line.who(), line.what(), line.note());
+        return invocation.hasTime()
+                ? new Explanation.Line(line.time(), line.timeMs(), line.who(), line.what(), note)
+                : new Explanation.Line(invocation.when(), null, line.who(), line.what(), note);
     }
 
     private static Models consistency(Findings findings) {

@@ -1,7 +1,5 @@
 package bench.checker.linearizable;
 
-import static java.util.stream.Collectors.joining;
-
 import bench.checker.Evidence;
 import bench.checker.PlainJson;
 import bench.checker.Tally;
@@ -18,7 +16,6 @@ import bench.history.Operation;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import node.RpcError;
@@ -31,6 +28,7 @@ final class OneRegister {
     private final long patience;
     private final List<Operation<KvAction>> operations = new ArrayList<>(); // that happened, or may have
     private final List<Operation<KvAction>> refusals = new ArrayList<>(); // whose error says something of the value
+    private final List<Operation<KvAction>> failedWrites = new ArrayList<>();
 
     /** @param patience how much effort a search may take, in comparisons of configurations */
     OneRegister(Object key, long patience) {
@@ -42,6 +40,7 @@ final class OneRegister {
         if (operation.isIndefinite() && operation.action() instanceof Read) return;
         if (!operation.isFailed()) operations.add(operation);
         else if (step(operation).isPresent()) refusals.add(operation);
+        if (operation.isFailed() && !(operation.action() instanceof Read)) failedWrites.add(operation);
     }
 
     /**
@@ -54,10 +53,10 @@ final class OneRegister {
             case Linearizable<Content> _ -> judgeRefusals(falseErrors);
             case Misfit<Content>(int call, var contents) -> {
                 var misfit = operations.get(call);
+                var violation = violation(nonlinearizable, operations, misfit, contents);
                 nonlinearizable.add(
-                        evidence(misfit).in(origins(misfit, contents)),
-                        () -> "key " + key + ": " + show(misfit) + ", cannot be linearized: "
-                                + inEveryOrder(operations, misfit, contents));
+                        evidence(misfit).in(violation.context()),
+                        () -> "key " + key + ": " + show(misfit) + ", cannot be linearized: " + violation.reason());
             }
             case Undecided<Content> _ -> {
                 return undecided();
@@ -70,7 +69,7 @@ final class OneRegister {
         return UnknownWrites.search(operations.stream().map(OneRegister::call).toList(), patience);
     }
 
-    private static Call<Step> call(Operation<KvAction> operation) {
+    static Call<Step> call(Operation<KvAction> operation) {
         return new Call<>(
                 step(operation).orElseThrow(),
                 operation.invocation().index(),
@@ -78,20 +77,23 @@ final class OneRegister {
     }
 
     /** What an operation did to the register, or found there; nothing where it failed for another reason than its value. */
-    private static Optional<Step> step(Operation<KvAction> operation) {
-        if (!operation.isFailed())
-            return Optional.of(
-                    switch (operation.action()) {
-                        case Read(var read) -> new Register.Has(read.value());
-                        case Write(var written) -> new Register.Set(written.value());
-                        case Cas(var cas) ->
-                            new Register.Change(cas.value().from(), cas.value().to());
-                    });
+    static Optional<Step> step(Operation<KvAction> operation) {
+        if (!operation.isFailed()) return Optional.of(effect(operation.action()));
         if (!(operation.action() instanceof Write) && saysThatKeyIsAbsent(operation))
             return Optional.of(new Register.Has(null));
         return operation.action() instanceof Cas(var cas) && saysThatValueDiffers(operation)
                 ? Optional.of(new Register.HasNot(cas.value().from()))
                 : Optional.empty();
+    }
+
+    /** Returns what an action does or finds if it succeeds. */
+    static Step effect(KvAction action) {
+        return switch (action) {
+            case Read(var read) -> new Register.Has(read.value());
+            case Write(var written) -> new Register.Set(written.value());
+            case Cas(var cas) ->
+                new Register.Change(cas.value().from(), cas.value().to());
+        };
     }
 
     private static boolean saysThatKeyIsAbsent(Operation<KvAction> operation) {
@@ -120,10 +122,23 @@ final class OneRegister {
         var refusal = refusals.get(impossible - 1);
         var judged = withRefusals(impossible);
         var victim = judged.get(misfit.call());
+        var violation = violation(falseErrors, judged, victim, misfit.states());
         var contradiction = victim.equals(refusal)
-                ? ", but " + inEveryOrder(judged, refusal, misfit.states())
-                : "; if that were true, " + show(victim) + ", could not be linearized";
-        falseErrors.add(evidence(refusal), () -> falseError(refusal) + contradiction);
+                ? ", but "
+                : "; if that were true, " + show(victim) + ", could not be linearized: ";
+        var context = Stream.concat(
+                        violation.context().stream(),
+                        Stream.of(victim.invocation().index()))
+                .filter(line -> line != refusal.invocation().index())
+                .sorted()
+                .toList();
+        falseErrors.add(evidence(refusal).in(context), () -> falseError(refusal) + contradiction + violation.reason());
+    }
+
+    /** A tally keeps only its first case, so the others are not worth a search. */
+    private Violation violation(
+            Tally tally, List<Operation<KvAction>> judged, Operation<KvAction> misfit, List<Content> contents) {
+        return tally.count() == 0 ? Violation.of(judged, failedWrites, misfit, contents) : new Violation("", List.of());
     }
 
     private List<Operation<KvAction>> withRefusals(int count) {
@@ -135,31 +150,6 @@ final class OneRegister {
         return Evidence.of(misfit.invocation(), misfit.completion())
                 .ofKey(key)
                 .ofValue(misfit.action().value().value());
-    }
-
-    /** For what {@code misfit} found, and for all that the key can have had by its end, the last operation that wrote it. */
-    private List<Integer> origins(Operation<KvAction> misfit, List<Content> contents) {
-        var found = misfit.action() instanceof Cas(var cas)
-                ? cas.value().from()
-                : misfit.action().value().value();
-        return Stream.concat(Stream.of(found), contents.stream().map(Content::value))
-                .flatMap(value -> operations.stream()
-                        .filter(other -> !other.equals(misfit)
-                                && other.invocation().index()
-                                        < misfit.completion().index()
-                                && writes(other.action(), value))
-                        .reduce((_, later) -> later)
-                        .stream())
-                .map(other -> other.invocation().index())
-                .toList();
-    }
-
-    private static boolean writes(KvAction action, Object value) {
-        return switch (action) {
-            case Read _ -> false;
-            case Write(var written) -> Objects.equals(written.value(), value);
-            case Cas(var cas) -> Objects.equals(cas.value().to(), value);
-        };
     }
 
     private String undecided() {
@@ -174,19 +164,8 @@ final class OneRegister {
                 + (saysThatKeyIsAbsent(refusal) ? "the key does not exist" : "the key has a different value");
     }
 
-    /** What the register can have had when {@code misfit} ended, and how much of the history can be put in order until then. */
-    private static String inEveryOrder(
-            List<Operation<KvAction>> judged, Operation<KvAction> misfit, List<Content> contents) {
-        long ended = judged.stream()
-                .filter(other -> !other.isIndefinite()
-                        && other.completion().index() < misfit.completion().index())
-                .count();
-        return "in every valid order of the " + ended + (ended == 1 ? " operation" : " operations")
-                + " completed by then, the key has "
-                + contents.stream().map(Content::toString).sorted().collect(joining(" or "));
-    }
-
-    private static String show(Operation<KvAction> operation) {
+    /** Returns {@code client c3's read of 4}. */
+    static String name(Operation<KvAction> operation) {
         var action = switch (operation.action()) {
             case Read(var read) -> operation.isOk() ? "read of " + PlainJson.show(read.value()) : "read";
             case Write(var written) -> "write of " + PlainJson.show(written.value());
@@ -194,7 +173,11 @@ final class OneRegister {
                 "cas from " + PlainJson.show(cas.value().from()) + " to "
                         + PlainJson.show(cas.value().to());
         };
-        return operation.invocation().client() + "'s " + action + ", from "
+        return operation.invocation().client() + "'s " + action;
+    }
+
+    private static String show(Operation<KvAction> operation) {
+        return name(operation) + ", from "
                 + operation.invocation().when()
                 + (operation.isIndefinite()
                         ? " on"

@@ -3,6 +3,7 @@ package bench.report.html;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import bench.checker.Anomaly;
+import bench.checker.Evidence;
 import bench.explain.Explanation;
 import bench.report.StrictnessNote;
 import bench.run.Outcome;
@@ -101,19 +102,17 @@ public final class HtmlReport {
     }
 
     private static RunData.Problem problem(Anomaly anomaly, Operations operations) {
-        List<Integer> witnesses = anomaly.evidence().lines().stream()
+        Evidence evidence = anomaly.evidence();
+        List<Integer> witnesses = evidence.allLines().stream()
                 .map(operations::ofLine)
                 .filter(operation -> operation != RunData.NONE)
                 .distinct()
                 .toList();
+        if (!evidence.context().isEmpty()) {
+            witnesses = witnesses.stream().sorted().toList();
+        }
         boolean fails = anomaly.severity() == Anomaly.Severity.FAILS;
-        return new RunData.Problem(
-                anomaly.type(),
-                anomaly.count(),
-                anomaly.text(),
-                fails,
-                witnesses,
-                anomaly.evidence().cycle());
+        return new RunData.Problem(anomaly.type(), anomaly.count(), anomaly.text(), fails, witnesses, evidence.cycle());
     }
 
     private static RunData.Source source(NodeSource source) {

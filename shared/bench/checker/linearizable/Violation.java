@@ -1,0 +1,124 @@
+package bench.checker.linearizable;
+
+import static java.util.stream.Collectors.joining;
+
+import bench.checker.PlainJson;
+import bench.checker.linearizable.Linearization.Linearizable;
+import bench.checker.linearizable.Register.Content;
+import bench.checker.linearizable.Register.Step;
+import bench.history.Operation;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Why an operation on a register fits no order.
+ *
+ * @param reason a clause in which "it" is that operation
+ * @param context the history lines that invoke the other operations involved, in order
+ */
+record Violation(String reason, List<Integer> context) {
+    private static final int MAX_FAILED_WRITES_TRIED = 5;
+
+    /**
+     * @param judged the operations that fit no order, including the misfit
+     * @param failedWrites the writes and compare-and-sets that failed, and so must not have taken effect
+     * @param contents what the register can have held when the misfit ended
+     */
+    static Violation of(
+            List<Operation<KvAction>> judged,
+            List<Operation<KvAction>> failedWrites,
+            Operation<KvAction> misfit,
+            List<Content> contents) {
+        Map<Integer, String> names = new HashMap<>();
+        Stream.concat(judged.stream(), failedWrites.stream())
+                .forEach(operation -> names.put(operation.invocation().index(), OneRegister.name(operation)));
+        Call<Step> last = OneRegister.call(misfit);
+        List<Call<Step>> calls = until(last.end(), judged.stream().map(OneRegister::call));
+        Optional<Contradiction> found = Contradiction.find(calls, last);
+        if (found.isEmpty()) {
+            String values = contents.stream().map(Content::toString).sorted().collect(joining(" or "));
+            return new Violation("in every valid order of the earlier operations, the key has " + values, List.of());
+        }
+        Optional<Call<Step>> failed = failedSource(calls, failedWrites, last);
+        String hint = failed.map(write -> "; " + names.get(write.start()) + " would explain it, but that failed")
+                .orElse("");
+        List<Integer> context = Stream.of(
+                        found.get().others(),
+                        found.get().sources(),
+                        failed.stream().toList())
+                .flatMap(List::stream)
+                .map(Call::start)
+                .distinct()
+                .sorted()
+                .toList();
+        return new Violation(reason(found.get(), names, failed.isPresent()) + hint, context);
+    }
+
+    /** Returns the history as it was known at the given time. */
+    private static List<Call<Step>> until(int time, Stream<Call<Step>> calls) {
+        return calls.filter(call -> call.start() < time)
+                .map(call -> call.end() <= time ? call : new Call<>(call.operation(), call.start(), Call.NEVER))
+                .filter(call -> !call.isUnknown() || !new Register().isReadOnly(call.operation()))
+                .toList();
+    }
+
+    /** Returns the latest write of what the misfit found, if it failed and the history would have an order with it. */
+    private static Optional<Call<Step>> failedSource(
+            List<Call<Step>> calls, List<Operation<KvAction>> failedWrites, Call<Step> misfit) {
+        int after = Contradiction.latestSource(calls, misfit).map(Call::start).orElse(-1);
+        List<Call<Step>> attempts =
+                new ArrayList<>(until(misfit.end(), failedWrites.stream().map(Violation::attempt)));
+        attempts.removeIf(attempt -> attempt.start() < after || attempt.start() == misfit.start());
+        for (int tried = 0; tried < MAX_FAILED_WRITES_TRIED; tried++) {
+            Optional<Call<Step>> latest = Contradiction.latestSource(attempts, misfit);
+            if (latest.isEmpty() || fitsWith(calls, latest.get())) {
+                return latest;
+            }
+            attempts.remove(latest.get());
+        }
+        return Optional.empty();
+    }
+
+    private static boolean fitsWith(List<Call<Step>> calls, Call<Step> attempt) {
+        List<Call<Step>> all = Stream.concat(calls.stream(), Stream.of(attempt)).toList();
+        return UnknownWrites.search(all, Contradiction.PATIENCE) instanceof Linearizable;
+    }
+
+    /** A node that rejected a cas for the key's value has evaluated it. Any other failed write may still be queued. */
+    private static Call<Step> attempt(Operation<KvAction> failed) {
+        int end = OneRegister.step(failed).isPresent() ? failed.completion().index() : Call.NEVER;
+        return new Call<>(
+                OneRegister.effect(failed.action()), failed.invocation().index(), end);
+    }
+
+    private static String reason(Contradiction contradiction, Map<Integer, String> names, boolean hasFailedWrite) {
+        Call<Step> misfit = contradiction.misfit();
+        List<Call<Step>> others = contradiction.others();
+        String write = (hasFailedWrite ? "successful write of " : "write of ") + valueFound(misfit.operation());
+        String listed = others.stream().map(call -> names.get(call.start())).collect(joining(", "));
+        if (others.isEmpty()) {
+            return "no " + write + " had begun by then";
+        }
+        if (others.size() > 1 || others.getFirst().isUnknown()) {
+            return "in every order that their times allow, it or one of these finds the wrong value: " + listed;
+        }
+        if (others.getFirst().end() < misfit.start()) {
+            boolean foundNothing = misfit.operation().equals(new Register.Has(null));
+            return "it began after " + listed + " had finished"
+                    + (foundNothing ? "" : ", and no " + write + " can have come in between");
+        }
+        return "it overlaps " + listed + ", and whichever came first, the other would have found a different value";
+    }
+
+    private static String valueFound(Step step) {
+        return switch (step) {
+            case Register.Has(var value) -> PlainJson.show(value);
+            case Register.Change(var from, var _) -> PlainJson.show(from);
+            case Register.HasNot _, Register.Set _ -> "another value";
+        };
+    }
+}
