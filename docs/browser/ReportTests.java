@@ -130,6 +130,7 @@ final class ReportTests {
         page.locator("a[href='" + FAILURE + "']").click();
         page.waitForURL(exhibition.address(FAILURE));
         requireText(page, "h1", "failed 3c-flood-once.java");
+        requireText(page, "#rule", "Every acknowledged value must reach every node");
         requireText(page, "#notes", "shrunk to 2 nodes");
         requireText(page, "#details", "culprit");
         page.locator("#timeline button").last().click();
@@ -226,6 +227,8 @@ final class ReportTests {
 
     private void showCycle(Page page) throws Wrong {
         open(page, "report-6c-write-by-write.html");
+        require(page.locator("#why code").count() > 0, "the explanation shows no code");
+        require(!page.locator("#why").textContent().contains("`"), "the explanation shows backticks");
         require(page.locator(".anomaly[open] .cycle circle").count() == 2, "there is no cycle of two transactions");
         List<String> edges = page.locator(".anomaly[open] .dependency").allTextContents();
         require(edges.contains("wr") || edges.contains("ww"), "the edges are " + edges);
@@ -237,6 +240,7 @@ final class ReportTests {
     private void keepText(Page page) throws Wrong {
         open(page, samples.markup());
         requireText(page, "h1", "passed");
+        require(page.isHidden("#rule"), "a run that passed shows a broken rule");
         choose(page, "#filter-type", "gossip");
         rowsWith(page, "img").last().click();
         requireText(page, "#body", MARKUP);

@@ -26,6 +26,7 @@ final class ExplanationEncoder {
                 .map(place -> new RunData.SourceLine(place.file(), place.line()))
                 .toList();
         return new RunData.Diagnosis(
+                explanation.anomaly(),
                 explanation.why(),
                 explanation.experiments(),
                 explanation.advice(),

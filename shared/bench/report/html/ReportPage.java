@@ -32,6 +32,7 @@ public final class ReportPage {
             "format.js",
             "run.js",
             "wording.js",
+            "rules.js",
             "causality.js",
             "node-state.js",
             "filter.js",

@@ -145,11 +145,13 @@ record RunData(
     /**
      * An explanation.
      *
+     * @param anomaly the type of the anomaly that it explains
      * @param advice null if there is none
      * @param culprits events
      * @param lines the most suspect first
      */
     record Diagnosis(
+            String anomaly,
             String why,
             List<String> experiments,
             String advice,

@@ -42,6 +42,12 @@ function linkButton(label, onClick) {
   return button(label, onClick, { class: "link" });
 }
 
+/** Shows what a sentence of the judge has between backticks as code. A backtick inside a word is a node's own. */
+function withCode(sentence) {
+  return sentence.split(/(?<=^|[\s(])`(.*?)`(?=$|[\s.,;:)])/)
+    .map((part, position) => position % 2 === 0 ? part : element("code", {}, part));
+}
+
 /** Shows the beginning of a long text, and the rest on request. */
 function longText(text) {
   if (text.length <= LONG_TEXT_PREVIEW) {

@@ -1,4 +1,4 @@
-// The top of the page: the verdict, the explanation and the anomalies.
+// The top of the page: the verdict, the broken rule, the explanation and the anomalies.
 
 const VERDICTS = { pass: "✓ passed", fail: "✗ failed", vacuous: "? inconclusive" };
 const MAX_WITNESSES_SHOWN = 12;
@@ -15,8 +15,22 @@ function showSummary(explorer) {
   byId("replay").textContent = data.replay;
   setChildren(byId("notes"), data.notes.map(note => element("p", {}, note)));
   setChildren(byId("anomalies"), data.anomalies.map((anomaly, position) => anomalyBlock(explorer, anomaly, position)));
+  showRule(data);
   if (data.explanation) {
     showExplanation(explorer, data.explanation);
+  }
+}
+
+/** Shows the rule behind the anomaly that is explained, or else behind the first one that fails the run. */
+function showRule({ explanation, anomalies }) {
+  const failures = anomalies.filter(anomaly => anomaly.fails);
+  const broken = failures.find(anomaly => anomaly.type === explanation?.anomaly) ?? failures[0];
+  if (broken) {
+    const rule = ruleOf(broken.type);
+    byId("rule").hidden = false;
+    setChildren(byId("rule"),
+      rule ? [element("b", {}, "Broken rule: "), rule] : longText(broken.text),
+      " ", element("small", {}, `(${broken.type})`));
   }
 }
 
@@ -34,9 +48,9 @@ function figures(run) {
 function showExplanation(explorer, { why, experiments, advice, timeline, lines, costs }) {
   byId("explanation").hidden = false;
   setChildren(byId("why"),
-    element("p", {}, why),
+    element("p", {}, withCode(why)),
     experiments.length > 0 && element("p", {}, element("b", {}, "Tested: "), experiments.join(" ")),
-    advice && element("p", { class: "advice" }, advice));
+    advice && element("p", { class: "advice" }, withCode(advice)));
   setChildren(byId("timeline"),
     costs.map(cost => timelineRow(explorer, {
       time: cost.perOperation.toFixed(1), who: "per operation", what: cost.type, note: cost.place, event: NONE,

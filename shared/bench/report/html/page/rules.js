@@ -1,0 +1,98 @@
+// The rule that each anomaly breaks, in plain words.
+
+const RULES = {
+  // Several workloads
+  "duplicated": "A value that must be unique may appear only once.",
+  "diverged": "Once the network has healed and gone quiet, all nodes must agree.",
+  "stale": "A client must not read an older state than it has already seen or written.",
+  "phantom": "A read may return only values that a client has written.",
+  "G1a": "A write that was reported as failed must never be read.",
+
+  // Echo, broadcast and counters
+  "mismatch": "An echo must carry the payload of its request.",
+  "unanswered": "Every echo request must get its echo.",
+  "lost": "Every acknowledged value must reach every node, and stay there.",
+  "never-read": "After a value is acknowledged, a read must succeed, to show that the value survived.",
+  "too many messages": "The nodes must stay within the limit on messages per operation.",
+  "too slow": "Values must become readable on every node within the limit on latency.",
+  "wrong final read": "A final read must return the sum of the adds that took effect.",
+  "impossible read": "A read must return a sum of adds that clients have made.",
+  "aborted add": "An add that was reported as failed must not be counted.",
+
+  // Logs
+  "inconsistent-offsets": "An offset of a log must always hold the same message.",
+  "duplicate": "A message may appear at only one offset.",
+  "lost-write": "A message whose send was acknowledged must stay in the log.",
+  "unseen": "Polls must return every acknowledged message in the end.",
+  "poll-skip": "A client must not miss a message between one poll and the next.",
+  "int-poll-skip": "A poll must not jump over a message.",
+  "nonmonotonic-poll": "Each poll of a client must continue after the offsets of its previous one.",
+  "int-nonmonotonic-poll": "The offsets in a poll's reply must increase.",
+  "nonmonotonic-send": "A client's later send to a log must get a higher offset.",
+  "only-empty-polls": "A poll must leave out a key for which it has no messages.",
+  "committed-offset-backwards": "A committed offset must not disappear or move backwards.",
+  "committed-offset-beyond-end": "A committed offset must not lie beyond the end of its log.",
+
+  // Registers
+  "nonlinearizable": "Each operation must appear to take effect at one instant between its request and its reply.",
+  "false error": "An error that says something about a key's value must be true.",
+  "null read": "A read of a missing key must be answered with error 20, not with null.",
+
+  // Transactions
+  "internal": "A read must agree with the earlier operations of its own transaction.",
+  "internal-nil": "A read must agree with the earlier operations of its own transaction.",
+  "own-future": "A read must not return what its own transaction writes only later.",
+  "future-read": "A read must not return what its own transaction writes only later.",
+  "nonmonotonic-read": "A client must not read an older value of a key than it has already read or written.",
+  "nothing-read": "Reads must return the values that were written.",
+  "nothing-shared": "A write through one node must become readable on the others.",
+  "incompatible-order": "All reads of a list must agree on the order of its elements.",
+  "reversed-appends": "A transaction's appends must take effect in the order in which it made them.",
+  "duplicate-elements": "An append must take effect at most once.",
+  "cyclic-versions": "The values of a key must follow each other in a single order.",
+  "dirty-update": "A committed write must not build on the write of an aborted transaction.",
+  "G0": "The writes of transactions must take effect in the same order on every key.",
+  "G1b": "Other transactions may see only the last value that a transaction writes to a key.",
+  "G1c": "Transactions must not read or overwrite each other's writes in a cycle.",
+  "G1c-realtime": "A client must not read a write before it was made, or before a write that it depends on.",
+  "G-single-item": "A transaction must not miss the write of another that comes before it.",
+  "G-nonadjacent-item": "All transactions must read from snapshots of one sequence of commits.",
+  "G2-item": "The result must equal that of running the transactions one at a time.",
+  "lost-update": "Two transactions must not both update the same version of a key.",
+  "fractured-read": "A transaction must see all of another's writes, or none of them.",
+  "observed-transaction-vanishes": "Once a transaction has seen part of another, it must see the rest.",
+  "causality-violation": "A transaction that sees a write must also see the writes that led to it.",
+  "cycle-search-timeout": "A history must be small enough for the judge to finish its search for cycles.",
+
+  // Any workload
+  "node failure": "A node must keep running and handling messages.",
+  "exception": "Handlers and timers must not throw exceptions that nothing catches.",
+  "never ok": "Every type of request must succeed at least once.",
+  "unavailable": "The required share of requests must succeed, even during faults.",
+  "mostly unanswered": "Requests must get a reply when no fault delays them.",
+  "unresponsive": "A node must reply to requests while no fault is active.",
+  "out of service": "A node must serve every type of request again soon after the last fault.",
+  "malformed answer": "A reply must have the form that the protocol requires.",
+  "malformed error": "An error reply must have an integer code.",
+  "stray message": "A client may receive only replies to its own requests.",
+  "stray answer": "A client may receive only replies to its own requests.",
+  "second answer": "A request may get only one reply.",
+  "late answer": "A node must reply before its client has gone.",
+  "not deterministic": "The same seed must give the same run.",
+};
+
+/** An anomaly with one of these endings breaks its rule only if an order of the transactions is taken into account. */
+const ORDERS = {
+  "-process": "Each client's transactions count in the order in which it made them.",
+  "-realtime": "A transaction that finished before another began must come first.",
+};
+
+/** Returns null if there is no rule, as for the anomalies of a user's own workload. */
+function ruleOf(type) {
+  const ending = !Object.hasOwn(RULES, type) && Object.keys(ORDERS).find(each => type.endsWith(each));
+  const base = ending ? type.slice(0, -ending.length) : type;
+  if (!Object.hasOwn(RULES, base)) {
+    return null;
+  }
+  return ending ? `${RULES[base]} ${ORDERS[ending]}` : RULES[base];
+}
