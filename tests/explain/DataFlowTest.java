@@ -1,7 +1,5 @@
 package explain;
 
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.ParameterizedTest;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -31,6 +29,8 @@ import node.Node;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import sim.event.Trace;
 
 /** Each test breaks the path of a value at one point. The statements of its node start at line 2. */
@@ -110,7 +110,11 @@ class DataFlowTest {
             every(Duration.ofSeconds(1), () -> { if (seen.size() < 5) return;
                 seen.forEach(element -> send(peers().getFirst(), new Copy(element, 0))); });
             """);
-        assertFinding(run.finding(), null, 3, "n0 skipped the call of `forEach` at line 4 because `1 < 5` was true at line 3");
+        assertFinding(
+                run.finding(),
+                null,
+                3,
+                "n0 skipped the call of `forEach` at line 4 because `1 < 5` was true at line 3");
     }
 
     @Test

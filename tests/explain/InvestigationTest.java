@@ -1,6 +1,5 @@
 package explain;
 
-import bench.run.Limits;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -10,6 +9,7 @@ import bench.explain.Explanation;
 import bench.explain.Investigation;
 import bench.gallery.Exhibit;
 import bench.run.Failure;
+import bench.run.Limits;
 import bench.run.Simulation;
 import bench.run.Trial;
 import bench.run.Verdict;
@@ -104,16 +104,20 @@ class InvestigationTest {
     @Test
     void aLostUpdateDoesNotShrinkToAStaleRead() throws SourceProblem {
         String options = "-w g-counter --node-count 3 --rate 100 --time-limit 2";
-        Explanation explanation = Subject.of("challenges/exercises/4-counter.java", options).explain();
+        Explanation explanation =
+                Subject.of("challenges/exercises/4-counter.java", options).explain();
         assertEquals("interleaved in store", explanation.cause());
     }
 
     @Tag("long")
     @Test
     void divergedReplicasShowTheirOrdersOfWrites() throws SourceProblem {
-        String options = "-w txn-rw-register --node-count 2 --rate 500 --time-limit 1 --consistency-models read-committed";
- Trial trial = Exhibit.trials(options).getFirst().strict();
-        String why = Subject.of("challenges/exercises/6b-bug-timestamps.java", trial).explain().why();
+        String options =
+                "-w txn-rw-register --node-count 2 --rate 500 --time-limit 1 --consistency-models read-committed";
+        Trial trial = Exhibit.trials(options).getFirst().strict();
+        String why = Subject.of("challenges/exercises/6b-bug-timestamps.java", trial)
+                .explain()
+                .why();
         assertTrue(why.matches("For key \\d+, n0 stored .*70\\d; n1 stored .*isNewerThan.* was false at line .*"), why);
     }
 
@@ -122,7 +126,8 @@ class InvestigationTest {
     void equalNumbersThatAreComparedByIdentityComeFirst() throws SourceProblem {
         String options = "-w broadcast --node-count 2 --rate 200 --time-limit 2";
         Trial trial = new Trial(Exhibit.trials(options).getFirst().options(), new Limits(0.1, null, null));
-        Explanation explanation = Subject.of("tests/explain/nodes/broadcast-compares-boxed.java", trial).explain();
+        Explanation explanation = Subject.of("tests/explain/nodes/broadcast-compares-boxed.java", trial)
+                .explain();
         assertEquals("compared by identity", explanation.cause());
         assertTrue(explanation.quotes().getFirst().text().contains("=="), explanation::toString);
     }

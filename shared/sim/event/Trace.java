@@ -279,7 +279,8 @@ public final class Trace implements Recorder {
             if (state == null || earlier.size() >= MAX_DECISIONS_PER_TASK) {
                 return;
             }
-            List<String> words = Probes.unobserved(() -> operands.stream().map(state::word).toList());
+            List<String> words =
+                    Probes.unobserved(() -> operands.stream().map(state::word).toList());
             earlier.add(new Decision(
                     events.size(),
                     new Place(branch.file(), branch.line()),

@@ -1,11 +1,11 @@
 package bench.explain.flow;
 
-import bench.explain.graph.TracedMessage;
 import bench.explain.finding.Cause;
 import bench.explain.finding.Facts;
 import bench.explain.flow.Memory.Cell;
 import bench.explain.flow.Memory.Write;
 import bench.explain.graph.EventGraph;
+import bench.explain.graph.TracedMessage;
 import bench.explain.graph.TracedTask;
 import bench.explain.graph.Words;
 import java.util.Comparator;
@@ -125,7 +125,10 @@ record AwaitRace(Memory memory, TracedTask task, Access access, int await, Write
         }
         if (!intruder.cell().isInStore()) {
             facts.because(Cause.INTERLEAVED);
-        } else if (overwrite.flatMap(write -> graph.messageOf(write.event())).filter(AwaitRace::isBlind).isPresent()) {
+        } else if (overwrite
+                .flatMap(write -> graph.messageOf(write.event()))
+                .filter(AwaitRace::isBlind)
+                .isPresent()) {
             facts.because(Cause.INTERLEAVED_IN_STORE);
         }
         facts.show(intruder.event());

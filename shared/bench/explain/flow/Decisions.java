@@ -32,10 +32,16 @@ record Decisions(Memory memory, Value value, ForwardSlice trail, Facts facts) {
     /** Reports the branch at which a reply went on to other items, right after it had found {@code key} empty. */
     void notReturned(BackwardSlice read, Cell key) {
         int time = read.timeOfRead(key);
-        int nextCall = read.calls().stream().mapToInt(TracedMessage::sent).filter(sent -> sent > time).min().orElse(read.end());
-        if (read.storeReads().stream().anyMatch(each -> each.cell().equals(key) && each.returned().isMissingNode())) {
+        int nextCall = read.calls().stream()
+                .mapToInt(TracedMessage::sent)
+                .filter(sent -> sent > time)
+                .min()
+                .orElse(read.end());
+        if (read.storeReads().stream()
+                .anyMatch(each -> each.cell().equals(key) && each.returned().isMissingNode())) {
             report(takenBy(read.tasks().stream())
-                    .filter(taken -> time < taken.decision().event() && taken.decision().event() <= nextCall)
+                    .filter(taken ->
+                            time < taken.decision().event() && taken.decision().event() <= nextCall)
                     .filter(taken -> taken.decision().action() == Action.STORE && ranAnotherTime(taken)));
         }
     }

@@ -101,7 +101,8 @@ record Transport(Memory memory, Value value, ForwardSlice trail, String target, 
     /** Returns the cause if nothing more specific is known. A node that sent the target something else has tried. */
     private Optional<Cause> generalCause(List<TracedMessage> sent) {
         if (!sent.isEmpty()) {
-            return Optional.of(Cause.NOT_RESENT).filter(_ -> sent.getLast().rejection().isEmpty());
+            return Optional.of(Cause.NOT_RESENT)
+                    .filter(_ -> sent.getLast().rejection().isEmpty());
         }
         int start = value.request().sent();
         boolean reachedOthers = !trail.carriers().isEmpty() && !isUncertain(start);
