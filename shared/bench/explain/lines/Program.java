@@ -5,10 +5,13 @@ import bench.source.NodeSource;
 import bench.source.SourceProblem;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassModel;
+import java.lang.classfile.instruction.StoreInstruction;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import sim.event.Place;
 
@@ -38,11 +41,15 @@ final class Program {
 
     /** Returns the other lines that {@code line} depends on directly: one step of a static backward slice. */
     Stream<Place> dependences(Place line) {
-        return sites.stream()
-                .filter(user -> user.place().equals(line))
-                .flatMap(user -> sites.stream().filter(user::dependsOn))
-                .map(site -> site.place())
-                .filter(other -> !other.equals(line));
+        Set<Place> inserting =
+                sites.stream().filter(Site::inserts).map(Site::place).collect(Collectors.toSet());
+        List<Site> users =
+                sites.stream().filter(user -> user.place().equals(line)).toList();
+        Stream<Site> ofMembers = users.stream().flatMap(user -> sites.stream().filter(user::dependsOn));
+        Stream<Site> ofVariables = sites.stream()
+                .filter(other -> other.instruction() instanceof StoreInstruction || inserting.contains(other.place()))
+                .filter(other -> users.stream().anyMatch(user -> user.readsVariableOf(other)));
+        return Stream.concat(ofMembers, ofVariables).map(site -> site.place()).filter(other -> !other.equals(line));
     }
 
     /** Returns the code on a line. The header of a record counts as empty: the compiler writes its methods. */

@@ -14,7 +14,7 @@ import sim.event.Place;
 
 /** Merges lists of suspect lines by reciprocal rank fusion: a line that several lists name rises. */
 final class Ranking {
-    private static final double ANALYSIS_WEIGHT = 2;
+    private static final double ANALYSIS_WEIGHT = 3;
     private static final double CAUSE_WEIGHT = 1.5;
     private static final double CONSTANT_WEIGHT = 1.5;
     private static final double DEPENDENCE_WEIGHT = 1;

@@ -9,6 +9,9 @@ import java.lang.classfile.MethodModel;
 import java.lang.classfile.instruction.FieldInstruction;
 import java.lang.classfile.instruction.InvokeInstruction;
 import java.lang.classfile.instruction.LineNumber;
+import java.lang.classfile.instruction.LoadInstruction;
+import java.lang.classfile.instruction.StoreInstruction;
+import java.lang.reflect.AccessFlag;
 import java.util.ArrayList;
 import java.util.List;
 import sim.event.Place;
@@ -34,6 +37,25 @@ record Site(MethodModel method, Instruction instruction, Place place) {
 
     boolean isInInitialiser() {
         return method.methodName().stringValue().startsWith("<");
+    }
+
+    /** Whether this instruction calls a method that puts something into a collection. */
+    boolean inserts() {
+        return instruction instanceof InvokeInstruction call
+                && call.name().stringValue().matches("(add|put|merge).*");
+    }
+
+    /** Whether this instruction reads a local variable, other than {@code this}, that {@code other} reads or assigns. */
+    boolean readsVariableOf(Site other) {
+        if (!(instruction instanceof LoadInstruction read) || !method.equals(other.method)) {
+            return false;
+        }
+        boolean isThis = read.slot() == 0 && !method.flags().has(AccessFlag.STATIC);
+        return switch (other.instruction) {
+            case LoadInstruction load -> !isThis && load.slot() == read.slot();
+            case StoreInstruction store -> store.slot() == read.slot();
+            default -> false;
+        };
     }
 
     /** Whether {@code other} assigns a field that this instruction reads, or is in a method that it calls. */
