@@ -195,6 +195,7 @@ class DependencyTest {
                 "bench.report.html",
                 "bench.store",
                 "sim.event",
+                "class sim.runtime.Randomness",
                 "bench.support",
                 "bench.report",
                 "bench.explain..",

@@ -24,7 +24,7 @@ class BenchWatchTest {
         assertEquals(ExitCodes.PASS, run.exit(), run::toString);
         assertTrue(run.out().contains("Seconds from a save to its verdict"), run::toString);
         List<String> lines = Files.readAllLines(table);
-        String row = "\\|1 \\|official run( \\|[0-9.]+ \\|[0-9.]+ \\|[0-9.]+x){2}";
+        String row = "\\|1 \\|small runs( \\|[0-9.]+ \\|[0-9.]+ \\|[0-9.]+x){2}";
         assertTrue(lines.stream().anyMatch(line -> line.matches(row)), lines::toString);
     }
 

@@ -95,10 +95,10 @@ class WarmJudgeTest {
     @Test
     void newSubmissionCancelsARunWithoutLosingTheWorker() throws InterruptedException {
         judgeToTheEnd(EchoNodes.CORRECT);
-        // An hour of simulated time has a short run that would take minutes.
+        // An hour of simulated time would take minutes.
         List<String> endless = List.of("--rate", "10000", "--time-limit", "3600");
         BlockingQueue<JudgeEvent> cancelled = submit(new Submission("1", endless, "Stage1.java", EchoNodes.CORRECT));
-        await(cancelled, event -> event instanceof JudgeEvent.Progressed step && step.step() == Step.SMALL_RUN);
+        await(cancelled, event -> event instanceof JudgeEvent.Progressed step && step.step() == Step.OFFICIAL_RUN);
         ProcessHandle worker = worker();
 
         assertInstanceOf(Judgement.Failed.class, judgeToTheEnd(EchoNodes.WRONG));

@@ -52,7 +52,7 @@ class WatchTest {
                 + "; before=$(stty -g); " + WatchProcess.shellCommand("watch", folder.toString())
                 + " && [ \"$(stty -g)\" = \"$before\" ] && echo terminal restored";
         try (var terminal = WatchProcess.onTerminal(session)) {
-            terminal.await("Exercise 1: Echo", "Your task", "Failed the official run: mismatch", "q quit", " 0/");
+            terminal.await("Exercise 1: Echo", "Your task", "Failed a small run: mismatch", "q quit", " 0/");
 
             Files.writeString(file, EchoNodes.BROKEN);
             terminal.await("method eco()", "✗ compile");
