@@ -53,8 +53,8 @@ class WarmJudgeTest {
         return event;
     }
 
-    private static void awaitOfficialRun(BlockingQueue<JudgeEvent> events) throws InterruptedException {
-        await(events, event -> event instanceof JudgeEvent.Progressed step && step.step() == Step.OFFICIAL_RUN);
+    private static void awaitFirstRun(BlockingQueue<JudgeEvent> events) throws InterruptedException {
+        await(events, event -> event instanceof JudgeEvent.Progressed step && step.step() == Step.SMALL_RUN);
     }
 
     private Judgement judgeToTheEnd(String text) throws InterruptedException {
@@ -111,7 +111,7 @@ class WarmJudgeTest {
     void newSubmissionEndsAWorkerThatCannotBeCancelled() throws InterruptedException {
         judgeToTheEnd(EchoNodes.CORRECT);
         BlockingQueue<JudgeEvent> stuck = submit(EchoNodes.submission(UNSTOPPABLE));
-        awaitOfficialRun(stuck);
+        awaitFirstRun(stuck);
         ProcessHandle worker = worker();
         awaitMoreCpuTime(worker);
 
@@ -131,7 +131,7 @@ class WarmJudgeTest {
     @Test
     void endlessLoopFailsAndLeavesNoCoreSpinning() throws InterruptedException {
         BlockingQueue<JudgeEvent> events = submit(EchoNodes.submission(EchoNodes.doing("while (request != null) {}")));
-        awaitOfficialRun(events);
+        awaitFirstRun(events);
         ProcessHandle worker = worker();
 
         var judged = (JudgeEvent.Judged) await(events, JudgeEvent.Judged.class::isInstance);
