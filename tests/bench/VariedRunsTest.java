@@ -115,6 +115,7 @@ class VariedRunsTest {
     @Test
     void stressKeepsToTheStagesFaultsAndToGivenOptions() {
         assertEquals(Set.of(2, 3, 5), drawn("6c", List.of(), Options::nodeCount));
+        assertEquals(Set.of(7), drawn("3c", List.of("--concurrency", "7"), Options::concurrency));
         assertEquals(Set.of(1), drawn("6a", List.of(), Options::nodeCount));
         assertEquals(Set.of(4), drawn("6c", List.of("--node-count", "4"), Options::nodeCount));
         assertEquals(Set.of(Set.of(Fault.CRASH)), drawn("3b", List.of("--faults", "crash"), Options::faults));

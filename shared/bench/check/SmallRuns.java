@@ -30,10 +30,13 @@ import sim.runtime.Randomness;
 public final class SmallRuns implements VariedRuns {
     private static final int RUNS = 48;
 
-    /** The runs grow from the first of these numbers of operations to the second. */
-    private static final double MIN_OPERATIONS = 4;
+    private static final double FIRST_OPERATIONS = 4;
 
-    private static final double MAX_OPERATIONS = 128;
+    /** The runs grow to this share of the official run's operations, within the bounds below. */
+    private static final double LAST_SHARE = 0.05;
+
+    private static final double MIN_LAST_OPERATIONS = 128;
+    private static final double MAX_LAST_OPERATIONS = 1000;
 
     /** A run's rate is up to this many times higher or lower than the official one. */
     private static final double RATE_FACTOR = 8;
@@ -72,9 +75,11 @@ public final class SmallRuns implements VariedRuns {
     public List<String> options(long seed) {
         RandomGenerator random = new Randomness(seed).stream("small run");
         Options base = official.get((int) (seed % official.size())).options();
-        double operations = MIN_OPERATIONS * StrictMath.pow(MAX_OPERATIONS / MIN_OPERATIONS, (double) seed / RUNS);
+        double officialSeconds = base.timeLimit().toNanos() / 1e9;
+        double last = Math.clamp(LAST_SHARE * base.rate() * officialSeconds, MIN_LAST_OPERATIONS, MAX_LAST_OPERATIONS);
+        double operations = FIRST_OPERATIONS * StrictMath.pow(last / FIRST_OPERATIONS, (double) seed / RUNS);
         double rate = base.rate() * Chance.logUniform(1 / RATE_FACTOR, RATE_FACTOR, random);
-        double seconds = Math.min(operations / rate, base.timeLimit().toNanos() / 1e9);
+        double seconds = Math.min(operations / rate, officialSeconds);
 
         Map<String, String> values = new LinkedHashMap<>();
         for (int i = 0; i + 1 < given.size(); i += 2) {
@@ -84,9 +89,6 @@ public final class SmallRuns implements VariedRuns {
         values.put("--time-limit", rounded(Math.max(MIN_SECONDS, seconds)));
         if (base.partition()) {
             double interval = seconds * Chance.logUniform(MIN_PARTITION_LENGTH, 1, random);
-            if (!official.getFirst().options().partition()) {
-                values.put("--nemesis", "partition");
-            }
             values.put("--nemesis-interval", rounded(Math.max(MIN_SECONDS, interval)));
         }
         if (Arguments.misplaced(List.of("--key-count"), Set.of(base.workload())).isEmpty()) {
@@ -94,6 +96,9 @@ public final class SmallRuns implements VariedRuns {
         }
         var words = new ArrayList<String>();
         values.forEach((option, value) -> words.addAll(List.of(option, value)));
+        if (official.size() > 1) {
+            words.add(base.partition() ? "--nemesis=partition" : "--nemesis="); // selects one of the official runs
+        }
         return words;
     }
 

@@ -153,15 +153,23 @@ public final class StressRuns implements VariedRuns {
         Options official = base.options();
         List<Integer> sizes = official.nodeCount() == 1 ? List.of(1) : List.of(official.nodeCount(), 3, 5);
         int nodes = choose("--node-count", official.nodeCount(), Chance.oneOf(sizes, random));
-        List<Integer> clientsPerNode = choose(
-                "--concurrency", List.of(Math.ceilDiv(official.concurrency(), official.nodeCount())), List.of(1, 2, 4));
-        List<Options> possible = clientsPerNode.stream()
-                .map(clients -> official.scaledTo(nodes, clients * nodes, rate, timeLimit))
+        List<Integer> clients =
+                choose("--concurrency", List.of(givenClients(nodes)), List.of(nodes, 2 * nodes, 4 * nodes));
+        List<Options> possible = clients.stream()
+                .map(count -> official.scaledTo(nodes, count, rate, timeLimit))
                 .filter(base.workload()::canRun)
                 .toList();
         return possible.isEmpty()
                 ? official.scaledTo(official.nodeCount(), official.concurrency(), rate, timeLimit)
                 : Chance.oneOf(possible, random);
+    }
+
+    /** A concurrency such as {@code 2n} grows with the cluster. */
+    private int givenClients(int nodes) {
+        Options official = base.options();
+        int option = given.indexOf("--concurrency");
+        boolean isPerNode = option >= 0 && given.get(option + 1).endsWith("n");
+        return isPerNode ? official.concurrency() / official.nodeCount() * nodes : official.concurrency();
     }
 
     private double drawLatencyMillis(RandomGenerator random) {

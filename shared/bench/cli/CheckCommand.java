@@ -423,6 +423,7 @@ final class CheckCommand implements Callable<Integer> {
     private StageResult report(NodeCheck job, Judged judged, Table table, Output operations) throws SourceProblem {
         StageResult result = judged.result();
         table.print(result, details(job), replay(job.target(), result));
+        table.print(Variation.notes(result, judged.trials().getFirst()));
         if (isBroker()) {
             table.print(BrokerCheck.furtherRemarks(result.runs().getFirst(), result.remarks()));
         }

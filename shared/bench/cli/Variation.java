@@ -5,8 +5,11 @@ import bench.check.SmallRuns;
 import bench.check.StressRuns;
 import bench.check.Target;
 import bench.check.VariedRuns;
+import bench.report.RunDescription;
+import bench.report.StageResult;
 import bench.run.Stage;
 import bench.run.Strictness;
+import bench.run.Trial;
 import bench.support.UserError;
 import java.util.List;
 import java.util.Optional;
@@ -52,6 +55,17 @@ final class Variation {
         }
         var backend = job.simulated().isPresent() ? StressRuns.Backend.SIMULATOR : StressRuns.Backend.PROCESSES;
         return Optional.of(new StressRuns(job.target(), job.trials(), request.given(), backend));
+    }
+
+    /** Returns what the table does not say about stress runs, of which {@code decisive} is the one that failed. */
+    static List<String> notes(StageResult result, Trial decisive) {
+        if (decisive.stress().isEmpty()) {
+            return List.of();
+        }
+        return List.of(
+                result.failed()
+                        ? "    seed " + result.firstFailingSeed() + " drew " + RunDescription.of(decisive)
+                        : "    stress runs check safety and recovery, but not limits or availability");
     }
 
     /** Returns the runs that come first in a plain check of a learner's file. */

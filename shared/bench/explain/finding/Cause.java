@@ -16,9 +16,7 @@ public enum Cause {
     COMPARED_BY_IDENTITY(
             Premise.NONE, "On strings and boxed numbers, == asks whether they are the same object. Use equals."),
     OVERWRITTEN(
-            Premise.NONE,
-            "That change assumes that the old content is no longer needed. Merge with what is there, remove only what"
-                    + " is known to be done, or write with cas and retry if that fails."),
+            Premise.NONE, "That change assumes that the old content is no longer needed. Check when that is not so."),
     LOST_IN_RESTART(
             Premise.FAULT,
             "A node's fields do not survive a crash. Save what must last in a store or on a peer before replying, and"

@@ -61,7 +61,8 @@ record Decisions(Memory memory, Value value, ForwardSlice trail, Facts facts) {
                         .filter(taken -> after < taken.decision().event()
                                 && taken.decision().event() < before)
                         .filter(taken -> taken.decision().action() == Action.SEND || skipsOutbox(taken, arrivals))
-                        .filter(taken -> !isAboutAnotherNode(taken, target)))
+                        .filter(taken -> !isAboutAnotherNode(taken, target))
+                        .filter(taken -> mentionsValue(taken) || !wasMadeUpFor(taken)))
                 || reportTimer(sender, after, before);
     }
 
@@ -85,6 +86,16 @@ record Decisions(Memory memory, Value value, ForwardSlice trail, Facts facts) {
         Decision decision = taken.decision();
         return !decision.skippedPlace().equals(decision.place())
                 && memory.graph().trace().linesRun(taken.task().number()).contains(decision.skippedPlace());
+    }
+
+    /** Whether a later task of the node ran the line that was skipped, so that the branch only delayed it. */
+    private boolean wasMadeUpFor(Taken taken) {
+        Decision decision = taken.decision();
+        EventGraph graph = memory.graph();
+        return !decision.skippedPlace().equals(decision.place())
+                && graph.tasks().stream()
+                        .filter(task -> task.node().equals(taken.task().node()) && task.start() > decision.event())
+                        .anyMatch(task -> graph.trace().linesRun(task.number()).contains(decision.skippedPlace()));
     }
 
     private boolean mentionsValue(Taken taken) {

@@ -33,22 +33,29 @@ record Transport(Memory memory, Value value, ForwardSlice trail, String target, 
             dropped(sent);
         }
         int lastMove = sent.isEmpty() ? value.request().sent() : sent.getLast().sent();
-        if (query.isEmpty()
-                && !reportEnd(sender)
-                && !new Decisions(memory, value, trail, facts).notSent(sender, target, lastMove, end)) {
-            generalCause(sent).ifPresent(facts::because);
+        if (query.isEmpty()) {
+            reportCause(sender, sent, lastMove);
+            Stream<TracedMessage> shown = sent.isEmpty()
+                    ? Stream.concat(trail.carriers().stream(), messagesToTarget(lastMove))
+                            .limit(2)
+                    : Stream.of(sent.getLast(), sent.getFirst());
+            shown.forEach(message -> facts.show(message.sent()));
         }
-        Stream<TracedMessage> shown = sent.isEmpty()
-                ? Stream.concat(trail.carriers().stream(), messagesToTarget(lastMove))
-                        .limit(query.isEmpty() ? 2 : 0)
-                : Stream.of(sent.getLast(), sent.getFirst());
-        shown.forEach(message -> facts.show(message.sent()));
         showChanges(
                 sender,
                 sent.isEmpty()
                         ? value.request().deliveries()
                         : sent.getLast().sender().stream().toList());
         messagesToTarget(value.request().sent()).forEach(other -> facts.cite(other.sent()));
+    }
+
+    /** Reports the most specific cause that is known. */
+    private void reportCause(String sender, List<TracedMessage> sent, int lastMove) {
+        boolean isReported =
+                reportEnd(sender) || new Decisions(memory, value, trail, facts).notSent(sender, target, lastMove, end);
+        if (!isReported) {
+            generalCause(sent).ifPresent(facts::because);
+        }
     }
 
     private void dropped(List<TracedMessage> sent) {

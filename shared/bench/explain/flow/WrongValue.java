@@ -98,8 +98,8 @@ record WrongValue(Memory memory, BackwardSlice read, Facts facts) {
             facts.show(read.end());
             read.inputs().stream()
                     .findFirst()
-                    .ifPresent(write ->
-                            facts.say("Before that, " + memory.describe(write)).show(write.event()));
+                    .ifPresent(write -> facts.say("Before it replied, " + memory.describe(write))
+                            .show(write.event()));
         }
     }
 

@@ -2,13 +2,10 @@ package bench.workshop.judge;
 
 import bench.check.Target;
 import bench.check.VariedRuns;
+import bench.report.RunDescription;
 import bench.run.DefaultSeeds;
 import bench.run.Trial;
-import bench.workload.Options;
-import java.math.BigDecimal;
-import java.util.ArrayList;
 import java.util.List;
-import sim.fault.Fault;
 
 /**
  * How one of a stage's runs is judged in each step. The plan depends only on the run's options, so a verdict is the
@@ -40,26 +37,8 @@ record RunPlan(List<String> options, Trial trial) {
         return DefaultSeeds.first(isLarge ? SEEDS_OF_LARGE_RUN : SEEDS_OF_SMALL_RUN, List.of(trial));
     }
 
-    /** Returns, for example, "5 nodes, 10 operations/s for 20 s, with partitions". */
     String describe() {
-        Options run = trial.options();
-        var parts = new ArrayList<String>();
-        parts.add(run.nodeCount() == 1 ? "1 node" : run.nodeCount() + " nodes");
-        parts.add(
-                plain(run.rate()) + " operations/s for " + plain(run.timeLimit().toMillis() / 1e3) + " s");
-        if (run.partition()) {
-            parts.add("with partitions");
-        }
-        if (!run.faults().isEmpty()) {
-            List<String> faults =
-                    run.faults().stream().map(Fault::word).sorted().toList();
-            parts.add("with faults (" + String.join(", ", faults) + ")");
-        }
-        return String.join(", ", parts);
-    }
-
-    private static String plain(double number) {
-        return BigDecimal.valueOf(number).stripTrailingZeros().toPlainString();
+        return RunDescription.of(trial);
     }
 
     private double operations() {
