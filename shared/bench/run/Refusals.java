@@ -32,7 +32,7 @@ public final class Refusals {
     private record Key(String node, String requestType) {}
 
     /** Consecutive errors of one node for one type of request, with no success in between. */
-    private static final class Outage {
+    private final class Outage {
         private final Key key;
         private final Op<?> first;
         private final boolean wasServedBefore;
@@ -50,7 +50,12 @@ public final class Refusals {
 
         boolean isViolation() {
             boolean isLong = last.timeNanos() - first.timeNanos() >= MIN_DURATION.toNanos();
-            return firstOverdue != null && errors >= MIN_ERRORS && (isLong || neverSucceeded());
+            return isOverdue() && errors >= MIN_ERRORS && (isLong || neverSucceeded());
+        }
+
+        /** Nodes may need time to start, for example to elect a leader, and a later fault may keep them from it. */
+        boolean isOverdue() {
+            return firstOverdue != null && (firstOverdue.timeNanos() >= RECOVERY.toNanos() || !faults.hasHeldUp());
         }
 
         boolean neverSucceeded() {
@@ -102,7 +107,7 @@ public final class Refusals {
         Outage outage = service.current;
         outage.last = invocation;
         outage.errors++;
-        if (outage.firstOverdue == null && !faults.wasDisturbedSince(startNanos - RECOVERY.toNanos())) {
+        if (!outage.isOverdue() && !faults.wasDisturbedSince(startNanos - RECOVERY.toNanos())) {
             outage.firstOverdue = invocation;
             outage.overdueError = error;
         }
