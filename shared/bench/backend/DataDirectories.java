@@ -1,5 +1,6 @@
 package bench.backend;
 
+import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -24,6 +25,18 @@ public final class DataDirectories implements AutoCloseable {
             }
         }
         return Files.createDirectories(root.resolve("node-" + nodeNumber));
+    }
+
+    /** Returns the size of a node's files. Hidden ones do not count: the kernel keeps its own data in those. */
+    public long usedBytes(int nodeNumber) {
+        try (Stream<Path> paths = Files.walk(of(nodeNumber))) {
+            return paths.map(Path::toFile)
+                    .filter(file -> file.isFile() && !file.getName().startsWith("."))
+                    .mapToLong(File::length)
+                    .sum();
+        } catch (IOException | UncheckedIOException _) {
+            return 0; // The node has removed a file in the meantime. The next measurement will succeed.
+        }
     }
 
     /** Deletes all directories. Call it after the processes have ended. */

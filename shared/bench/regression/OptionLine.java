@@ -71,6 +71,7 @@ final class OptionLine {
         values.put("--key-count", number(options.keyCount()));
         values.put("--max-txn-length", number(options.maxTxnLength()));
         values.put("--max-writes-per-key", number(options.maxWritesPerKey()));
+        values.put(Arguments.DISK_QUOTA, number(options.diskQuotaKib()));
         return values;
     }
 

@@ -30,6 +30,9 @@ import sim.fault.Fault;
 
 /** Maelstrom's options, by Maelstrom's names and with Maelstrom's defaults. */
 public final class Arguments {
+    /** An option that Maelstrom does not have. */
+    public static final String DISK_QUOTA = "--disk-quota";
+
     private static final int MOST_THREADS = 10_000;
     private static final CommandSpec SPEC = CommandSpec.forAnnotatedObject(new Arguments());
 
@@ -133,6 +136,15 @@ public final class Arguments {
     @Range(least = 1, most = Integer.MAX_VALUE)
     @Only({"kafka", "txn-"})
     private int maxWritesPerKey = 16;
+
+    @Option(
+            names = DISK_QUOTA,
+            paramLabel = "KIB",
+            description =
+                    "Fail the run if the files of one node hold more than this. The simulator checks every write. With"
+                            + " processes, the judge measures each data directory five times per second.")
+    @Range(least = 1, most = 1_000_000)
+    private Integer diskQuotaKib;
 
     /** Those by which a run is judged, even one that somebody else has made. */
     public static final class JudgedBy {
@@ -268,6 +280,7 @@ public final class Arguments {
                 keyCount,
                 maxTxnLength,
                 maxWritesPerKey,
+                diskQuotaKib,
                 List.of());
     }
 

@@ -9,6 +9,7 @@ import java.util.function.Supplier;
 import node.Loop;
 import node.Node;
 import node.RealTimeLoop;
+import sim.engine.DiskQuota;
 import sim.engine.Engine;
 import sim.engine.Latency;
 import sim.engine.SimulatedServer;
@@ -29,13 +30,13 @@ final class Engines {
         var randomness = new Randomness(seed);
         var time = new VirtualTime(randomness.stream("ties"), recorder);
         Transport transport = TimedTransport.simulated(time, latency(trial.options()), randomness);
-        return withNodes(new Engine(config(trial, seed, false), time, transport, recorder), nodes);
+        return withNodes(new Engine(config(trial, seed, false), time, transport, recorder), nodes, trial);
     }
 
     /** Returns an engine in which {@code scheduler} chooses every step. */
     static Engine scheduled(
             Supplier<? extends Node> nodes, Trial trial, long seed, Scheduler scheduler, Recorder recorder) {
-        return withNodes(new Engine(config(trial, seed, false), scheduler, scheduler, recorder), nodes);
+        return withNodes(new Engine(config(trial, seed, false), scheduler, scheduler, recorder), nodes, trial);
     }
 
     /** Returns an engine in real time, to which the caller adds the servers. */
@@ -44,9 +45,10 @@ final class Engines {
         return new Engine(config(trial, seed, true), loop, transport, recorder);
     }
 
-    private static Engine withNodes(Engine engine, Supplier<? extends Node> nodes) {
+    private static Engine withNodes(Engine engine, Supplier<? extends Node> nodes, Trial trial) {
+        DiskQuota quota = DiskQuota.ofKib(trial.options().diskQuotaKib());
         for (String id : engine.nodeIds()) {
-            engine.addServer(id, new SimulatedServer<Node>(engine, id, nodes));
+            engine.addServer(id, new SimulatedServer<Node>(engine, id, nodes, quota));
         }
         engine.superviseWith(Engines::cleanUpAfter);
         return engine;

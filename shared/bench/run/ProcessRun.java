@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import node.RealTimeLoop;
 import sim.engine.Clients;
+import sim.engine.DiskQuota;
 import sim.engine.Engine;
 import sim.event.Recorder;
 import sim.event.Trace;
@@ -29,6 +30,7 @@ public final class ProcessRun<A> {
     private final Engine engine;
     private final WorkloadRun<A> workloadRun;
     private final List<ProcessNode> nodes = new ArrayList<>();
+    private final DataDirectories disks = new DataDirectories();
     private final SlowStart slowStart = new SlowStart(nodes);
     private long latestNanos; // how much later than asked for the bench's own timer went off
 
@@ -84,10 +86,9 @@ public final class ProcessRun<A> {
             Recorder recorder) {
         var loop = new RealTimeLoop(() -> {});
         var run = new ProcessRun<>(loop, Engines.realTime(loop, trial, seed, recorder), workload, trial);
-        var disks = new DataDirectories();
         Optional<Anomaly> lateInit = Optional.empty();
         try {
-            if (run.start(command, disks, listener)) {
+            if (run.start(command, listener)) {
                 loop.submit(List.of(() -> run.watch(0), () -> {
                     loop.after(Clients.INIT_TIMEOUT.toNanos() / 2, run.slowStart::sample);
                     run.workloadRun.run(run::runOperations);
@@ -102,7 +103,7 @@ public final class ProcessRun<A> {
         } finally {
             loop.close();
             ProcessNode.shutDown(run.nodes);
-            disks.close();
+            run.disks.close();
         }
         if (Children.areEnding()) {
             return Optional.empty();
@@ -111,7 +112,7 @@ public final class ProcessRun<A> {
         return Optional.of(lateInit.map(outcome::with).orElse(outcome));
     }
 
-    private boolean start(List<String> command, DataDirectories disks, WireListener listener) {
+    private boolean start(List<String> command, WireListener listener) {
         for (var id : engine.nodeIds()) {
             nodes.add(new ProcessNode(engine, loop, id, command, disks, listener, workloadRun::isWorker));
             engine.addServer(id, nodes.getLast());
@@ -137,6 +138,7 @@ public final class ProcessRun<A> {
      */
     private void watch(long lateNanos) {
         if (lateNanos < LOOK_EVERY_NANOS) nodes.forEach(ProcessNode::checkProgress);
+        checkDiskQuota();
         long dueNanos = loop.nanoTime() + LOOK_EVERY_NANOS;
         boolean isAtWork = workloadRun.crew() != null; // to start nodes makes any machine busy
         if (engine.incidents().hasFailures()) loop.close();
@@ -146,6 +148,19 @@ public final class ProcessRun<A> {
                 if (isAtWork) latestNanos = Math.max(latestNanos, nowLateNanos);
                 watch(nowLateNanos);
             });
+    }
+
+    private void checkDiskQuota() {
+        DiskQuota quota = DiskQuota.ofKib(workloadRun.trial().options().diskQuotaKib());
+        if (quota.equals(DiskQuota.NONE)) {
+            return;
+        }
+        for (int number = 0; number < nodes.size(); number++) {
+            if (quota.isExceededBy(disks.usedBytes(number))) {
+                engine.incidents().fail(engine.nodeIds().get(number) + " " + quota.failure());
+                return;
+            }
+        }
     }
 
     /** Two mistakes look alike from outside, and are so common that they are named. */

@@ -26,6 +26,7 @@ import sim.fault.Fault;
  * @param keyCount keys in use at once; null for the workload's own number
  * @param maxTxnLength the most micro-operations of a transaction
  * @param maxWritesPerKey after so many writes a key is retired for a new one
+ * @param diskQuotaKib how much each node's files may hold; null for no limit
  * @param nodeNames the names that the user gave to the nodes; empty for n0, n1 and so on
  */
 public record Options(
@@ -46,6 +47,7 @@ public record Options(
         Integer keyCount,
         int maxTxnLength,
         int maxWritesPerKey,
+        Integer diskQuotaKib,
         List<String> nodeNames) {
     public enum LatencyDist {
         CONSTANT,
@@ -90,6 +92,7 @@ public record Options(
                 keyCount,
                 maxTxnLength,
                 maxWritesPerKey,
+                diskQuotaKib,
                 nodeNames);
     }
 
@@ -113,6 +116,7 @@ public record Options(
                 keyCount,
                 maxTxnLength,
                 maxWritesPerKey,
+                diskQuotaKib,
                 List.copyOf(names));
     }
 
@@ -158,6 +162,7 @@ public record Options(
                 keyCount,
                 maxTxnLength,
                 maxWritesPerKey,
+                diskQuotaKib,
                 nodeNames);
     }
 }

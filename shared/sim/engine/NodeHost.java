@@ -109,7 +109,7 @@ final class NodeHost extends Host {
     @Override
     public Storage storage() {
         requireOwnThread();
-        return isStopped() ? new SimulatedDisk(random(), this::after) : disk;
+        return isStopped() ? new SimulatedDisk(random(), this::after, DiskQuota.NONE) : disk;
     }
 
     @Override

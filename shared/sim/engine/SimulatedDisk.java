@@ -8,6 +8,7 @@ import java.util.random.RandomGenerator;
 import node.Loop;
 import node.Storage;
 import sim.fault.Chance;
+import sim.runtime.NodeEnded;
 
 /** The disk of one simulated node. It outlives the node's incarnations. */
 final class SimulatedDisk implements Storage {
@@ -17,12 +18,14 @@ final class SimulatedDisk implements Storage {
     private final Map<String, SimulatedFile> files = new TreeMap<>();
     private final RandomGenerator random;
     private final BiConsumer<Duration, Runnable> timer;
+    private final DiskQuota quota;
     private long writes;
 
     /** The timer must run its task in the node's current incarnation, and drop it if that crashes. */
-    SimulatedDisk(RandomGenerator random, BiConsumer<Duration, Runnable> timer) {
+    SimulatedDisk(RandomGenerator random, BiConsumer<Duration, Runnable> timer, DiskQuota quota) {
         this.random = random;
         this.timer = timer;
+        this.quota = quota;
     }
 
     @Override
@@ -53,6 +56,10 @@ final class SimulatedDisk implements Storage {
     private void write(String file, SimulatedFile.Write write) {
         writes++;
         files.computeIfAbsent(file, _ -> new SimulatedFile()).write(writes, write);
+        if (quota.isExceededBy(
+                files.values().stream().mapToLong(SimulatedFile::size).sum())) {
+            throw NodeEnded.runaway(quota.failure());
+        }
     }
 
     @Override

@@ -19,11 +19,15 @@ public final class SimulatedServer<N extends Node> implements Server {
     private N node;
 
     public SimulatedServer(Engine engine, String id, Supplier<? extends N> factory) {
+        this(engine, id, factory, DiskQuota.NONE);
+    }
+
+    public SimulatedServer(Engine engine, String id, Supplier<? extends N> factory, DiskQuota quota) {
         this.engine = engine;
         this.id = id;
         this.factory = factory;
         this.disk = new SimulatedDisk(
-                engine.randomness().stream("disk " + id, engine.loop()::nanoTime), this::finishSyncAfter);
+                engine.randomness().stream("disk " + id, engine.loop()::nanoTime), this::finishSyncAfter, quota);
     }
 
     private void finishSyncAfter(Duration delay, Runnable finish) {
