@@ -9,11 +9,12 @@ import org.junit.jupiter.api.Test;
 
 class WorkloadsTest {
     @Test
-    void knowsMaelstromsTen() {
+    void knowsMaelstromsTenAndElection() {
         assertEquals(
                 List.of(
                         "broadcast",
                         "echo",
+                        "election",
                         "g-counter",
                         "g-set",
                         "kafka",
@@ -31,7 +32,7 @@ class WorkloadsTest {
     void namesThemToWhoAsksForAnother() {
         var e = assertThrows(IllegalArgumentException.class, () -> Workloads.named("brodcast"));
         assertEquals(
-                "unknown workload \"brodcast\"; choose from broadcast, echo, g-counter, g-set, kafka, lin-kv,"
+                "unknown workload \"brodcast\"; choose from broadcast, echo, election, g-counter, g-set, kafka, lin-kv,"
                         + " pn-counter, txn-list-append, txn-rw-register, unique-ids",
                 e.getMessage());
     }

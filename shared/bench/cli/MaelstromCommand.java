@@ -24,6 +24,7 @@ import bench.source.NodeSource;
 import bench.source.SourceProblem;
 import bench.support.Repository;
 import bench.support.UserError;
+import bench.workload.ElectionWorkload;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -116,6 +117,12 @@ final class MaelstromCommand implements Callable<Integer> {
         Target.requireMeaning(given, trials);
         if (!trials.getFirst().options().faults().isEmpty())
             throw new UserError("Maelstrom injects only --nemesis partition. For other faults, use check.");
+        if (trials.getFirst().options().workload().equals(ElectionWorkload.NAME)) {
+            throw new UserError("Maelstrom has no election workload. Use check, with --processes for real processes.");
+        }
+        if (given.contains(Arguments.DISK_QUOTA)) {
+            throw new UserError("Maelstrom has no " + Arguments.DISK_QUOTA + ". Remove it, or use check.");
+        }
     }
 
     private int judge(Target target, List<String> given, Maelstrom maelstrom) throws SourceProblem {
@@ -209,6 +216,10 @@ final class MaelstromCommand implements Callable<Integer> {
         target.stage()
                 .ifPresent(stage -> arguments.addAll(
                         List.of(stage.runs().get(run).arguments().split(" "))));
+        int quota = arguments.indexOf(Arguments.DISK_QUOTA);
+        if (quota >= 0) {
+            arguments.subList(quota, quota + 2).clear();
+        }
         arguments.addAll(given);
         return arguments;
     }

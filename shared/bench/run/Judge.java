@@ -106,7 +106,10 @@ public final class Judge {
         long invocations = count(history, Op.Type.INVOKE);
         long oks = count(history, Op.Type.OK);
         var traffic = engine.network().traffic();
-        var findings = workload.checker(trial.options()).check(history);
+        var checker = trial.schedule().isPresent() // a search delays messages without recording a fault
+                ? workload.checker(trial.options())
+                : workload.checker(trial.options(), run.appliedFaults());
+        var findings = checker.check(history);
 
         var anomalies = new ArrayList<Anomaly>();
         for (var failure : engine.incidents().failures()) {

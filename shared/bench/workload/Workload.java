@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
+import sim.fault.FaultSchedule;
 
 /**
  * What clients ask of the system and how their history is judged. The default methods are optional: they make a shrunk
@@ -22,6 +23,11 @@ public interface Workload<A> {
     Generator<A> generator(Options options, RandomGenerator random);
 
     Checker<A> checker(Options options);
+
+    /** Returns the checker for a run whose faults are known. Override it to require progress between the faults. */
+    default Checker<A> checker(Options options, FaultSchedule faults) {
+        return checker(options);
+    }
 
     /** Returns how Jepsen writes its histories. Only a workload whose histories are read or saved as files needs one. */
     default Notation<A> notation() {

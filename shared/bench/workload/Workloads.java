@@ -2,11 +2,12 @@ package bench.workload;
 
 import java.util.List;
 
-/** All workloads there are, by Maelstrom's names. */
+/** All workloads there are: Maelstrom's, by its names, and {@code election}. */
 public final class Workloads {
     private static final List<Workload<?>> ALL = List.of(
             new BroadcastWorkload(),
             new EchoWorkload(),
+            new ElectionWorkload(),
             CounterWorkload.growing(),
             new GSetWorkload(),
             new KafkaWorkload(),
