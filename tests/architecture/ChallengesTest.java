@@ -14,7 +14,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** An answer is one file, which a stock JBang runs, and which sees the kernel and the stores' clients only. */
+/**
+ * An answer is one file, which a stock JBang runs, and which sees the kernel and the stores' clients only. Those of stage
+ * 8 also build on the stage before, and on the parts in {@code challenges/raft}.
+ */
 class ChallengesTest {
     static List<Path> challenges() throws IOException {
         try (Stream<Path> files = Files.list(Path.of("challenges"))) {
@@ -25,9 +28,14 @@ class ChallengesTest {
         }
     }
 
+    private static boolean extendsAnother(Path challenge) {
+        return challenge.getFileName().toString().matches("8[b-d]\\.java");
+    }
+
     private static List<String> head(Path challenge) throws IOException {
         return Files.readAllLines(challenge).stream()
                 .takeWhile(line -> line.startsWith("//"))
+                .filter(line -> !(extendsAnother(challenge) && line.matches("//SOURCES (8[a-c]|raft/\\w+)\\.java")))
                 .toList();
     }
 
@@ -69,7 +77,8 @@ class ChallengesTest {
     @MethodSource("challenges")
     void itsMainIsItsNode(Path challenge) throws IOException {
         var main = head(challenge).getLast().substring("//MAIN ".length());
-        var node = Pattern.compile("^(final )?class " + main + " extends Node \\{$", Pattern.MULTILINE);
+        String parent = extendsAnother(challenge) ? "\\w+Node" : "Node";
+        var node = Pattern.compile("^(final )?class " + main + " extends " + parent + " \\{$", Pattern.MULTILINE);
         var text = Files.readString(challenge);
         assertTrue(node.matcher(text).find(), "no class " + main + " extends Node");
         assertTrue(text.endsWith("    void main() {\n        serve();\n    }\n}\n"), "main comes last and only serves");

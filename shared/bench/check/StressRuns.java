@@ -62,6 +62,9 @@ public final class StressRuns implements VariedRuns {
     /** Enough to ask each node for each type of operation several times in the calm period. */
     private static final double CALM_RATE = 20;
 
+    /** A stressed stage keeps some official runs, which have longer partitions and more operations than any other. */
+    private static final int RUNS_PER_OFFICIAL_RUN = 25;
+
     private static final double MIN_LATENCY_MILLIS = 1;
     private static final double MAX_LATENCY_MILLIS = 20;
 
@@ -70,6 +73,7 @@ public final class StressRuns implements VariedRuns {
     private final Backend backend;
     private final List<Fault> allowed;
     private final boolean requiresRecovery;
+    private final boolean includesOfficialRuns;
 
     /**
      * @param trials the runs that the target would get without stress
@@ -83,6 +87,7 @@ public final class StressRuns implements VariedRuns {
                 .filter(fault -> backend == Backend.SIMULATOR || ProcessFaults.isPossible(fault))
                 .toList();
         this.requiresRecovery = target.stage().filter(Stage::isStressed).isPresent();
+        this.includesOfficialRuns = requiresRecovery && given.isEmpty();
     }
 
     /** Without a stage, nothing says that the nodes should survive a crash. */
@@ -116,6 +121,9 @@ public final class StressRuns implements VariedRuns {
 
     @Override
     public Trial trial(long seed) {
+        if (includesOfficialRuns && seed % RUNS_PER_OFFICIAL_RUN == 1) {
+            return base;
+        }
         RandomGenerator random = new Randomness(seed).stream("stress run");
         Options official = base.options();
         boolean hasCalmPeriod = seed % RUNS_PER_CALM_PERIOD == 0;

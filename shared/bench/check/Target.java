@@ -49,7 +49,7 @@ public record Target(String name, Path file, Optional<Stage> stage) {
     public static List<Target> allNamed(List<String> words, List<String> given) {
         var targets = new ArrayList<Target>();
         Optional<Stage> lastStage = Optional.empty();
-        for (var word : words) {
+        for (var word : withPartsOfStages(words)) {
             var target = named(word);
             if (target.stage.isPresent()) {
                 lastStage = target.isAnswer() ? target.stage : Optional.empty();
@@ -62,6 +62,16 @@ public record Target(String name, Path file, Optional<Stage> stage) {
             targets.add(target);
         }
         return targets;
+    }
+
+    /** Replaces 8 with 8a, 8b, 8c and 8d. */
+    private static List<String> withPartsOfStages(List<String> words) {
+        var expanded = new ArrayList<String>();
+        for (String word : words) {
+            List<String> parts = Stage.partsOf(word).stream().map(Stage::id).toList();
+            expanded.addAll(parts.isEmpty() ? List.of(word) : parts);
+        }
+        return expanded;
     }
 
     /** The words that name this target on a command line, quoted for a shell. */

@@ -4,6 +4,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import sim.fault.Fault;
 
 /**
@@ -45,6 +46,14 @@ public record Stage(
     private static final String BROADCAST_25 = "-w broadcast --node-count 25 --time-limit 20 --rate 100 --latency 100";
     private static final String TXN =
             "-w txn-rw-register --concurrency 2n --time-limit 20 --rate 1000 --availability total";
+
+    /** The partitions last long enough to require a leader of the majority while they do. */
+    private static final String ELECTION =
+            "-w election --node-count 5 --time-limit 60 --rate 10 --nemesis partition --nemesis-interval 20";
+
+    private static final String LIN_KV =
+            "-w lin-kv --node-count 3 --concurrency 2n --time-limit 20 --rate 100 --nemesis partition"
+                    + " --nemesis-interval 3";
 
     /** Every simulated stage, in the order of the course. This is the only place that declares one. */
     public static final List<Stage> ALL = List.of(
@@ -99,7 +108,23 @@ public record Stage(
                             "6c",
                             "Transactions: read committed",
                             TXN + " --node-count 2 --consistency-models read-committed --nemesis partition")
-                    .excusedBy(Excuse.ASYNCHRONOUS_REPLICATION));
+                    .excusedBy(Excuse.ASYNCHRONOUS_REPLICATION),
+            stage("8a", "Raft: leader election", ELECTION)
+                    .excusedBy(Excuse.NO_DISK)
+                    .optional()
+                    .stressed(),
+            stage("8b", "Raft: a replicated log", LIN_KV)
+                    .excusedBy(Excuse.NO_DISK)
+                    .optional()
+                    .stressed(),
+            stage("8c", "Raft: persistence", LIN_KV)
+                    .alsoSurviving(Fault.POWER_LOSS)
+                    .optional()
+                    .stressed(),
+            stage("8d", "Raft: snapshots", LIN_KV + " --disk-quota 64")
+                    .alsoSurviving(Fault.POWER_LOSS)
+                    .optional()
+                    .stressed());
 
     /** The stages that a plain {@code check} runs. */
     public static final List<Stage> DEFAULT =
@@ -150,6 +175,13 @@ public record Stage(
     /** What its clients do, by Maelstrom's name for it. */
     String workload() {
         return runs.getFirst().with(List.of()).options().workload();
+    }
+
+    /** Returns the lettered stages of a number, such as 8a to 8d for 8. */
+    public static List<Stage> partsOf(String number) {
+        return ALL.stream()
+                .filter(stage -> stage.id.matches(Pattern.quote(number) + "[a-z]"))
+                .toList();
     }
 
     public static Optional<Stage> find(String id) {

@@ -1,0 +1,132 @@
+///usr/bin/env true; exec "$(dirname "$0")/../jbang" run "$0" "$@"
+//JAVA 25+
+//DEPS tools.jackson.core:jackson-databind:3.3.0
+//SOURCES ../shared/node/*.java
+//SOURCES 8c.java
+//MAIN SnapshotNode
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import node.Notice;
+import node.RpcError;
+
+/**
+ * Stage 8d: Raft with snapshots, which keep the log short (section 7 of the Raft paper).
+ *
+ * <p>After it has applied an entry, a node needs only the entry's effect. So at intervals each node saves a
+ * <i>snapshot</i> of its state machine, and discards the log up to there. The snapshot includes the session table:
+ * without it, a node that starts from the snapshot would apply a repeated command that the other nodes skip.
+ *
+ * <p>A follower that was away for long may need entries that the leader has discarded. The leader then sends it the
+ * snapshot, in one message because this store is small.
+ */
+class SnapshotNode extends DurableNode {
+    /** The number of entries from one snapshot to the next. */
+    private static final int SNAPSHOT_INTERVAL = 50;
+
+    private static final int MAX_UNCOMMITTED_ENTRIES = 50;
+
+    // tag::messages[]
+    /** The state after applying all entries up to and including {@code lastIncludedIndex}. */
+    record Snapshot(
+            long lastIncludedIndex,
+            long lastIncludedTerm,
+            List<KeyValueStore.Pair> pairs,
+            Map<String, SessionTable.Latest> sessions) {}
+
+    /** The follower replies as if it had received the entries that the snapshot replaces. */
+    record InstallSnapshot(long term, Snapshot snapshot) implements Notice {}
+    // end::messages[]
+
+    /** The snapshot that the log begins after, or null while the log is complete. */
+    private Snapshot snapshot;
+
+    SnapshotNode() {
+        on(InstallSnapshot.class, this::receiveSnapshot);
+        wal.onRecovery(Snapshot.class, this::restore);
+    }
+
+    // tag::take[]
+    @Override
+    void applyNextEntry() {
+        super.applyNextEntry();
+        if (lastApplied % hints.vary("snapshot interval", SNAPSHOT_INTERVAL, 5) == 0) {
+            takeSnapshot();
+        }
+    }
+
+    private void takeSnapshot() {
+        snapshot = new Snapshot(lastApplied, log.termAt(lastApplied), store.snapshot(), sessions.snapshot());
+        invariants.agree("snapshot at index " + lastApplied, snapshot);
+        log.startAfter(snapshot.lastIncludedIndex(), snapshot.lastIncludedTerm());
+        rewriteFile();
+    }
+
+    /** Replaces the file atomically, so a crash cannot leave the short log without the snapshot. */
+    private void rewriteFile() {
+        var records = new ArrayList<Record>();
+        records.add(snapshot);
+        records.add(termAndVote());
+        for (long index = log.firstIndex(); index <= log.lastIndex(); index++) {
+            records.add(new LogEntry(index, log.get(index)));
+        }
+        wal.replace(records);
+    }
+    // end::take[]
+
+    // tag::send[]
+    @Override
+    void replicate(String peer) {
+        if (followers.get(peer).nextIndex < log.firstIndex()) {
+            send(peer, new InstallSnapshot(currentTerm, snapshot));
+        } else {
+            super.replicate(peer);
+        }
+    }
+    // end::send[]
+
+    // tag::install[]
+    private void receiveSnapshot(InstallSnapshot request, String sender) {
+        observeTerm(request.term());
+        if (request.term() < currentTerm) {
+            send(sender, failure(log.lastIndex() + 1));
+            return;
+        }
+        follow(sender);
+        long lastIncludedIndex = request.snapshot().lastIncludedIndex();
+        if (lastIncludedIndex > commitIndex) { // A late snapshot must not take the store back in time.
+            restore(request.snapshot());
+            rewriteFile();
+            hints.mark("installed a snapshot");
+        }
+        acknowledge(sender, lastIncludedIndex);
+    }
+
+    private void restore(Snapshot saved) {
+        assert saved.lastIncludedIndex() >= lastApplied : "a snapshot undid the applied entry " + lastApplied;
+        snapshot = saved;
+        store.restore(saved.pairs());
+        sessions.restore(saved.sessions());
+        log.startAfter(saved.lastIncludedIndex(), saved.lastIncludedTerm());
+        lastApplied = saved.lastIncludedIndex();
+        commitUpTo(saved.lastIncludedIndex());
+    }
+    // end::install[]
+
+    // tag::limit[]
+    /** A snapshot frees only committed entries, so a leader that cannot commit must stop appending. */
+    @Override
+    Result propose(Command command) {
+        if (log.lastIndex() - commitIndex >= MAX_UNCOMMITTED_ENTRIES) {
+            throw new RpcError(RpcError.TEMPORARILY_UNAVAILABLE, id() + " has too many uncommitted entries");
+        }
+        return super.propose(command);
+    }
+    // end::limit[]
+
+    @Override
+    void main() {
+        serve();
+    }
+}

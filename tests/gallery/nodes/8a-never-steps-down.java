@@ -1,0 +1,25 @@
+///usr/bin/env jbang "$0" "$@" ; exit $?
+//JAVA 25+
+//DEPS tools.jackson.core:jackson-databind:3.3.0
+//SOURCES ../../../shared/node/*.java
+//SOURCES ../../../challenges/8a.java
+//MAIN StubbornNode
+
+// run: 8a
+// caught for: no leader
+// seeds: 10
+
+/** A leader ignores newer terms, so it never follows its successor. */
+final class StubbornNode extends ElectionNode {
+    @Override
+    void observeTerm(long term) {
+        if (role != Role.LEADER) {
+            super.observeTerm(term);
+        }
+    }
+
+    @Override
+    void main() {
+        serve();
+    }
+}

@@ -1,0 +1,23 @@
+///usr/bin/env jbang "$0" "$@" ; exit $?
+//JAVA 25+
+//DEPS tools.jackson.core:jackson-databind:3.3.0
+//SOURCES ../../../shared/node/*.java
+//SOURCES ../../../challenges/8a.java
+//MAIN UnanimousNode
+
+// run: 8a
+// caught for: no leader
+// seeds: 10
+
+/** A candidate needs every vote, so no leader is elected during a partition. */
+final class UnanimousNode extends ElectionNode {
+    @Override
+    int majority() {
+        return nodes().size();
+    }
+
+    @Override
+    void main() {
+        serve();
+    }
+}
