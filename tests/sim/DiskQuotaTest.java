@@ -40,7 +40,16 @@ class DiskQuotaTest {
     @Tag("long")
     void aProcessHasAQuotaToo() {
         assertOneFailure(Check.run(
-                "check", NODE, "--processes", "--seed", "1", "--rate", "500", "--time-limit", "60",
-                "--disk-quota", "1"));
+                "check",
+                NODE,
+                "--processes",
+                "--seed",
+                "1",
+                "--rate",
+                "500",
+                "--time-limit",
+                "60",
+                "--disk-quota",
+                "1"));
     }
 }
