@@ -5,7 +5,7 @@
 //SOURCES ../../../challenges/8a.java
 //MAIN LoyalNode
 
-// run: 8a
+// run: 8a --rate 200 --time-limit 15 --nemesis-interval 1
 // caught for: two leaders
 // seeds: 10
 
