@@ -44,7 +44,9 @@ class SaveTestOptionTest {
     void theStepsFailOnTheStarterAndPassOnTheSolution(String id) throws IOException {
         String source = assertSavedTestTellsStarterFromSolution(id);
 
-        assertTrue(source.contains(".operation("), source);
+        // Faults alone can break an invariant, and then the shrunk run has no client operation.
+        boolean needsNoClient = source.contains("broke the invariant") && source.contains("new Script(List.of())");
+        assertTrue(source.contains(needsNoClient ? ".faults(FaultSchedule" : ".operation("), source);
     }
 
     @Tag("long")

@@ -12,6 +12,7 @@ import bench.run.Simulation;
 import bench.run.Stage;
 import bench.workload.Options;
 import bench.workload.Workloads;
+import bench.workshop.ExerciseSource;
 import bench.workshop.exercise.Catalog;
 import bench.workshop.exercise.Exercise;
 import java.io.IOException;
@@ -85,12 +86,14 @@ final class ExerciseCatalogTest {
     }
 
     @Test
-    void codeIsCarriedForwardOnlyFromAnEarlierExerciseWithTheSameProtocol() {
+    void codeIsCarriedForwardOnlyFromAnEarlierExerciseWithTheSameProtocolOrAsABaseClass() {
         for (Exercise exercise : CATALOG.exercises()) {
             exercise.continues().ifPresent(id -> {
                 Exercise earlier = CATALOG.find(id).orElseThrow();
                 assertTrue(CATALOG.ids().indexOf(id) < CATALOG.ids().indexOf(exercise.id()), exercise.id());
-                assertEquals(options(earlier).workload(), options(exercise).workload(), exercise.id());
+                if (ExerciseSource.starter(exercise).contains("class Stage" + exercise.id() + " extends Node ")) {
+                    assertEquals(options(earlier).workload(), options(exercise).workload(), exercise.id());
+                }
             });
         }
     }

@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import bench.source.NodeSource;
+import bench.source.SourceProblem;
 import bench.support.UserError;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -24,7 +26,7 @@ class CarryForwardTest {
 
     @BeforeEach
     void createWorkspace() throws IOException {
-        workspace = Workspaces.withStarters(folder, "3a", "3b", "3c", "5a", "5b");
+        workspace = Workspaces.withStarters(folder, "3a", "3b", "3c", "5a", "5b", "8a", "8b", "8c", "8d");
         carryForward = new CarryForward(workspace);
     }
 
@@ -94,6 +96,25 @@ class CarryForwardTest {
 
         assertEquals(header(ExerciseSource.starter(exercise("5b"))), header(Workspaces.read(workspace, "5b")));
         assertFalse(Workspaces.read(workspace, "5b").contains("Stage 5a"));
+    }
+
+    @Test
+    void theLearnersRaftBecomesTheBaseClassOfEachLaterStarter() throws IOException, SourceProblem {
+        String election = Workspaces.read(workspace, "8a").replace("enum Role {", "int mine;\n    enum Role {");
+        Workspaces.write(workspace, "8a", election);
+
+        for (String id : List.of("8b", "8c", "8d")) {
+            carryForward.apply(exercise(id));
+
+            String carried = Workspaces.read(workspace, id);
+            Class<?> node = new NodeSource(Path.of("Stage" + id + ".java"), carried)
+                    .load()
+                    .get()
+                    .getClass();
+            assertEquals("Stage" + id, node.getName());
+            assertTrue(carried.indexOf("int mine;") > carried.indexOf("class ElectionNode" + id), carried);
+            assertTrue(carried.contains("// State Machine Safety"), carried);
+        }
     }
 
     @Test

@@ -1,0 +1,66 @@
+///usr/bin/env true; exec "$(dirname "$0")/../../jbang" run "$0" "$@"
+//JAVA 25+
+//DEPS tools.jackson.core:jackson-databind:3.3.0
+//SOURCES ../../shared/node/*.java
+//SOURCES ../8b.java
+//SOURCES ../raft/WriteAheadLog.java
+//MAIN Stage8cBug
+
+import java.util.Optional;
+
+/**
+ * Find the bug: fewer syncs. This node writes its term, its vote and its log to disk, and syncs only after a change.
+ *
+ * <p>TODO: A restarted node can break a promise. The bug is in this class, and not in those that it uses.
+ */
+final class Stage8cBug extends ReplicationNode {
+    record TermAndVote(long term, Optional<String> votedFor) {}
+
+    /** An entry replaces any from its index on, so cutting the log short needs no record of its own. */
+    record LogEntry(long index, RaftLog.Entry entry) {}
+
+    final WriteAheadLog wal = new WriteAheadLog(this, "raft.wal");
+
+    /** Begins at 1, because the recovered file may not be durable yet. */
+    private long changes = 1;
+
+    /** Most heartbeats change nothing, and need no sync. */
+    private long syncedChanges;
+
+    Stage8cBug() {
+        wal.onRecovery(TermAndVote.class, saved -> {
+            currentTerm = saved.term();
+            votedFor = saved.votedFor().orElse(null);
+        });
+        wal.onRecovery(LogEntry.class, saved -> log.put(saved.index(), saved.entry()));
+        whenInitialised(wal::recover);
+    }
+
+    @Override
+    void setTermAndVote(long term, String candidate) {
+        super.setTermAndVote(term, candidate);
+        wal.append(new TermAndVote(term, Optional.ofNullable(candidate)));
+    }
+
+    @Override
+    void putEntry(long index, RaftLog.Entry entry) {
+        super.putEntry(index, entry);
+        wal.append(new LogEntry(index, entry));
+        changes++;
+    }
+
+    /** Called before a node asks for votes, grants one, acknowledges entries, or counts its own copy of an entry. */
+    @Override
+    void persist() {
+        long needed = changes;
+        if (syncedChanges < needed) {
+            wal.sync();
+            syncedChanges = Math.max(syncedChanges, needed);
+        }
+    }
+
+    @Override
+    void main() {
+        serve();
+    }
+}

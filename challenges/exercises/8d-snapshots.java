@@ -1,0 +1,89 @@
+///usr/bin/env true; exec "$(dirname "$0")/../../jbang" run "$0" "$@"
+//JAVA 25+
+//DEPS tools.jackson.core:jackson-databind:3.3.0
+//SOURCES ../../shared/node/*.java
+//SOURCES ../8c.java
+//MAIN Stage8d
+
+import java.util.List;
+import java.util.Map;
+import node.Notice;
+import node.RpcError;
+
+/**
+ * Stage 8d: Raft with snapshots (section 7 of the Raft paper). The task is that of stage 8c, but each node's disk holds
+ * only 64 KiB, and a follower may need entries that the leader has discarded.
+ *
+ * <p>{@code store} and {@code sessions} can save and restore their state, {@code log.startAfter} discards the start of the
+ * log, and {@code wal.replace} rewrites the file atomically.
+ */
+class Stage8d extends DurableNode {
+    /** The number of entries from one snapshot to the next. */
+    private static final int SNAPSHOT_INTERVAL = 50;
+
+    private static final int MAX_UNCOMMITTED_ENTRIES = 50;
+
+    /** The state after applying all entries up to and including {@code lastIncludedIndex}. */
+    record Snapshot(
+            long lastIncludedIndex,
+            long lastIncludedTerm,
+            List<KeyValueStore.Pair> pairs,
+            Map<String, SessionTable.Latest> sessions) {}
+
+    /** The follower replies as if it had received the entries that the snapshot replaces. */
+    record InstallSnapshot(long term, Snapshot snapshot) implements Notice {}
+
+    /** The latest snapshot, or null before the first. */
+    private Snapshot snapshot;
+
+    Stage8d() {
+        on(InstallSnapshot.class, this::receiveSnapshot);
+        wal.onRecovery(Snapshot.class, this::restore);
+    }
+
+    @Override
+    void applyNextEntry() {
+        super.applyNextEntry();
+        if (lastApplied % hints.vary("snapshot interval", SNAPSHOT_INTERVAL, 5) == 0) {
+            takeSnapshot();
+        }
+    }
+
+    private void takeSnapshot() {
+        snapshot = new Snapshot(lastApplied, log.termAt(lastApplied), store.snapshot(), sessions.snapshot());
+        invariants.agree("snapshot at index " + lastApplied, snapshot);
+        // TODO: The log and its file still grow for ever. Discard what the snapshot covers.
+    }
+
+    @Override
+    void replicate(String peer) {
+        // TODO: Send the snapshot if the log no longer has the follower's next entry.
+        super.replicate(peer);
+    }
+
+    private void receiveSnapshot(InstallSnapshot request, String sender) {
+        observeTerm(request.term());
+        // TODO: Check the term, restore() the snapshot if it is of use, save it, and reply.
+        hints.mark("received a snapshot");
+    }
+
+    private void restore(Snapshot saved) {
+        assert saved.lastIncludedIndex() >= lastApplied : "a snapshot undid the applied entry " + lastApplied;
+        snapshot = saved;
+        // TODO: Bring the state machine, the log, lastApplied and commitIndex to where the snapshot ends.
+    }
+
+    /** A snapshot frees only committed entries, so a leader that cannot commit must stop appending. */
+    @Override
+    Result propose(Command command) {
+        if (log.lastIndex() - commitIndex >= MAX_UNCOMMITTED_ENTRIES) {
+            throw new RpcError(RpcError.TEMPORARILY_UNAVAILABLE, id() + " has too many uncommitted entries");
+        }
+        return super.propose(command);
+    }
+
+    @Override
+    void main() {
+        serve();
+    }
+}
