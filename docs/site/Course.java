@@ -149,6 +149,29 @@ public final class Course {
                             "Keep stage 5's logs with real sockets, disks and crashes.",
                             "Raft for the data, gossip for the membership"))),
             new Part(
+                    "Raft",
+                    List.of(
+                            stage(
+                                    "8a",
+                                    "Leader election",
+                                    "Elect at most one leader per term.",
+                                    "one vote per term, and a majority"),
+                            stage(
+                                    "8b",
+                                    "A replicated log",
+                                    "Build a linearizable key-value store.",
+                                    "commit on a majority, and elect only a complete log"),
+                            stage(
+                                    "8c",
+                                    "Persistence",
+                                    "Keep the store through crashes and power loss.",
+                                    "sync before you promise"),
+                            stage(
+                                    "8d",
+                                    "Snapshots",
+                                    "Keep the store on a small disk.",
+                                    "replace the start of the log with its result"))),
+            new Part(
                     "Concepts",
                     List.of(
                             page("time-and-clocks", "Time and clocks"),

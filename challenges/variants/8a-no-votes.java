@@ -1,0 +1,39 @@
+///usr/bin/env true; exec "$(dirname "$0")/../../jbang" run "$0" "$@"
+//JAVA 25+
+//DEPS tools.jackson.core:jackson-databind:3.3.0
+//SOURCES ../../shared/node/*.java
+//SOURCES ../8a.java
+//MAIN SelfAppointedNode
+
+// idea: The first node to time out leads, without votes
+// source: a first attempt at 8a.java
+// run: 8a
+// caught for: node failure
+// told: leader of term
+// seeds: 20
+
+/**
+ * A node that misses its leader's heartbeats appoints itself for the next term. Two nodes that cannot hear each other
+ * both do so, and the term has two leaders.
+ */
+final class SelfAppointedNode extends ElectionNode {
+    // tag::attempt[]
+    @Override
+    void startElection() {
+        setTermAndVote(currentTerm + 1, id());
+        role = Role.CANDIDATE;
+        receiveVote(new RequestVoteReply(currentTerm, true), id());
+    }
+
+    /** The node's own vote is enough. */
+    @Override
+    int majority() {
+        return 1;
+    }
+    // end::attempt[]
+
+    @Override
+    void main() {
+        serve();
+    }
+}

@@ -1,0 +1,30 @@
+///usr/bin/env true; exec "$(dirname "$0")/../../jbang" run "$0" "$@"
+//JAVA 25+
+//DEPS tools.jackson.core:jackson-databind:3.3.0
+//SOURCES ../../shared/node/*.java
+//SOURCES ../8c.java
+//MAIN ForgetfulVoterNode
+
+// idea: Save the log and the term, but not the vote
+// source: a first attempt at 8c.java
+// run: 8c --nemesis kill,partition --nemesis-interval 0.1
+// caught for: node failure
+// told: vote of
+// seeds: 20
+
+import java.util.Optional;
+
+/** A node that restarts during an election has forgotten its vote, and can vote for a second candidate in that term. */
+final class ForgetfulVoterNode extends DurableNode {
+    // tag::attempt[]
+    @Override
+    TermAndVote termAndVote() {
+        return new TermAndVote(currentTerm, Optional.empty());
+    }
+    // end::attempt[]
+
+    @Override
+    void main() {
+        serve();
+    }
+}

@@ -1,0 +1,18 @@
+//JAVA 25+
+//DEPS tools.jackson.core:jackson-databind:3.3.0
+//SOURCES ../../../shared/node/*.java
+//SOURCES 8b-scripted.java
+//MAIN ReplicaCountingNode
+
+/** Commits any entry that a majority has, also one of an earlier term. */
+final class ReplicaCountingNode extends ScriptedNode {
+    @Override
+    void advanceCommitIndex() {
+        commitUpTo(indexOnMajority());
+    }
+
+    @Override
+    void main() {
+        serve();
+    }
+}
