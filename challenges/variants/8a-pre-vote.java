@@ -47,7 +47,8 @@ final class PreVoteNode extends ElectionNode {
 
     private void receivePreVoteRequest(PreVote request, String sender) {
         observeTerm(request.term());
-        boolean hasRecentHeartbeat = leader != null && clock.since(lastHeartbeat).compareTo(ELECTION_TIMEOUT) < 0;
+        boolean hasRecentHeartbeat =
+                leader != null && clock.since(lastHeartbeat).compareTo(ELECTION_TIMEOUT) < 0;
         send(sender, new PreVoteReply(currentTerm, role != Role.LEADER && !hasRecentHeartbeat));
     }
 

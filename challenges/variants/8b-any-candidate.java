@@ -7,7 +7,7 @@
 
 // idea: Vote for any candidate, whatever its log
 // source: a first attempt at 8b.java
-// run: 8b --nemesis-interval 0.3
+// run: 8b --time-limit 3 --rate 30 --nemesis-interval 0.3
 // caught for: node failure
 // told: Leader Completeness|entry applied at index
 // seeds: 20

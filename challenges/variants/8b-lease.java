@@ -8,7 +8,7 @@
 // idea: Read under a lease, timed by the wall clock
 // source: section 8 of the Raft paper
 // passes: 8b
-// run: 8b --nemesis partition,clock --nemesis-interval 0.5
+// run: 8b --time-limit 6 --nemesis partition,clock --nemesis-interval 0.5
 // caught for: nonlinearizable
 // seeds: 10
 

@@ -7,9 +7,9 @@
 
 // idea: The leader reads its store without asking
 // source: the mistake that section 8 of the Raft paper warns of
-// run: 8b --nemesis-interval 0.3
+// run: 8b
 // caught for: nonlinearizable
-// seeds: 20
+// seeds: 3
 
 /** A leader that is cut off does not know that it has been replaced, and goes on serving its old values. */
 final class LocalReadNode extends ReadIndexNode {

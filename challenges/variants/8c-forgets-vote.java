@@ -7,7 +7,7 @@
 
 // idea: Save the log and the term, but not the vote
 // source: a first attempt at 8c.java
-// run: 8c --nemesis kill,partition --nemesis-interval 0.1
+// run: 8c --time-limit 5 --rate 20 --nemesis kill,partition --nemesis-interval 0.1
 // caught for: node failure
 // told: vote of
 // seeds: 20

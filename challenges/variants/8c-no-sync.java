@@ -7,7 +7,7 @@
 
 // idea: Write everything, but never sync
 // source: 8c.java without its wait for the disk
-// run: 8c --faults power-loss
+// run: 8c --time-limit 5 --rate 30 --nemesis power-loss --nemesis-interval 0.5
 // caught for: node failure
 // seeds: 20
 
