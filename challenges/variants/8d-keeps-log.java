@@ -7,7 +7,7 @@
 
 // idea: Keep the whole log, as in stage 8c
 // source: 8c.java, unchanged
-// run: 8d
+// run: 8d --disk-quota 1 --time-limit 2 --rate 20
 // caught for: node failure
 // told: filled its disk
 // seeds: 3
