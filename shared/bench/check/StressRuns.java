@@ -49,7 +49,7 @@ public final class StressRuns implements VariedRuns {
     private static final double MIN_PACES = 8;
 
     private static final double MAX_PACES = 80;
-    private static final double MIN_FAULT_SECONDS = 3;
+    private static final double MIN_FAULT_SECONDS = 6;
 
     private static final double MIN_OPERATIONS = 30;
     private static final double MAX_OPERATIONS = 600;
@@ -130,10 +130,11 @@ public final class StressRuns implements VariedRuns {
         Duration calm = hasCalmPeriod ? CALM_PERIOD : Duration.ZERO;
 
         double paceSeconds = Chance.logUniform(backend.minPaceSeconds, MAX_PACE_SECONDS, random);
-        double faultSeconds = Math.clamp(
+        double pacedSeconds = Math.clamp(
                 paceSeconds * Chance.logUniform(MIN_PACES, MAX_PACES, random),
                 MIN_FAULT_SECONDS,
                 backend.maxFaultSeconds);
+        double faultSeconds = Stress.isChase(seed) ? backend.maxFaultSeconds : pacedSeconds;
         double operations = Chance.logUniform(MIN_OPERATIONS, MAX_OPERATIONS, random);
         double rate = hasCalmPeriod ? CALM_RATE : Math.ceil(operations / faultSeconds);
         Duration timeLimit = choose(
@@ -148,7 +149,7 @@ public final class StressRuns implements VariedRuns {
                                 "--latency-dist",
                                 official.latencyDist(),
                                 Chance.oneOf(List.of(LatencyDist.values()), random)))
-                .struckBy(false, drawFaults(random));
+                .struckBy(false, drawFaults(seed, random));
         return base.with(options).with(Limits.NONE).with(new Stress(seed, pace, faultsEnd, requiresRecovery));
     }
 
@@ -178,13 +179,16 @@ public final class StressRuns implements VariedRuns {
     }
 
     /** With every fault at once, a cluster makes no progress, and so no mistakes. Most runs get only a few. */
-    private Set<Fault> drawFaults(RandomGenerator random) {
+    private Set<Fault> drawFaults(long seed, RandomGenerator random) {
         Set<Fault> faults = EnumSet.noneOf(Fault.class);
         double share = random.nextDouble(0.1, 0.7);
         for (Fault fault : allowed) {
             if (random.nextDouble() < share) {
                 faults.add(fault);
             }
+        }
+        if (Stress.isChase(seed) && allowed.contains(Fault.PARTITION)) {
+            faults.add(Fault.PARTITION);
         }
         if (faults.isEmpty() && !allowed.isEmpty()) {
             faults.add(Chance.oneOf(allowed, random));

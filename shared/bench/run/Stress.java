@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.EnumSet;
 import java.util.Set;
 import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
 import sim.fault.Act;
 import sim.fault.Aim;
 import sim.fault.Chance;
@@ -26,16 +27,37 @@ public record Stress(long seed, Duration pace, Duration faultsEnd, boolean requi
     private static final double MIN_RATE = 0.002;
     private static final double MAX_RATE = 0.2;
 
+    /** Duplicates do not hold a cluster up, so they can be frequent enough to hit the one vote that matters. */
+    private static final double MIN_DUPLICATION_RATE = 0.1;
+
+    private static final double MAX_DUPLICATION_RATE = 0.4;
+
+    private static final int RUNS_PER_CHASE = 3;
+
+    /** Whether the run is a {@linkplain Aim#CHASE chase}. The nodes set its pace, and its other faults are rare. */
+    public static boolean isChase(long seed) {
+        return Math.floorMod(seed, RUNS_PER_CHASE) == RUNS_PER_CHASE - 1;
+    }
+
     RandomFaults faults(Set<Fault> kinds, Set<Act> omitted) {
         RandomGenerator random = new Randomness(seed).stream("stress faults");
-        var rates = new FaultRates(drawRate(random), drawRate(random), drawRate(random), drawRate(random));
+        double duplication = Chance.logUniform(MIN_DUPLICATION_RATE, MAX_DUPLICATION_RATE, random);
+        var rates = new FaultRates(drawRate(random), duplication, drawRate(random), drawRate(random));
+        if (isChase(seed)) {
+            return new RandomFaults(kinds, rates, Set.of(), false, pace, Set.of(Aim.CHASE), omitted);
+        }
         Set<Aim> aims = EnumSet.noneOf(Aim.class);
-        for (Aim aim : Aim.values()) {
+        for (Aim aim : EnumSet.complementOf(EnumSet.of(Aim.CHASE))) {
             if (random.nextBoolean()) {
                 aims.add(aim);
             }
         }
-        return new RandomFaults(kinds, rates, kinds, false, pace, aims, omitted);
+        return new RandomFaults(kinds, rates, paced(kinds), false, pace, aims, omitted);
+    }
+
+    /** A power loss stops every node, so at a fast pace the cluster would never get going. It comes a few times. */
+    private static Set<Fault> paced(Set<Fault> kinds) {
+        return kinds.stream().filter(kind -> kind != Fault.POWER_LOSS).collect(Collectors.toUnmodifiableSet());
     }
 
     private static double drawRate(RandomGenerator random) {

@@ -12,5 +12,11 @@ public enum Aim {
     SYNC,
 
     /** The node calls {@link node.SimulatorHints#mark}. */
-    MARK
+    MARK,
+
+    /**
+     * Every mark, or every rare message if the nodes mark nothing. The fault begins some messages later and holds until
+     * the next one, so each new leader is cut off in turn.
+     */
+    CHASE
 }

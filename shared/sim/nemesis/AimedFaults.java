@@ -2,9 +2,7 @@ package sim.nemesis;
 
 import java.util.Collections;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 import sim.engine.Departure;
@@ -12,11 +10,8 @@ import sim.engine.Engine;
 import sim.engine.Envelope;
 import sim.engine.Network;
 import sim.engine.Traffic;
-import sim.fault.Act;
 import sim.fault.Aim;
 import sim.fault.Chance;
-import sim.fault.Cut;
-import sim.fault.Effect;
 import sim.fault.Fault;
 
 /**
@@ -24,9 +19,6 @@ import sim.fault.Fault;
  * fault ends the previous one, so a leader that was cut off returns when its successor is hit.
  */
 final class AimedFaults implements Network.Interceptor {
-    private static final Set<Fault> OF_ONE_NODE =
-            Set.of(Fault.PARTITION, Fault.ONE_WAY, Fault.PAUSE, Fault.CRASH, Fault.POWER_LOSS);
-
     /** A type of message is rare up to this share of the messages between servers. */
     private static final double RARE_SHARE = 0.05;
 
@@ -42,18 +34,16 @@ final class AimedFaults implements Network.Interceptor {
 
     private final RecurringFault.Context context;
     private final Engine engine;
-    private final List<Fault> kinds;
+    private final NodeFaults faults;
     private final RandomGenerator random;
     private final Map<String, Long> sentSinceLastFault = new TreeMap<>();
     private final Map<Aim, Long> readyNanos = new HashMap<>();
-    private Act latest;
 
     AimedFaults(RecurringFault.Context context) {
         this.context = context;
         this.engine = context.engine();
-        this.kinds =
-                context.faults().kinds().stream().filter(OF_ONE_NODE::contains).toList();
         this.random = engine.randomness().stream("aimed faults", engine.loop()::nanoTime);
+        this.faults = new NodeFaults(context, random);
         engine.hints().onMoment(this::consider);
         readyNanos.put(Aim.BUSIEST_SENDER, engine.loop().nanoTime() + drawPeriodNanos());
     }
@@ -71,21 +61,21 @@ final class AimedFaults implements Network.Interceptor {
                     .getKey();
             consider(Aim.BUSIEST_SENDER, busiest);
         }
-        if (isReady(Aim.RARE_MESSAGE) && isRare(envelope.message().type())) {
+        if (isReady(Aim.RARE_MESSAGE) && isRare(envelope, engine)) {
             boolean hitsReceiver = random.nextBoolean() && engine.nodeIds().contains(envelope.dest());
             consider(Aim.RARE_MESSAGE, hitsReceiver ? envelope.dest() : envelope.src());
         }
         return false;
     }
 
-    private boolean isRare(String type) {
+    static boolean isRare(Envelope envelope, Engine engine) {
         Traffic traffic = engine.network().traffic();
-        return traffic.betweenServers(type) <= RARE_SHARE * traffic.servers();
+        return traffic.betweenServers(envelope.message().type()) <= RARE_SHARE * traffic.servers();
     }
 
     private boolean isReady(Aim aim) {
         return context.faults().aims().contains(aim)
-                && !kinds.isEmpty()
+                && !faults.kinds().isEmpty()
                 && engine.loop().nanoTime() >= readyNanos.getOrDefault(aim, 0L);
     }
 
@@ -95,40 +85,14 @@ final class AimedFaults implements Network.Interceptor {
         }
         readyNanos.put(aim, engine.loop().nanoTime() + drawPeriodNanos());
         sentSinceLastFault.clear();
-        Fault kind = kinds.get(random.nextInt(kinds.size()));
-        Effect effect = effect(kind, node);
+        Fault kind = Chance.oneOf(faults.kinds(), random);
         long lengthNanos = drawPeriodNanos();
         long delayNanos = (long) Chance.logUniform(MIN_DELAY_NANOS, MAX_DELAY_NANOS, random);
-        engine.loop().after(delayNanos, () -> strike(new Act(kind, engine.loop().nanoTime(), effect), lengthNanos));
-    }
-
-    private void strike(Act act, long lengthNanos) {
-        if (context.isOver()) {
-            return;
-        }
-        if (latest != null) {
-            context.nemesis().end(latest);
-        }
-        latest = act;
-        if (!context.faults().omitted().contains(act)) {
-            context.nemesis().begin(act);
-            engine.loop().after(lengthNanos, () -> context.nemesis().end(act));
-        }
+        faults.strike(kind, node, delayNanos, lengthNanos);
     }
 
     private long drawPeriodNanos() {
         double intervals = Chance.logUniform(MIN_INTERVALS, MAX_INTERVALS, random);
         return 1 + (long) (intervals * context.faults().interval().toNanos());
-    }
-
-    private Effect effect(Fault kind, String node) {
-        return switch (kind) {
-            case PARTITION -> Cut.off(node, engine.nodeIds());
-            case ONE_WAY -> Cut.oneWay(node, engine.nodeIds(), random.nextBoolean());
-            case PAUSE -> new Effect.Pause(node);
-            case CRASH -> new Effect.Crash(node);
-            case POWER_LOSS -> new Effect.PowerLoss();
-            default -> throw new IllegalStateException(kind + " cannot be aimed at a node");
-        };
     }
 }

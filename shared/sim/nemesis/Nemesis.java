@@ -7,6 +7,7 @@ import java.util.function.Consumer;
 import sim.engine.Engine;
 import sim.engine.Network;
 import sim.fault.Act;
+import sim.fault.Aim;
 import sim.fault.Fault;
 import sim.fault.FaultSchedule;
 import sim.fault.RandomFaults;
@@ -62,6 +63,9 @@ public final class Nemesis {
         }
         if (!faults.aims().isEmpty()) {
             intercept(new AimedFaults(context));
+        }
+        if (faults.aims().contains(Aim.CHASE)) {
+            intercept(new Chase(context));
         }
         if (!faults.kinds().isEmpty()) {
             intercept(messageFaults);

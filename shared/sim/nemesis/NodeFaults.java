@@ -1,0 +1,65 @@
+package sim.nemesis;
+
+import java.util.List;
+import java.util.Set;
+import java.util.random.RandomGenerator;
+import sim.engine.Engine;
+import sim.fault.Act;
+import sim.fault.Cut;
+import sim.fault.Effect;
+import sim.fault.Fault;
+
+/** Applies faults to chosen nodes, one at a time: each fault ends the previous one. */
+final class NodeFaults {
+    private static final Set<Fault> OF_ONE_NODE =
+            Set.of(Fault.PARTITION, Fault.ONE_WAY, Fault.PAUSE, Fault.CRASH, Fault.POWER_LOSS);
+
+    private final RecurringFault.Context context;
+    private final Engine engine;
+    private final RandomGenerator random;
+    private final List<Fault> kinds;
+    private Act latest;
+
+    NodeFaults(RecurringFault.Context context, RandomGenerator random) {
+        this.context = context;
+        this.engine = context.engine();
+        this.random = random;
+        this.kinds =
+                context.faults().kinds().stream().filter(OF_ONE_NODE::contains).toList();
+    }
+
+    /** Returns the run's kinds of fault that can be aimed at a node. */
+    List<Fault> kinds() {
+        return kinds;
+    }
+
+    void strike(Fault kind, String node, long delayNanos, long lengthNanos) {
+        Effect effect = effect(kind, node);
+        engine.loop().after(delayNanos, () -> begin(new Act(kind, engine.loop().nanoTime(), effect), lengthNanos));
+    }
+
+    private void begin(Act act, long lengthNanos) {
+        if (context.isOver()) {
+            return;
+        }
+        if (latest != null) {
+            context.nemesis().end(latest);
+        }
+        latest = act;
+        if (!context.faults().omitted().contains(act)) {
+            context.nemesis().begin(act);
+            engine.loop().after(lengthNanos, () -> context.nemesis().end(act));
+        }
+    }
+
+    private Effect effect(Fault kind, String node) {
+        return switch (kind) {
+            case PARTITION -> Cut.off(node, engine.nodeIds());
+            case ONE_WAY -> Cut.oneWay(node, engine.nodeIds(), random.nextBoolean());
+            case PAUSE -> new Effect.Pause(node);
+            case CRASH -> new Effect.Crash(node);
+            case POWER_LOSS -> new Effect.PowerLoss();
+            default -> throw new IllegalStateException(kind + " cannot be aimed at a node");
+        };
+    }
+}
