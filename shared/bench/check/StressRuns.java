@@ -49,7 +49,7 @@ public final class StressRuns implements VariedRuns {
     private static final double MIN_PACES = 8;
 
     private static final double MAX_PACES = 80;
-    private static final double MIN_FAULT_SECONDS = 3;
+    private static final double MIN_FAULT_SECONDS = 6;
 
     private static final double MIN_OPERATIONS = 30;
     private static final double MAX_OPERATIONS = 600;
@@ -62,6 +62,9 @@ public final class StressRuns implements VariedRuns {
     /** Enough to ask each node for each type of operation several times in the calm period. */
     private static final double CALM_RATE = 20;
 
+    /** A stressed stage keeps some official runs, which have longer partitions and more operations than any other. */
+    private static final int RUNS_PER_OFFICIAL_RUN = 25;
+
     private static final double MIN_LATENCY_MILLIS = 1;
     private static final double MAX_LATENCY_MILLIS = 20;
 
@@ -70,6 +73,7 @@ public final class StressRuns implements VariedRuns {
     private final Backend backend;
     private final List<Fault> allowed;
     private final boolean requiresRecovery;
+    private final boolean includesOfficialRuns;
 
     /**
      * @param trials the runs that the target would get without stress
@@ -83,6 +87,7 @@ public final class StressRuns implements VariedRuns {
                 .filter(fault -> backend == Backend.SIMULATOR || ProcessFaults.isPossible(fault))
                 .toList();
         this.requiresRecovery = target.stage().filter(Stage::isStressed).isPresent();
+        this.includesOfficialRuns = requiresRecovery && given.isEmpty();
     }
 
     /** Without a stage, nothing says that the nodes should survive a crash. */
@@ -116,16 +121,20 @@ public final class StressRuns implements VariedRuns {
 
     @Override
     public Trial trial(long seed) {
+        if (includesOfficialRuns && seed % RUNS_PER_OFFICIAL_RUN == 1) {
+            return base;
+        }
         RandomGenerator random = new Randomness(seed).stream("stress run");
         Options official = base.options();
         boolean hasCalmPeriod = seed % RUNS_PER_CALM_PERIOD == 0;
         Duration calm = hasCalmPeriod ? CALM_PERIOD : Duration.ZERO;
 
         double paceSeconds = Chance.logUniform(backend.minPaceSeconds, MAX_PACE_SECONDS, random);
-        double faultSeconds = Math.clamp(
+        double pacedSeconds = Math.clamp(
                 paceSeconds * Chance.logUniform(MIN_PACES, MAX_PACES, random),
                 MIN_FAULT_SECONDS,
                 backend.maxFaultSeconds);
+        double faultSeconds = Stress.isChase(seed) ? backend.maxFaultSeconds : pacedSeconds;
         double operations = Chance.logUniform(MIN_OPERATIONS, MAX_OPERATIONS, random);
         double rate = hasCalmPeriod ? CALM_RATE : Math.ceil(operations / faultSeconds);
         Duration timeLimit = choose(
@@ -140,7 +149,7 @@ public final class StressRuns implements VariedRuns {
                                 "--latency-dist",
                                 official.latencyDist(),
                                 Chance.oneOf(List.of(LatencyDist.values()), random)))
-                .struckBy(false, drawFaults(random));
+                .struckBy(false, drawFaults(seed, random));
         return base.with(options).with(Limits.NONE).with(new Stress(seed, pace, faultsEnd, requiresRecovery));
     }
 
@@ -178,13 +187,16 @@ public final class StressRuns implements VariedRuns {
     }
 
     /** With every fault at once, a cluster makes no progress, and so no mistakes. Most runs get only a few. */
-    private Set<Fault> drawFaults(RandomGenerator random) {
+    private Set<Fault> drawFaults(long seed, RandomGenerator random) {
         Set<Fault> faults = EnumSet.noneOf(Fault.class);
         double share = random.nextDouble(0.1, 0.7);
         for (Fault fault : allowed) {
             if (random.nextDouble() < share) {
                 faults.add(fault);
             }
+        }
+        if (Stress.isChase(seed) && allowed.contains(Fault.PARTITION)) {
+            faults.add(Fault.PARTITION);
         }
         if (faults.isEmpty() && !allowed.isEmpty()) {
             faults.add(Chance.oneOf(allowed, random));
