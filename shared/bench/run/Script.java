@@ -1,5 +1,7 @@
 package bench.run;
 
+import java.util.function.Predicate;
+import bench.history.Op;
 import bench.history.History;
 import bench.workload.Options;
 import bench.workload.Workload;
@@ -59,12 +61,21 @@ public record Script(List<Cue> cues) {
         return new Script(replaced);
     }
 
+    /** Returns every operation before the final phase. Set-up delays the time limit, so the last may be just beyond it. */
+    public static Script ofMainPhase(History<?> history, Options options) {
+        return of(history, options, op -> op.index() < history.finalPhase());
+    }
+
     /** What the clients did in a run with these options. */
     public static Script of(History<?> history, Options options) {
         long endNanos = options.timeLimit().toNanos();
+        return of(history, options, op -> op.timeNanos() < endNanos);
+    }
+
+    private static Script of(History<?> history, Options options, Predicate<Op<?>> isIncluded) {
         return new Script(history.operations().stream()
                 .map(operation -> operation.invocation())
-                .filter(op -> op.timeNanos() < endNanos)
+                .filter(isIncluded)
                 .map(op -> new Cue(op.timeNanos(), op.process() % options.concurrency(), op.action()))
                 .toList());
     }

@@ -137,7 +137,10 @@ public final class Shrinker {
             fails(best.trial().withCurrentStores(), best.seed());
         lookForSmallRun();
         var script = Script.of(best.outcome().history(), options());
-        if (!failsWithSomeSeed(best.trial().with(script), MOST_SEEDS)) return best;
+        var complete = Script.ofMainPhase(best.outcome().history(), options());
+        boolean isScripted = failsWithSomeSeed(best.trial().with(script), MOST_SEEDS)
+                || fails(best.trial().with(complete), best.seed());
+        if (!isScripted) return best;
         int fewest = Integer.MAX_VALUE;
         Failure before;
         do { // what one round has left out or simplified may let the next one leave out more
