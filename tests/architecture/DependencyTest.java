@@ -165,6 +165,7 @@ class DependencyTest {
                 "node"),
         REPORT(
                 "bench.report",
+                "sim.fault",
                 "class bench.support.Colour",
                 "bench.search",
                 "bench.explain..",
