@@ -30,7 +30,7 @@ final class BadCommandLineTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"8", "9z", "xyz", "stage"})
+    @ValueSource(strings = {"99", "9z", "xyz", "stage"})
     void aStageThatIsLikeNone(String word) {
         var check = Check.run("check", word);
         check.isRefusedWith("there is no stage \"" + word + "\" and no file of that name. The stages are 1, 2, 3a");
@@ -55,7 +55,7 @@ final class BadCommandLineTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"8", "xyzzy"})
+    @ValueSource(strings = {"99", "xyzzy"})
     void aVerbThatIsLikeNone(String word) {
         Check.run(word).isRefusedWith("there is no verb or stage \"" + word + "\".\n", "check, ", "3a, 3b, ");
     }

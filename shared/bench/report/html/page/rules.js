@@ -19,6 +19,11 @@ const RULES = {
   "impossible read": "A read must return a sum of adds that clients have made.",
   "aborted add": "An add that was reported as failed must not be counted.",
 
+  // Elections
+  "two leaders": "A term may have at most one leader.",
+  "no leader": "A majority of nodes that can reach each other must elect a leader.",
+  "unstable leader": "The nodes must keep their leader for as long as nothing fails.",
+
   // Logs
   "inconsistent-offsets": "An offset of a log must always hold the same message.",
   "duplicate": "A message may appear at only one offset.",
