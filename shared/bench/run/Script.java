@@ -1,12 +1,12 @@
 package bench.run;
 
-import java.util.function.Predicate;
-import bench.history.Op;
 import bench.history.History;
+import bench.history.Op;
 import bench.workload.Options;
 import bench.workload.Workload;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import sim.runtime.Randomness;
 
 /**
