@@ -1,10 +1,7 @@
 package junit;
 
 import bench.checker.Anomaly;
-import bench.checker.Findings;
-import bench.history.History;
 import bench.report.html.ReportedRun;
-import bench.run.Judge;
 import bench.run.Outcome;
 import bench.source.NodeSource;
 import bench.source.SourceProblem;
@@ -92,12 +89,7 @@ final class FailedSimulation {
     private ReportedRun reported(Cluster<?> cluster) {
         String problem = thrown instanceof SimulationFailure failure ? failure.summary() : description();
         List<Anomaly> anomalies = List.of(Anomaly.fails("test failure", 1, problem));
-        var outcome = new Outcome(
-                simulator.seed(),
-                new History<>(List.of()),
-                new Judge.Opinion(Findings.of(anomalies, null), anomalies, null),
-                new Outcome.Stats(0, 0, 0, 0, 0, 0),
-                cluster.log());
+        Outcome outcome = Outcome.withoutWorkload(simulator.seed(), anomalies, cluster.log());
         String subject = test.type().getSimpleName() + "." + test.method();
         return ReportedRun.of(subject, test.replayCommand(simulator.seed()), outcome, Optional.of(cluster.trace()))
                 .withSources(sources(cluster));

@@ -1,6 +1,7 @@
 package bench.run;
 
 import bench.checker.Anomaly;
+import bench.checker.Findings;
 import bench.history.History;
 import java.util.List;
 import java.util.Map;
@@ -30,6 +31,12 @@ public record Outcome(
     /** A run without a trace. */
     public Outcome(long seed, History<?> history, Judge.Opinion opinion, Stats stats, List<String> log) {
         this(seed, history, opinion, stats, log, Optional.empty(), FaultSchedule.EMPTY);
+    }
+
+    /** Returns the outcome of a scripted cluster, which has no history and no checker. */
+    public static Outcome withoutWorkload(long seed, List<Anomaly> anomalies, List<String> log) {
+        var opinion = new Judge.Opinion(Findings.of(anomalies, null), anomalies, null);
+        return new Outcome(seed, new History<>(List.of()), opinion, new Stats(0, 0, 0, 0, 0, 0), log);
     }
 
     /**

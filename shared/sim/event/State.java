@@ -66,6 +66,14 @@ final class State {
                 .toList();
     }
 
+    /** Returns each field that has a value, as a change from nothing. */
+    List<Change> values() {
+        return known.entrySet().stream()
+                .filter(field -> field.getValue() != null)
+                .map(field -> new Change(field.getKey(), null, field.getValue()))
+                .toList();
+    }
+
     /** How many values it has looked at since it began: that is what it costs. */
     long looked() {
         return looked;
@@ -106,6 +114,7 @@ final class State {
             case Collection<?> collection -> read.put(name, words(collection));
             case Object array when array.getClass().isArray() -> read.put(name, words(elements(array)));
             case Record record -> read.put(name, word(record));
+            case Enum<?> constant -> read.put(name, constant.name());
             case Object own when isOfANode(own.getClass()) && !isCode(own) -> fields(own, name + ".", depth + 1, read);
             case null, default -> {
                 if (isPlain(value)) read.put(name, value == null ? null : word(value));

@@ -49,6 +49,7 @@ public final class Trace implements Recorder {
     private final Map<Integer, List<Decision>> decisions = new HashMap<>(); // by task
     private final Map<Integer, Integer> awaits = new HashMap<>(); // how many, by task
     private final Map<Place, Object> toldApart = new LinkedHashMap<>();
+    private final List<Event.Changed> initialFields = new ArrayList<>();
     private final List<Timer> timers = new ArrayList<>();
     private LongSupplier clock;
     private int tasks;
@@ -184,8 +185,18 @@ public final class Trace implements Recorder {
     /** From now on notes what changes in {@code node}, which is at the beginning of its life. */
     @Override
     public void watch(String id, Node node) {
-        servers.add(id);
+        boolean isFirstIncarnation = servers.add(id);
         if (looksIntoNodes) states.put(id, new State(node));
+        if (looksIntoNodes && isFirstIncarnation) {
+            for (State.Change field : states.get(id).values()) {
+                initialFields.add(new Event.Changed(0, 0, id, field.field(), null, field.after(), null));
+            }
+        }
+    }
+
+    /** Returns the fields that the nodes' constructors have set. These changes are not among the events. */
+    public List<Event.Changed> initialFields() {
+        return Collections.unmodifiableList(initialFields);
     }
 
     @Override
@@ -392,6 +403,9 @@ public final class Trace implements Recorder {
     @Override
     public void awaits() {
         task().ifPresent(task -> {
+            if (!linesRun.containsKey(task.number)) {
+                look(task, null); // Without probes, nothing has recorded the task's changes so far.
+            }
             awaits.merge(task.number, 1, Integer::sum);
             Optional<Place> place = here(task.node);
             place.ifPresent(line -> lastPlaces.put(task.number, line)); // where a timeout would be thrown

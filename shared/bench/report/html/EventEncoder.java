@@ -14,10 +14,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import node.Message;
 import sim.event.Event;
 import sim.event.Place;
+import sim.event.Trace;
 import sim.fault.Act;
+import sim.fault.Cut;
 import sim.fault.Effect;
 
 /** Turns a run's trace and history into the events of its report. */
@@ -50,12 +53,12 @@ final class EventEncoder {
     /** The step of a reply that the kernel has sent for the running handler, and that has no source line yet. */
     private int unplacedReply = NONE;
 
-    EventEncoder(History<?> history, List<Event> trace, Operations operations, Pool<String> texts) {
+    EventEncoder(History<?> history, List<Event> trace, long startNanos, Operations operations, Pool<String> texts) {
         this.trace = trace;
         this.texts = texts;
         this.operations = operations;
         this.changes = new StateChanges(texts);
-        this.startNanos = startNanos(history, trace);
+        this.startNanos = startNanos;
         this.stepsByEvent = new int[trace.size()];
         Arrays.fill(stepsByEvent, NONE);
         for (int index = 0; index < trace.size(); index++) {
@@ -73,7 +76,7 @@ final class EventEncoder {
     }
 
     /** The trace's clock starts before the nodes are initialised, and the history's clock after that. */
-    private static long startNanos(History<?> history, List<Event> trace) {
+    static long startNanos(History<?> history, List<Event> trace) {
         for (Event event : trace) {
             if (event instanceof Event.Invoked invoked
                     && invoked.op() < history.ops().size()) {
@@ -239,6 +242,12 @@ final class EventEncoder {
         return places.values();
     }
 
+    List<RunData.InitialField> initialFields(Trace recorded) {
+        return recorded.initialFields().stream()
+                .map(field -> changes.initial(endpoint(field.node()), field))
+                .toList();
+    }
+
     List<RunData.Change> changes() {
         return changes.changes();
     }
@@ -253,7 +262,19 @@ final class EventEncoder {
                 FaultPhrases.begin(act),
                 FaultPhrases.end(act),
                 nodes,
-                !crashedBy(act).isEmpty());
+                !crashedBy(act).isEmpty(),
+                act.fault().word(),
+                cuts(act));
+    }
+
+    private static Map<String, List<String>> cuts(Act act) {
+        var cuts = new TreeMap<String, List<String>>();
+        if (act.effect() instanceof Cut cut) {
+            cut.deafTo()
+                    .forEach((receiver, senders) ->
+                            cuts.put(receiver, senders.stream().sorted().toList()));
+        }
+        return cuts;
     }
 
     /** Returns the nodes that a fault keeps down, of those that have appeared so far. */

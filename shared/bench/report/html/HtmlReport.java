@@ -36,18 +36,31 @@ public final class HtmlReport {
 
     /** Writes the page, and leaves {@code out} open. */
     public static void write(ReportedRun run, OutputStream out) throws IOException {
-        String data = MAPPER.writeValueAsString(encode(run));
+        List<Event> trace = run.trace().map(Trace::events).orElse(List.of());
+        String data = data(run, EventEncoder.startNanos(run.outcome().history(), trace));
         Optional<ReportPage> bundled = ReportPage.bundled();
         ReportPage page = bundled.isPresent() ? bundled.get() : ReportPage.load(Repository.root());
         out.write(page.with(data).getBytes(UTF_8));
     }
 
-    private static RunData encode(ReportedRun run) {
+    /** Returns the JSON that the cluster view reads, for a run without a workload. Its times are the trace's. */
+    public static String data(Trace trace) {
+        return data(ReportedRun.of("", "", Outcome.withoutWorkload(0, List.of(), List.of()), Optional.of(trace)), 0);
+    }
+
+    /** Returns the JSON that the cluster view reads, with times that count from {@code startNanos} of the trace. */
+    public static String data(ReportedRun run, long startNanos) {
+        return MAPPER.writeValueAsString(encode(run, startNanos));
+    }
+
+    private static RunData encode(ReportedRun run, long startNanos) {
         Outcome outcome = run.outcome();
         List<Event> trace = run.trace().map(Trace::events).orElse(List.of());
         var pool = new Pool<String>();
         var operations = new Operations(outcome.history(), pool);
-        var events = new EventEncoder(outcome.history(), trace, operations, pool);
+        var events = new EventEncoder(outcome.history(), trace, startNanos, operations, pool);
+        List<RunData.InitialField> initialFields =
+                run.trace().map(events::initialFields).orElse(List.of());
         OptionalInt maxLength = TextBudget.maxLength(pool.values(), TEXT_BUDGET_CHARS);
         List<String> texts = pool.values().stream()
                 .map(text -> TextBudget.cut(text, maxLength.orElse(Integer.MAX_VALUE)))
@@ -69,6 +82,7 @@ public final class HtmlReport {
                 events.messages(),
                 operations.all(),
                 events.faults(),
+                initialFields,
                 events.changes(),
                 events.places(),
                 run.sources().stream().map(HtmlReport::source).toList(),

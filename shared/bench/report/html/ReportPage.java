@@ -26,15 +26,26 @@ public final class ReportPage {
     private static final String DATA_BEGIN = "<script type=\"application/json\" id=\"run-data\">";
     private static final String DATA_END = "</script>";
 
-    /** These become one script, in this order. */
-    private static final List<String> SCRIPTS = List.of(
+    /** The cluster view, which the book and {@code play} show too. */
+    private static final List<String> VIEW_SCRIPTS = List.of(
             "dom.js",
             "format.js",
             "run.js",
             "wording.js",
+            "node-state.js",
+            "player.js",
+            "player-controls.js",
+            "flights.js",
+            "cluster-layout.js",
+            "cluster-map.js",
+            "cluster-fields.js",
+            "cluster-view.js");
+
+    /** These follow the view in the report's one script. */
+    private static final List<String> SCRIPTS = List.of(
+            "canvas.js",
             "rules.js",
             "causality.js",
-            "node-state.js",
             "filter.js",
             "explorer.js",
             "lanes.js",
@@ -63,11 +74,38 @@ public final class ReportPage {
     @FunctionalInterface
     private interface PageFiles {
         String read(String name) throws IOException;
+
+        default String join(List<String> names) throws IOException {
+            var text = new StringBuilder();
+            for (String name : names) {
+                text.append('\n').append(read(name));
+            }
+            return text.toString();
+        }
     }
 
     /** @param root the repository's top folder */
     public static ReportPage load(Path root) throws IOException {
-        return assemble(name -> Files.readString(root.resolve(FOLDER).resolve(name)));
+        return assemble(filesIn(root));
+    }
+
+    /** Returns the cluster view's JavaScript, as top-level declarations. */
+    public static String viewScript(Path root) throws IOException {
+        return filesIn(root).join(VIEW_SCRIPTS);
+    }
+
+    /** Returns the cluster view's CSS, which takes its colours from the page around it. */
+    public static String viewStyle(Path root) throws IOException {
+        return filesIn(root).read("cluster.css");
+    }
+
+    /** Returns another page that has the report's look and its cluster view, and a script and a style of its own. */
+    public static String withView(Path root, String html, String script, String style) throws IOException {
+        return fill(filesIn(root), html, "", script, style);
+    }
+
+    private static PageFiles filesIn(Path root) {
+        return name -> Files.readString(root.resolve(FOLDER).resolve(name));
     }
 
     /** Returns the page if its files are on the class path, as they are in the installed test library. */
@@ -79,18 +117,18 @@ public final class ReportPage {
     }
 
     private static ReportPage assemble(PageFiles files) throws IOException {
-        var script = new StringBuilder("/* uPlot\n" + library("LICENSE") + "*/\n" + library("dist/uPlot.iife.min.js"));
-        script.append("\n(() => {\n\"use strict\";\n");
-        for (String name : SCRIPTS) {
-            script.append('\n').append(files.read(name));
-        }
-        script.append("})();\n");
-        String code = script.toString().replace("\r\n", "\n"); // as a browser does before it checks the hash
+        String charts = "/* uPlot\n" + library("LICENSE") + "*/\n" + library("dist/uPlot.iife.min.js");
         String style = library("dist/uPlot.min.css") + "\n" + files.read("report.css");
-        return new ReportPage(files.read("report.html")
-                .replace("{{script-hash}}", sha256(code))
-                .replace("/* {{style}} */", style)
-                .replace("/* {{script}} */", code));
+        return new ReportPage(fill(files, files.read("report.html"), charts, files.join(SCRIPTS), style));
+    }
+
+    private static String fill(PageFiles files, String html, String libraries, String script, String style)
+            throws IOException {
+        String whole = libraries + "\n(() => {\n\"use strict\";\n" + files.join(VIEW_SCRIPTS) + script + "})();\n";
+        String code = whole.replace("\r\n", "\n"); // as a browser does before it checks the hash
+        return html.replace("{{script-hash}}", sha256(code))
+                .replace("/* {{style}} */", files.join(List.of("base.css", "cluster.css")) + style)
+                .replace("/* {{script}} */", code);
     }
 
     /** Returns the page that shows a run, given its JSON document. */

@@ -2,6 +2,7 @@ package bench.report.html;
 
 import com.fasterxml.jackson.annotation.JsonFormat;
 import java.util.List;
+import java.util.Map;
 
 /**
  * The JSON document that a report embeds, and that {@code page/run.js} reads.
@@ -30,6 +31,7 @@ record RunData(
         List<Message> messages,
         List<Operation> operations,
         List<Fault> faults,
+        List<InitialField> initialFields,
         List<Change> changes,
         List<SourceLine> places,
         List<Source> sources,
@@ -106,8 +108,25 @@ record RunData(
      * @param recovery describes its end
      * @param nodes the nodes that it affects; empty if it affects the network
      * @param erasesState whether those nodes lose their state
+     * @param kind its name in {@code --faults}
+     * @param cuts for each receiver, the senders that cannot reach it
      */
-    record Fault(String description, String recovery, List<String> nodes, boolean erasesState) {}
+    record Fault(
+            String description,
+            String recovery,
+            List<String> nodes,
+            boolean erasesState,
+            String kind,
+            Map<String, List<String>> cuts) {}
+
+    /**
+     * A field as the node's constructor leaves it.
+     *
+     * @param name a text
+     * @param elements texts; exactly one, unless the field is a collection
+     */
+    @JsonFormat(shape = JsonFormat.Shape.ARRAY)
+    record InitialField(int node, int name, List<Integer> elements, boolean isCollection) {}
 
     /**
      * A change to a field of a node. A collection is stored as an edit, because its size may grow with the run.

@@ -39,6 +39,12 @@ final class StateChanges {
         return changes.size() - 1;
     }
 
+    RunData.InitialField initial(int node, Event.Changed field) {
+        List<Integer> elements =
+                elements(field.after()).stream().map(this::text).toList();
+        return new RunData.InitialField(node, texts.add(field.field()), elements, field.after() instanceof List);
+    }
+
     /** Makes the next change of each of this node's fields carry its previous value, as the node has lost its state. */
     void forget(String node) {
         lastValues.keySet().removeIf(field -> field.node().equals(node));

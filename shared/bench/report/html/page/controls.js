@@ -60,10 +60,3 @@ function showStatus({ run, filter, shown, selected }, diagram) {
   announce(byId("current"),
     selected === NONE ? "" : `${formatTime(run.time(selected))}: ${describeEvent(run, selected)}`);
 }
-
-/** A screen reader reads a status line whenever it is written, so this writes only changes. */
-function announce(status, text) {
-  if (status.textContent !== text) {
-    status.textContent = text;
-  }
-}

@@ -7,6 +7,7 @@ const MAX_FRONTIER_SHOWN = 8;
 class Details {
   constructor(explorer) {
     this.explorer = explorer;
+    this.states = new NodeStates(explorer.run);
     this.run = explorer.run;
     this.panel = byId("details");
     this.panel.tabIndex = -1;
@@ -108,9 +109,9 @@ class Details {
   #state(node, index) {
     const { run } = this;
     const heading = element("h3", {}, `State of ${run.name(node)} at ${formatTime(run.time(index))}`);
-    const state = nodeState(run, node, index);
+    const state = this.states.at(node, index);
     if (state === null || state.size === 0) {
-      const reason = state ? "No field has a changed value." : "The state was too large to record.";
+      const reason = state ? "No field has a value." : "The state was too large to record.";
       return [heading, element("p", { class: "help" }, reason)];
     }
     const newestFirst = [...state].sort(([, a], [, b]) => b.changed - a.changed);

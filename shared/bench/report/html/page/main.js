@@ -5,6 +5,7 @@ const MAX_EVENTS_OPENED_IN_ORDER = 20000;
 
 function showReport(run) {
   const explorer = new Explorer(run);
+  byId("cluster").hidden = run.messages.length === 0;
   showSummary(explorer);
   showCharts(run);
   showMessageCounts(explorer);
@@ -23,6 +24,9 @@ function showExplorer(explorer) {
   setUpOverview(explorer, diagram);
   setUpControls(explorer, diagram);
   new Details(explorer);
+  if (run.messages.length > 0) {
+    showCluster(explorer);
+  }
 
   const list = new EventList(explorer, "event", "Events", index => describeEvent(run, index));
   byId("events").append(list.element);
@@ -31,6 +35,30 @@ function showExplorer(explorer) {
 
   explorer.select(run.culprits[0] ?? run.operations[0]?.invoked ?? 0);
   diagram.focusOnSelection();
+}
+
+/** The cluster view and the diagram share one cursor. Where a filter hides events, the diagram waits at the last shown. */
+function showCluster(explorer) {
+  const view = new ClusterView({ label: "Cluster view" });
+  const { player } = view;
+  view.show(explorer.run);
+  byId("cluster").append(view.element);
+
+  let isFollowingPlayer = false;
+  player.addEventListener("move", () => {
+    const latest = explorer.shown[explorer.rank(player.index + 1) - 1];
+    if (latest !== undefined && latest !== explorer.selected) {
+      isFollowingPlayer = true;
+      explorer.select(latest);
+      isFollowingPlayer = false;
+    }
+  });
+  explorer.on("select", () => {
+    if (!isFollowingPlayer) {
+      player.seekEvent(explorer.selected);
+      player.pause();
+    }
+  });
 }
 
 try {

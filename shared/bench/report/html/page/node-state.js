@@ -1,30 +1,75 @@
-// Reconstructs a node's fields at any moment, by replaying their changes.
+// Reconstructs the nodes' fields at any moment, by replaying their changes.
 
 /**
- * Returns the fields that have changed since the node last started, as they are just after an event. The result maps
- * each name to {elements, isCollection, changed}, where `elements` are texts and `changed` is an event.
- *
- * Returns null if the trace had stopped recording state by then.
+ * @typedef {object} FieldState
+ * @property {number[]} elements texts; at most one, unless the field is a collection
+ * @property {boolean} isCollection
+ * @property {number} changed the event that last changed the field, or NONE
  */
-function nodeState(run, node, moment) {
-  const fields = new Map();
-  for (let index = 0; index <= moment; index++) {
-    const { kind, endpoint, subject } = run.events[index];
-    if (kind === "CHANGE" && endpoint === node) {
-      applyChange(fields, run.changes[subject], index);
-    } else if (kind === "FAULT_BEGIN" && losesState(run.faults[subject], run.name(node))) {
-      fields.clear();
+
+/** Moving forward replays only the events in between. */
+class NodeStates {
+  #moment = NONE;
+  #isRecorded = true;
+  /** @type {Map<number, Map<number, FieldState>>} */
+  #fields = new Map();
+
+  /** @param {Run} run */
+  constructor(run) {
+    this.run = run;
+  }
+
+  /**
+   * Returns a node's fields just after an event, by the texts of their names. The result is valid until the next call.
+   * It is null if the trace had stopped recording state by then.
+   * @param {number} node
+   * @param {number} moment
+   */
+  at(node, moment) {
+    if (moment < this.#moment) {
+      this.#moment = NONE;
+      this.#isRecorded = true;
+      this.#fields.clear();
+    }
+    while (this.#moment < moment) {
+      this.#moment++;
+      this.#apply(this.run.events[this.#moment]);
+    }
+    return this.#isRecorded ? this.#of(node) : null;
+  }
+
+  /** @param {number} node */
+  #of(node) {
+    let fields = this.#fields.get(node);
+    if (!fields) {
+      const initial = this.run.initialFields.filter(field => field.node === node);
+      fields = new Map(initial.map(({ name, elements, isCollection }) =>
+        [name, { elements: [...elements], isCollection, changed: NONE }]));
+      this.#fields.set(node, fields);
+    }
+    return fields;
+  }
+
+  /** @param {RunEvent} event */
+  #apply({ kind, endpoint, subject }) {
+    const { run } = this;
+    if (kind === "CHANGE") {
+      applyChange(this.#of(endpoint), run.changes[subject], this.#moment);
+    } else if (kind === "FAULT_BEGIN" && run.faults[subject].erasesState) {
+      [...this.#fields.keys()]
+        .filter(node => run.faults[subject].nodes.includes(run.name(node)))
+        .forEach(node => this.#fields.delete(node));
     } else if (kind === "STATE_ENDS") {
-      return null;
+      this.#isRecorded = false;
     }
   }
-  return fields;
 }
 
-function losesState(fault, name) {
-  return fault.erasesState && fault.nodes.includes(name);
-}
-
+/**
+ * @param {Map<number, FieldState>} fields
+ * @param {Change} change
+ * @param {number} index
+ */
 function applyChange(fields, change, index) {
   if (change.edit) {
     const elements = change.before ? [...change.before] : fields.get(change.field)?.elements ?? [];

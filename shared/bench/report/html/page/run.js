@@ -5,6 +5,7 @@ const NONE = -1;
 
 /** Events, messages, operations, faults and endpoints are all identified by their index. */
 class Run {
+  /** @param {RunData} data */
   constructor(data) {
     if (data.version !== DATA_VERSION) {
       throw new Error(`its data has version ${data.version}, and this page reads version ${DATA_VERSION}`);
@@ -14,6 +15,7 @@ class Run {
     this.endpoints = data.endpoints;
     this.events = data.events.map(([kind, time, endpoint, subject, place]) =>
       ({ kind: data.kinds[kind], time, endpoint, subject, place }));
+    /** @type {RunMessage[]} */
     this.messages = data.messages.map(([from, to, type, body, request, fault]) =>
       ({ from, to, type, body, request, fault, reply: NONE, sent: NONE, ends: [] }));
     this.operations = data.operations.map(([type, call, result, outcome]) =>
@@ -21,12 +23,18 @@ class Run {
     this.faults = data.faults.map(fault => ({ ...fault, began: NONE, ended: NONE }));
     this.changes = data.changes.map(([field, before, value, edit]) =>
       ({ field, before, value, edit: edit && { removed: edit[0], added: edit[1] } }));
+    this.initialFields = (data.initialFields ?? []).map(([node, name, elements, isCollection]) =>
+      ({ node, name, elements, isCollection }));
     this.events.forEach((event, index) => this.#link(event, index));
     this.culprits = this.#findCulprits();
     this.keyEvents = this.#findKeyEvents();
   }
 
-  /** Lets each message, operation and fault refer to its events. */
+  /**
+   * Lets each message, operation and fault refer to its events.
+   * @param {RunEvent} event
+   * @param {number} index
+   */
   #link(event, index) {
     switch (event.kind) {
       case "SEND": {
@@ -78,12 +86,16 @@ class Run {
     return new Set(events.flatMap(event => this.relatives(event)));
   }
 
+  /** @param {number} operation */
   lastEventOf(operation) {
     const { invoked, completed } = this.operations[operation];
     return completed === NONE ? invoked : completed;
   }
 
-  /** Returns the events of the same message or operation, including this one. */
+  /**
+   * Returns the events of the same message or operation, including this one.
+   * @param {number} index
+   */
   relatives(index) {
     const message = this.messageOf(index);
     if (message) {
@@ -93,29 +105,37 @@ class Run {
     return operation ? [operation.invoked, operation.completed].filter(event => event !== NONE) : [index];
   }
 
+  /** @param {number} index */
   isCulprit(index) {
     return this.relatives(index).some(event => this.culprits.includes(event));
   }
 
+  /** @param {number} index */
   messageOf(index) {
     const { kind, subject } = this.events[index];
     return kind === "SEND" || kind === "RECEIVE" || kind === "DROP" ? this.messages[subject] : null;
   }
 
+  /** @param {number} index */
   operationOf(index) {
     const { kind, subject } = this.events[index];
     return kind === "INVOKE" || kind === "COMPLETE" ? this.operations[subject] : null;
   }
 
+  /** @param {number} endpoint */
   name(endpoint) {
     return this.endpoints[endpoint].name;
   }
 
+  /** @param {number} index */
   time(index) {
     return this.events[index].time;
   }
 
-  /** Returns the endpoints that have one of these roles, in natural order: n2 before n10. */
+  /**
+   * Returns the endpoints that have one of these roles, in natural order: n2 before n10.
+   * @param {...Endpoint["role"]} roles
+   */
   endpointsWith(...roles) {
     const collator = new Intl.Collator("en", { numeric: true });
     return roles.flatMap(role => [...this.endpoints.keys()]
@@ -123,8 +143,33 @@ class Run {
       .sort((a, b) => collator.compare(this.name(a), this.name(b))));
   }
 
-  /** Returns a fault's first and last event. A fault that never ends lasts until the run's last event. */
+  /**
+   * Returns a fault's first and last event. A fault that never ends lasts until the run's last event.
+   * @param {RunFault} fault
+   */
   span(fault) {
     return [Math.max(0, fault.began), fault.ended === NONE ? this.events.length - 1 : fault.ended];
   }
+
+  /**
+   * Returns the faults that are active just after an event.
+   * @param {number} moment
+   */
+  faultsAt(moment) {
+    return this.faults.filter(({ began, ended }) => began <= moment && (ended === NONE || ended > moment));
+  }
+
+  /** @param {RunMessage} message */
+  involvesClient({ from, to }) {
+    return this.endpoints[from].role === "client" || this.endpoints[to].role === "client";
+  }
+}
+
+/**
+ * @param {RunFault} fault
+ * @param {string} from
+ * @param {string} to
+ */
+function cutsLink(fault, from, to) {
+  return fault.cuts?.[to]?.includes(from) ?? false;
 }

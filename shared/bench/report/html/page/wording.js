@@ -3,7 +3,11 @@
 const SUMMARY_LENGTH = 160;
 const PROTOCOL_FIELDS = new Set(['"type"', '"msg_id"', '"in_reply_to"']);
 
-/** Returns a message's type and values, such as "broadcast 702". */
+/**
+ * Returns a message's type and values, such as "broadcast 702".
+ * @param {Run} run
+ * @param {RunMessage} message
+ */
 function describeMessage(run, message) {
   const values = jsonFields(abbreviate(run.texts[message.body], 2 * SUMMARY_LENGTH))
     .filter(([name]) => !PROTOCOL_FIELDS.has(name))
@@ -11,6 +15,10 @@ function describeMessage(run, message) {
   return abbreviate([run.texts[message.type], ...values].join(" "), SUMMARY_LENGTH);
 }
 
+/**
+ * @param {Run} run
+ * @param {Operation} operation
+ */
 function describeOutcome(run, operation) {
   if (operation.result === NONE) {
     return "no result before the run ended";
@@ -19,6 +27,10 @@ function describeOutcome(run, operation) {
   return `${verdict}: ${run.texts[operation.result]}`;
 }
 
+/**
+ * @param {Run} run
+ * @param {Change} change
+ */
 function describeChange(run, change) {
   const field = run.texts[change.field];
   if (!change.edit) {
@@ -32,14 +44,22 @@ function describeChange(run, change) {
   return `adds ${added} to ${field}` + (change.edit.removed.length === 0 ? "" : `, and removes ${removed}`);
 }
 
+/**
+ * @param {Run} run
+ * @param {number} index
+ */
 function describeEvent(run, index) {
   return abbreviate(describeInFull(run, index), 2 * SUMMARY_LENGTH);
 }
 
+/**
+ * @param {Run} run
+ * @param {number} index
+ */
 function describeInFull(run, index) {
   const { kind, endpoint, subject } = run.events[index];
   const actor = endpoint === NONE ? "" : run.name(endpoint);
-  const message = run.messageOf(index);
+  const message = run.messages[subject];
   switch (kind) {
     case "INVOKE":
       return `${actor} invokes ${run.texts[run.operations[subject].call]}`;
@@ -70,4 +90,18 @@ function describeInFull(run, index) {
     case "STATE_ENDS":
       return "the nodes' state has grown too large to record from here on";
   }
+}
+
+/**
+ * Returns the worst thing that is wrong with a node, such as "paused", or else "".
+ * @param {string} node
+ * @param {RunFault[]} faults those that are active
+ */
+function conditionOf(node, faults) {
+  const own = faults.filter(fault => fault.nodes.includes(node));
+  if (own.some(fault => fault.erasesState)) {
+    return "down";
+  }
+  const conditions = [["pause", "paused"], ["slow", "slow"], ["clock", "wrong clock"]];
+  return conditions.find(([kind]) => own.some(fault => fault.kind === kind))?.[1] ?? "";
 }
