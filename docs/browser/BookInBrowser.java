@@ -6,6 +6,8 @@
 //DEPS info.picocli:picocli:4.7.7
 //RUNTIME_OPTIONS -XX:TieredStopAtLevel=1
 //SOURCES Exhibition.java
+//SOURCES PlayPage.java
+//SOURCES PlayTests.java
 //SOURCES Reports.java
 //SOURCES ReportTests.java
 //SOURCES Visitor.java
@@ -108,6 +110,9 @@ public final class BookInBrowser implements Callable<Integer> {
         try (var exhibition = Exhibition.at(book)) {
             var visitor = new Visitor(exhibition, axe, pattern, pictures);
             for (int width : WIDTHS) visitor.lookAtAll(pages(book), width, scheme);
+            if (scheme == ColorScheme.DARK) {
+                new PlayTests(visitor, root).run();
+            }
             if (scheme == ColorScheme.LIGHT) visitor.clickOnEverything();
             new ReportTests(visitor, exhibition, samples).run(scheme);
             return visitor;

@@ -3,6 +3,7 @@
 //DEPS com.microsoft.playwright:playwright:1.55.0
 //DEPS org.slf4j:slf4j-nop:2.0.18
 //SOURCES Exhibition.java
+//SOURCES PlayPage.java
 //MAIN browser.ReadmePictures
 
 package browser;
@@ -17,7 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Takes the pictures that README.adoc shows, two of the book and one of a terminal, and leaves them in {@code docs/images/}:
+ * Takes the pictures that README.adoc shows, of the book, a terminal and play, and leaves them in {@code docs/images/}:
  * {@code ./jbang run docs/browser/ReadmePictures.java}, in the clone's top folder. It needs a Chromium, as {@code test-book}
  * does.
  */
@@ -54,9 +55,26 @@ final class ReadmePictures {
             terminal.setContent(TERMINAL);
             terminal.locator("pre").evaluate("(pre, text) => pre.textContent = text", console());
             save(terminal, "readme-terminal.png", true);
+
+            takePlay(page(exhibition, ColorScheme.LIGHT));
         } catch (Exhibition.Closed e) {
             System.err.println(e.getMessage());
             System.exit(e.exit());
+        }
+    }
+
+    /** Raft's old leader is cut off, and its log has diverged from the new leader's. */
+    private void takePlay(Page page) {
+        page.setViewportSize(1400, HEIGHT);
+        try (var play = new PlayPage(root, page, "8b")) {
+            play.press("Pause", "Start over", "Skip 1 s");
+            String oldLeader = play.leader();
+            page.getByLabel("Operation").selectOption("write");
+            page.getByLabel("Node that gets the request").selectOption(oldLeader);
+            play.press("Send", "Skip 1 s", "Isolate " + oldLeader, "Send", "Skip 1 s");
+            page.getByLabel("Node that gets the request").selectOption(oldLeader.equals("n0") ? "n1" : "n0");
+            play.press("Send", "Skip 1 s", "Next event");
+            save(page, "readme-play.png", false);
         }
     }
 

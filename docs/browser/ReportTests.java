@@ -68,6 +68,7 @@ final class ReportTests {
             visitor.test(name + "a chapter links to the report of its failure", page, this::followLink);
             visitor.test(name + "a click on an arrow shows its message and source", page, this::clickMessage);
             visitor.test(name + "the keys step through the events", page, this::useKeys);
+            visitor.test(name + "the cluster view shares the cursor", page, this::shareCursor);
             visitor.test(name + "the diagram zooms and pans", page, this::zoomAndPan);
             visitor.test(name + "the filters narrow the events", page, this::filter);
             visitor.test(name + "a cycle of transactions is a graph", page, this::showCycle);
@@ -177,6 +178,17 @@ final class ReportTests {
         press(page, "Step →");
         press(page, "← Back");
         requireText(page, "#current", events.get(2));
+    }
+
+    private void shareCursor(Page page) throws Wrong {
+        open(page, FAILURE);
+        require(page.locator(".cluster .severed").count() == 1, "the view does not open at the partition");
+        page.press("#diagram", "End");
+        require(page.locator(".cluster .severed").count() == 0, "the view does not follow the diagram");
+
+        page.locator(".player input").fill("0");
+        press(page, "Next event");
+        requireText(page, "#events [aria-selected=true]", "init");
     }
 
     private void zoomAndPan(Page page) throws Wrong {

@@ -127,6 +127,11 @@ final class Visitor {
         }
     }
 
+    /** Lets the current test's page have used its own server. */
+    void excuseRequestsTo(String origin) {
+        requests.removeIf(url -> url.startsWith(origin));
+    }
+
     static void require(boolean holds, String otherwise) throws Wrong {
         if (!holds) throw new Wrong(otherwise);
     }

@@ -14,6 +14,7 @@
 //RUNTIME_OPTIONS --sun-misc-unsafe-memory-access=allow
 //SOURCES *.java
 //SOURCES ../../shared/bench/report/html/ReportPage.java
+//SOURCES ../../shared/bench/support/Browser.java
 //SOURCES ../../shared/bench/support/Colour.java
 //SOURCES ../../shared/bench/support/Location.java
 //SOURCES ../../shared/bench/support/Stdout.java

@@ -1,11 +1,10 @@
 package site;
 
+import bench.support.Browser;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Locale;
 import java.util.concurrent.Callable;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -22,8 +21,6 @@ import picocli.CommandLine.Spec;
         sortOptions = false,
         usageHelpAutoWidth = true)
 final class BookCommand implements Callable<Integer> {
-    private static final long MOST_SECONDS_TO_OPEN = 3;
-
     @Spec
     private CommandSpec spec;
 
@@ -124,23 +121,8 @@ final class BookCommand implements Callable<Integer> {
         }
     }
 
-    /** By the system's own command: the JDK's needs a JDK with a desktop. */
     private void open(String url) throws InterruptedException {
-        var system = System.getProperty("os.name").toLowerCase(Locale.ROOT);
-        var command = system.startsWith("windows")
-                ? List.of("rundll32", "url.dll,FileProtocolHandler", url)
-                : List.of(system.startsWith("mac") ? "open" : "xdg-open", url);
-        try {
-            var opening = new ProcessBuilder(command)
-                    .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                    .redirectError(ProcessBuilder.Redirect.DISCARD)
-                    .start();
-            // It ends at once; one that goes on has become the browser.
-            if (opening.waitFor(MOST_SECONDS_TO_OPEN, TimeUnit.SECONDS) && opening.exitValue() != 0)
-                tell(command.getFirst() + " found no browser: open " + url);
-        } catch (IOException e) {
-            tell("cannot start a browser without " + command.getFirst() + ": open " + url);
-        }
+        Browser.open(url).ifPresent(problem -> tell(problem + ": open " + url));
     }
 
     private void tell(String problem) {

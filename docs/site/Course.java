@@ -62,6 +62,7 @@ public final class Course {
                             page("workshop", "The workshop"),
                             page("reading-a-run", "Reading a run"),
                             page("report", "The report"),
+                            page("play", "Breaking a cluster by hand"),
                             page("debugging", "Debugging a failure"))),
             new Part(
                     "Echo",

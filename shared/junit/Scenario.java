@@ -62,6 +62,22 @@ public final class Scenario {
      * @throws IllegalArgumentException if the options provide for no such node or client
      */
     public Scenario operation(Duration start, String node, int client, Object action) {
+        var cues = new ArrayList<>(script().cues());
+        cues.add(new Script.Cue(start.toNanos(), thread(node, client), action));
+        cues.sort(Comparator.comparingLong(Script.Cue::timeNanos));
+        return new Scenario(target, source, trial.with(new Script(cues, script().lastReader())), seed);
+    }
+
+    /** Makes a node's final read the last one. As in Maelstrom, a value is lost only if that read lacks it. */
+    public Scenario lastReader(String node) {
+        return new Scenario(target, source, trial.with(script().withLastReader(thread(node, 1))), seed);
+    }
+
+    private Script script() {
+        return trial.script().orElse(new Script(List.of()));
+    }
+
+    private int thread(String node, int client) {
         List<String> nodes = trial.options().nodeIds();
         if (!nodes.contains(node)) {
             throw new IllegalArgumentException("there is no node " + node + "; the nodes are " + nodes);
@@ -71,10 +87,7 @@ public final class Scenario {
             throw new IllegalArgumentException(
                     node + " has no client " + client + "; clients count from 1, and --concurrency sets their number");
         }
-        var cues = new ArrayList<>(trial.script().map(Script::cues).orElse(List.of()));
-        cues.add(new Script.Cue(start.toNanos(), thread, action));
-        cues.sort(Comparator.comparingLong(Script.Cue::timeNanos));
-        return new Scenario(target, source, trial.with(new Script(cues)), seed);
+        return thread;
     }
 
     /** Sets the faults, in place of any random ones. They all end with the time limit and the last operation. */
@@ -104,6 +117,11 @@ public final class Scenario {
         } catch (SourceProblem e) {
             throw new AssertionError(e.getMessage());
         }
+    }
+
+    /** As {@link #assertFixed}, for a run that has never failed. */
+    public void assertPasses() {
+        assertFixed("");
     }
 
     private WorkloadFailure failure(NodeCheck.Simulated node, Outcome outcome, TestId test) throws SourceProblem {

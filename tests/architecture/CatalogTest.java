@@ -42,6 +42,7 @@ class CatalogTest {
             "lint",
             "list",
             "maelstrom",
+            "play",
             "progress",
             "read",
             "score",

@@ -226,6 +226,20 @@ class DependencyTest {
                 "bench.workload",
                 "bench.checker",
                 "sim.fault"),
+        PLAY(
+                "bench.play",
+                "bench.regression",
+                "bench.report.html",
+                "bench.explain.graph",
+                "bench.run",
+                "bench.source",
+                "bench.support",
+                "bench.workload",
+                "bench.edn",
+                "bench.checker",
+                "bench.history",
+                "sim..",
+                "node"),
         EXERCISE("bench.workshop.exercise", "bench.run"),
         BROKER_JUDGE(
                 "bench.broker",
@@ -274,6 +288,7 @@ class DependencyTest {
                 "bench.workshop.exercise",
                 "bench.workshop.judge",
                 "class bench.check.Program",
+                "bench.process",
                 "bench.regression",
                 "bench.report",
                 "bench.score",
@@ -293,7 +308,8 @@ class DependencyTest {
     }
 
     private static final Pattern JDK_AND_JACKSON = Pattern.compile(
-            "jdk\\.management\\.|java\\.|javax\\.tools\\.|tools\\.jackson\\.|com\\.fasterxml\\.jackson\\.annotation\\.");
+            "com\\.sun\\.net\\.httpserver\\.|"
+                + "jdk\\.management\\.|java\\.|javax\\.tools\\.|tools\\.jackson\\.|com\\.fasterxml\\.jackson\\.annotation\\.");
 
     private static final JavaClasses OURS = new ClassFileImporter()
             .withImportOption(location -> !location.matches(Pattern.compile(".*Test(\\$.*)?\\.class")))

@@ -6,6 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
 import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
@@ -180,6 +185,24 @@ class OfflineArchiveTest {
         assertEquals(0, watched.code(), watched.err());
         String progress = succeeds("progress");
         assertTrue(progress.contains("passed"), progress);
+    }
+
+    @Test
+    void playServesItsPageAndRunsACluster() throws Exception {
+        Clone.Running play = learner.start(course, course.resolve("jbang"), "play", "8b", "--no-open");
+        try (var http = HttpClient.newHttpClient()) {
+            awaitOutput(play, "Ctrl-C");
+            String url = Files.readAllLines(play.out()).getFirst();
+            HttpRequest page = HttpRequest.newBuilder(URI.create(url)).build();
+            HttpRequest advance = HttpRequest.newBuilder(URI.create(url.replace("?", "command?")))
+                    .POST(BodyPublishers.ofString("{\"time\":1000000,\"command\":{\"type\":\"Advance\"}}"))
+                    .build();
+
+            assertTrue(http.send(page, BodyHandlers.ofString()).body().contains("class ClusterView"));
+            assertTrue(http.send(advance, BodyHandlers.ofString()).body().contains("LEADER"));
+        } finally {
+            play.process().destroy();
+        }
     }
 
     private static void awaitOutput(Clone.Running running, String text) throws Exception {

@@ -110,6 +110,8 @@ class WatchTest {
             watch.await("report-3a.html");
             assertTrue(Files.readString(workspace.folder().resolve("store/report-3a.html"))
                     .contains("\"verdict\":\"pass\""));
+            watch.type("cluster\n");
+            watch.await("http://127.0.0.1:");
             watch.type("write-test\n");
             watch.await("There is no failed run to save as a test");
             watch.type("next\n");

@@ -41,6 +41,7 @@ import sim.runtime.NodeOutput;
             ClusterCommand.class,
             DurabilityCommand.class,
             WatchCommand.class,
+            PlayCommand.class,
             BinCommand.class,
             MaelstromCommand.class,
             BenchNodeCommand.class,

@@ -4,6 +4,7 @@ import bench.check.DecisiveRun;
 import bench.check.NodeCheck;
 import bench.debug.DebugSession;
 import bench.explain.Investigation.Found;
+import bench.play.Session;
 import bench.regression.TestFile;
 import bench.report.Table;
 import bench.run.Failure;
@@ -21,6 +22,7 @@ import picocli.CommandLine.Option;
 /** The options of {@code check} that do more with a failure than explain it. */
 final class FailureOptions {
     private static final String SAVE_TEST = "--save-test";
+    private static final String PLAY = "--play";
     private static final String DEBUG = "--debug";
     private static final String DEBUG_PORT = "--debug-port";
     private static final String NO_FAILURE = "no run failed";
@@ -44,6 +46,9 @@ final class FailureOptions {
             description = "The port on which --debug waits. 0 picks a free one. Default: " + DEFAULT_PORT + ".")
     private Integer port;
 
+    @Option(names = PLAY, description = "After shrinking a failure, open it in the browser as play does.")
+    private boolean play;
+
     private Optional<TestFile> testFile = Optional.empty();
     private Optional<Failure> unshrunk = Optional.empty();
 
@@ -59,10 +64,13 @@ final class FailureOptions {
     }
 
     private boolean isAsked() {
-        return debug || testPath != null;
+        return debug || play || testPath != null;
     }
 
     private String askedOption() {
+        if (play) {
+            return PLAY;
+        }
         return debug ? DEBUG : SAVE_TEST;
     }
 
@@ -94,6 +102,28 @@ final class FailureOptions {
         testFile.ifPresent(file -> table.print(saveTest(file, job)));
         if (debug) {
             debug(job, table);
+        }
+        if (play) {
+            play(job, table).ifPresent(obstacle -> table.print(List.of("    nothing to play, because " + obstacle)));
+        }
+    }
+
+    /** Returns only if the failure cannot be played, with the reason. */
+    private Optional<String> play(NodeCheck job, Table table) {
+        Optional<Failure> failure = job.explained().map(Found::failure).or(() -> unshrunk);
+        Optional<String> obstacle = failure.isEmpty() ? Optional.of(NO_FAILURE) : TestFile.obstacle(failure.get());
+        if (obstacle.isPresent()) {
+            return obstacle;
+        }
+        if (failure.get().trial().schedule().isPresent()) {
+            return Optional.of("a search orders the messages without giving them times. Use --report to see the run.");
+        }
+        try {
+            PlayCommand.serve(
+                    Session.of(job.target().file(), failure.get()), 0, true, line -> table.print(List.of(line)));
+            return Optional.empty();
+        } catch (UserError e) {
+            return Optional.of(e.getMessage());
         }
     }
 

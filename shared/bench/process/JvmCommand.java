@@ -16,13 +16,18 @@ public final class JvmCommand {
 
     /** @param defaults JVM options that the inherited ones override */
     public static List<String> likeThisOne(Class<?> mainClass, List<String> defaults) {
+        return likeThisOne(mainClass.getName(), defaults);
+    }
+
+    /** As above, for a class that the caller must not import. */
+    public static List<String> likeThisOne(String mainClass, List<String> defaults) {
         var command = new ArrayList<String>();
         command.add(Children.java().toString());
         command.addAll(defaults);
         ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
                 .filter(INHERITED_OPTION.asMatchPredicate())
                 .forEach(command::add);
-        command.addAll(List.of("-cp", System.getProperty("java.class.path"), mainClass.getName()));
+        command.addAll(List.of("-cp", System.getProperty("java.class.path"), mainClass));
         return command;
     }
 }

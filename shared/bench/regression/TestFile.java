@@ -1,7 +1,9 @@
 package bench.regression;
 
 import bench.run.Failure;
+import bench.run.Outcome;
 import bench.run.Simulation;
+import bench.run.Trial;
 import bench.source.Nodes;
 import bench.support.ExitCodes;
 import bench.support.Shell;
@@ -18,6 +20,9 @@ import java.util.Optional;
 /** A new file in which to save a failure as a JUnit test. */
 public final class TestFile {
     private static final String EXTENSION = ".java";
+
+    /** A much longer chain of calls overflows the compiler's stack. */
+    private static final int MAX_STEPS = 300;
 
     private final Path path;
 
@@ -75,6 +80,23 @@ public final class TestFile {
         } catch (IOException e) {
             throw new UserError("cannot save a test as " + path + ": " + UserError.reason(e), ExitCodes.IO_ERROR);
         }
+    }
+
+    /**
+     * Returns the source of a test that repeats a trial's listed operations and faults. It names the node by its
+     * absolute path, so that it runs wherever a browser saves it.
+     *
+     * @throws UserError if the run is too long
+     */
+    public static String source(String className, Path nodeFile, Trial trial, Outcome outcome) {
+        int steps = trial.script().orElseThrow().cues().size()
+                + trial.faults().orElseThrow().entries().size();
+        if (steps > MAX_STEPS) {
+            throw new UserError("This run has " + steps + " operations and faults, and a test can list " + MAX_STEPS
+                    + ". Switch the background load off earlier.");
+        }
+        return TestSource.of(
+                trial, outcome, className, nodeFile.toAbsolutePath().normalize().toString());
     }
 
     /** Returns the command that runs the test. */

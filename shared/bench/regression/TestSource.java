@@ -1,26 +1,30 @@
 package bench.regression;
 
+import bench.checker.Anomaly;
 import bench.report.Excerpt;
 import bench.run.Limits;
+import bench.run.Outcome;
 import bench.run.Schedule;
 import bench.run.Script;
 import bench.run.Strictness;
 import bench.run.Trial;
+import bench.run.Verdict;
 import bench.workload.Workloads;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import sim.fault.FaultSchedule;
 
-/** Writes a {@link Reproduction} as the source of a JUnit test. */
+/** Writes a run as the source of a JUnit test. */
 final class TestSource {
     private static final String TEMPLATE = """
         %s/**
-         * A failure that the judge found. The test passes once the node is fixed.
+         * %s
          *
          * <p>%s
          */
@@ -33,6 +37,10 @@ final class TestSource {
         }
         """;
 
+    private static final String ABOUT_FAILURE =
+            "A failure that the judge found. The test passes once the node is fixed.";
+    private static final String ABOUT_PASS = "A run in which the judge found no anomaly.";
+
     private static final String ABOUT_STEPS = """
         The clients make the operations below, under the faults below. Then the faults end, the clients make
          * the workload's final reads, if it has any, and the workload's checker judges the history.\
@@ -43,20 +51,33 @@ final class TestSource {
     private static final String CALL_INDENT = " ".repeat(16);
     private static final String NESTED_INDENT = " ".repeat(8);
 
-    private final Reproduction run;
+    private final long seed;
+    private final String options;
+    private final Optional<Anomaly> anomaly;
     private final Trial trial;
     private final JavaExpressions java;
     private final List<String> calls = new ArrayList<>();
 
-    private TestSource(Reproduction run, String className) {
-        this.run = run;
-        this.trial = run.trial();
+    private TestSource(String options, Trial trial, long seed, Optional<Anomaly> anomaly, String className) {
+        this.options = options;
+        this.trial = trial;
+        this.seed = seed;
+        this.anomaly = anomaly;
         this.java = new JavaExpressions(className);
     }
 
     /** @param nodeFile the path of the node in the {@link TestProject} */
     static String of(Reproduction run, String className, String nodeFile) {
-        return new TestSource(run, className).source(className, nodeFile);
+        return new TestSource(run.options(), run.trial(), run.seed(), Optional.of(run.anomaly()), className)
+                .source(className, nodeFile);
+    }
+
+    /** Returns the test of a trial that lists its operations and faults. It need not have failed. */
+    static String of(Trial trial, Outcome outcome, String className, String nodeFile) {
+        Optional<Anomaly> anomaly =
+                outcome.verdict() == Verdict.FAIL ? Optional.of(outcome.gravest()) : Optional.empty();
+        return new TestSource(OptionLine.ofScripted(trial.options()), trial, outcome.seed(), anomaly, className)
+                .source(className, nodeFile);
     }
 
     private String source(String className, String nodeFile) {
@@ -66,16 +87,21 @@ final class TestSource {
         String workload = java.call(
                 java.type(Workloads.class) + ".named", trial.workload().name());
         addSettings();
-        calls.add(".scenario(" + JavaExpressions.wholeNumber(run.seed()) + ")");
+        calls.add(".scenario(" + JavaExpressions.wholeNumber(seed) + ")");
         trial.script().ifPresent(script -> script.cues().forEach(this::addOperation));
         trial.faults().ifPresent(this::addFaults);
-        calls.add(java.call(".assertFixed", run.anomaly().type()));
+        trial.script()
+                .flatMap(Script::lastReader)
+                .ifPresent(thread -> calls.add(
+                        java.call(".lastReader", trial.options().nodeIds().get(thread))));
+        calls.add(anomaly.map(found -> java.call(".assertFixed", found.type())).orElse(".assertPasses()"));
         return TEMPLATE.formatted(
                 java.imports(),
+                anomaly.isPresent() ? ABOUT_FAILURE : ABOUT_PASS,
                 trial.script().isPresent() ? ABOUT_STEPS : ABOUT_SEED,
                 className,
-                comment(run.anomaly().type() + ": "
-                        + Excerpt.shown(run.anomaly().text())),
+                anomaly.map(found -> comment(found.type() + ": " + Excerpt.shown(found.text())))
+                        .orElse(""),
                 annotation,
                 methodName(),
                 check,
@@ -85,7 +111,7 @@ final class TestSource {
     }
 
     private void addSettings() {
-        calls.add(java.call(".options", run.options()));
+        calls.add(java.call(".options", options));
         if (trial.isStrict()) {
             calls.add(".strict()");
         } else if (trial.strictness() != Strictness.DEFAULT) {
@@ -99,7 +125,7 @@ final class TestSource {
             addAdjustment("withCurrentStores()");
         }
         if (trial.script().filter(script -> script.cues().isEmpty()).isPresent()) {
-            addAdjustment(java.call("with", trial.script().get()));
+            addAdjustment("with(" + java.call("new " + java.type(Script.class), List.of()) + ")");
         }
         trial.schedule()
                 .map(schedule -> java.call(java.type(Schedule.class) + ".parse", schedule.toString()))
@@ -133,7 +159,7 @@ final class TestSource {
 
     /** Returns, for example, {@code hasNoWrongFinalReadAnomaly}. */
     private String methodName() {
-        return Stream.of(run.anomaly().type().split("[^A-Za-z0-9]+"))
+        return Stream.of(anomaly.map(Anomaly::type).orElse("").split("[^A-Za-z0-9]+"))
                 .filter(word -> !word.isEmpty())
                 .map(word -> Character.toUpperCase(word.charAt(0)) + word.substring(1))
                 .collect(Collectors.joining("", "hasNo", "Anomaly"));

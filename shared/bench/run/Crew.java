@@ -14,6 +14,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -231,12 +232,14 @@ final class Crew<A> {
     }
 
     /** Runs each thread's last operations. Which one begins last matters: what it does not read is lost. */
-    void finish() {
+    void finish(Optional<Integer> lastThread) {
         long quietEndNanos = elapsedNanos();
         finalPhase = ops.size();
         var done = engine.loop().<Void>await(this);
         free.clear();
-        for (var worker : inSomeOrder()) finish(worker, quietEndNanos);
+        var order = new ArrayList<>(inSomeOrder());
+        lastThread.ifPresent(last -> order.sort(Comparator.comparing(worker -> worker.thread == last)));
+        for (var worker : order) finish(worker, quietEndNanos);
         whenAllAreFree(() -> done.complete(null));
         done.get();
     }

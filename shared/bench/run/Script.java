@@ -6,6 +6,7 @@ import bench.workload.Options;
 import bench.workload.Workload;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 import sim.runtime.Randomness;
 
@@ -14,8 +15,17 @@ import sim.runtime.Randomness;
  * that failed, with some of it left out, or a few operations drawn beforehand.
  *
  * @param cues the operations, in the order of their times; those of the final phase are not among them
+ * @param lastReader the thread that begins its final operations last; empty if the seed decides
  */
-public record Script(List<Cue> cues) {
+public record Script(List<Cue> cues, Optional<Integer> lastReader) {
+    public Script(List<Cue> cues) {
+        this(cues, Optional.empty());
+    }
+
+    public Script withLastReader(int thread) {
+        return new Script(cues, Optional.of(thread));
+    }
+
     /**
      * An operation.
      *

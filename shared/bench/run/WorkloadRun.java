@@ -32,6 +32,7 @@ final class WorkloadRun<A> {
     private final RunLog log;
     private final String initTimeoutAdvice;
     private Crew<A> crew;
+    private long originNanos;
     private long mainPhaseStartNanos;
     private List<String> remarks = List.of();
     private boolean hasInitTimedOut;
@@ -53,6 +54,7 @@ final class WorkloadRun<A> {
         if (engine.incidents().hasFailures()) {
             return;
         }
+        originNanos = engine.loop().nanoTime();
         crew = new Crew<>(engine, workload, trial.options());
         try {
             engine.nodeIds().forEach(crew::setUp);
@@ -66,7 +68,7 @@ final class WorkloadRun<A> {
             var growth = engine.network().measureGrowth(QUIET_PERIOD);
             sleep(QUIET_PERIOD);
             remarks = growth.remark().stream().toList();
-            crew.finish();
+            crew.finish(trial.script().flatMap(Script::lastReader));
         }
         isComplete = true;
     }
@@ -143,6 +145,20 @@ final class WorkloadRun<A> {
     /** Whether a node's failure ended the run before the clients had their last replies. */
     boolean wasCutShort() {
         return !isComplete && engine.incidents().hasFailures();
+    }
+
+    boolean isComplete() {
+        return isComplete;
+    }
+
+    /** Returns the time on the engine's clock at which the history's clock starts. */
+    long originNanos() {
+        return originNanos;
+    }
+
+    /** Returns the time on the history's clock at which the main phase starts. */
+    long setUpNanos() {
+        return Math.max(0, mainPhaseStartNanos - originNanos);
     }
 
     boolean hasInitTimedOut() {

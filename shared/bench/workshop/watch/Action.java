@@ -13,6 +13,7 @@ enum Action {
     LOG('o', "log"),
     REPORT('p', "report"),
     WRITE_TEST('w', "write-test"),
+    CLUSTER('c', "cluster"),
     NEXT('n', "next"),
     LIST('l', "list"),
     SOLUTION('s', "solution"),
@@ -33,9 +34,11 @@ enum Action {
                 .findFirst();
     }
 
-    /** The footer has room for one row on 80 columns, so a failed verdict offers the key that only it needs. */
+    /** The footer has room for one row on 80 columns, so the verdict offers the other keys. */
     static List<Action> inFooter() {
-        return Stream.of(values()).filter(action -> action != WRITE_TEST).toList();
+        return Stream.of(values())
+                .filter(action -> action != WRITE_TEST && action != CLUSTER)
+                .toList();
     }
 
     String key() {

@@ -25,6 +25,7 @@ public final class JavaSolutions implements Solutions {
     private final Workspace workspace;
     private final WarmJudge judge;
     private final Map<Exercise, SaveWatcher> otherWatchers = new LinkedHashMap<>();
+    private final PlayProcess play = new PlayProcess();
     private SaveWatcher watcher;
     private Optional<Submission> latest = Optional.empty();
 
@@ -94,6 +95,11 @@ public final class JavaSolutions implements Solutions {
         latest.ifPresentOrElse(
                 submission -> judge.writeReport(submission, file, listener),
                 () -> listener.accept(new JudgeEvent.NotWritten("The node has not run.")));
+    }
+
+    @Override
+    public void play(Exercise exercise, Consumer<String> listener) {
+        play.show(exercise.stage().id(), file(exercise)).thenAccept(listener);
     }
 
     @Override

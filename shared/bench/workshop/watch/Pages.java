@@ -81,6 +81,14 @@ final class Pages {
         return section("The report is ready", "Open it in a browser:\n" + file.toUri());
     }
 
+    static Line offerOfCluster() {
+        return Line.aside("Press " + Action.CLUSTER.key() + " to play with a cluster of your nodes in the browser.");
+    }
+
+    static List<Line> cluster(String message) {
+        return section("Play", message);
+    }
+
     static Line offerOfTest() {
         return Line.aside("Press " + Action.WRITE_TEST.key() + " to write this failure as a JUnit test.");
     }

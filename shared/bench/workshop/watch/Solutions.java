@@ -41,6 +41,11 @@ public interface Solutions {
     /** Writes the HTML report of the latest submission, and tells the listener where it is or why there is none. */
     void writeReport(Exercise exercise, Consumer<JudgeEvent> listener);
 
+    /** Starts {@code play} for an exercise, and tells the listener its address or why there is none. */
+    default void play(Exercise exercise, Consumer<String> listener) {
+        listener.accept("Only a Java node can run in the simulator.");
+    }
+
     /** Saves the failure of the latest submission as a JUnit test in a new file, or tells the listener why not. */
     default void saveTest(Path file, Consumer<JudgeEvent> listener) {
         listener.accept(new JudgeEvent.NotWritten("Only a Java node in the simulator can be replayed exactly."));

@@ -181,6 +181,9 @@ public final class WatchSession {
         attempt.conclude(judgement, workspace);
         if (judgement instanceof Judgement.Passed) {
             workspace.select(exercise); // Otherwise other verbs would move on before the learner does.
+            if (!workspace.isForProgram()) {
+                screen.appendResult(List.of(Pages.offerOfCluster()));
+            }
             screen.appendResult(List.of(Line.success(whatComesNext())));
         }
         showHeader();
@@ -201,7 +204,7 @@ public final class WatchSession {
         screen.appendResult(List.of(Line.BLANK));
         screen.appendResult(exercise.isFindTheBug() ? Pages.spoilerWarning() : attempt.explanation());
         if (!workspace.isForProgram()) {
-            screen.appendResult(List.of(Pages.offerOfTest()));
+            screen.appendResult(List.of(Pages.offerOfCluster(), Pages.offerOfTest()));
         }
         showChecklist(checklist.with(Checklist.State.FAILED));
         if (livePage == LivePage.AWAITED_EXPLANATION) {
@@ -264,6 +267,11 @@ public final class WatchSession {
         } else if (event instanceof JudgeEvent.NotWritten(String reason)) {
             showNotice("No test was saved. " + reason);
         }
+    }
+
+    private void play() {
+        showNotice("The cluster is starting. Its address will appear here.");
+        solutions.play(exercise, message -> tasks.add(() -> screen.showPage(Pages.cluster(message), 0)));
     }
 
     private void showLog() {
@@ -345,6 +353,7 @@ public final class WatchSession {
                 case LOG -> showLog();
                 case REPORT -> writeReport();
                 case WRITE_TEST -> saveTest();
+                case CLUSTER -> play();
                 case NEXT -> goToNext();
                 case LIST -> showList();
                 case SOLUTION -> offerSolution();

@@ -7,6 +7,8 @@ const LABEL_PITCH = 14;
 const LABEL_CHARACTER_WIDTH = 6.6;
 /** Beyond this, a line for each cut link would hide everything else. The nodes' outlines then show the sides. */
 const MAX_DRAWN_CUTS = 60;
+/** For the roles after the first. Red is for faults. */
+const ROLE_HUES = [90, 150, 250, 310];
 
 class ClusterMap {
   #network = svgElement("g");
@@ -75,11 +77,12 @@ class ClusterMap {
   #node(node, condition, role, isInMinority) {
     const { x, y, radius } = this.layout.spot(node);
     const name = this.run.name(node);
-    const colour = this.roles.indexOf(role) > 0 ? String(this.roles.indexOf(role)) : ""; // the initial role is plain
+    const circle = svgElement("circle", { cx: x, cy: y, r: radius });
+    const rank = this.roles.indexOf(role);
     const status = condition || role.toLowerCase();
     const classes = ["server", condition && "troubled", condition === "down" && "down", isInMinority && "cut-off"];
     return svgElement("g", { class: classes.filter(Boolean).join(" "), "data-node": name },
-      tinted(svgElement("circle", { cx: x, cy: y, r: radius }), colour),
+      rank > 0 ? withHue(circle, ROLE_HUES[(rank - 1) % ROLE_HUES.length]) : circle,
       svgElement("text", { x, y, class: "server-name" }, abbreviate(name, 6)),
       this.layout.isRoomy && svgElement("text", { x, y: y + radius + 10, class: "haloed" }, status));
   }
@@ -143,10 +146,17 @@ function mapLine(from, to, classes) {
  * @param {string} text
  */
 function tinted(shape, text) {
-  if (text) {
-    const hash = [...text].reduce((sum, character) => (31 * sum + character.charCodeAt(0)) % 1000003, 0);
-    shape.classList.add("tinted");
-    shape.style.setProperty("--hue", String(hash * 137 % 360)); // near the golden angle, so 1 and 2 differ clearly
-  }
+  const hash = [...text].reduce((sum, character) => (31 * sum + character.charCodeAt(0)) % 1000003, 0);
+  return withHue(shape, hash * 137 % 360); // near the golden angle, so that "1" and "2" differ clearly
+}
+
+/**
+ * @template {HTMLElement | SVGElement} E
+ * @param {E} shape
+ * @param {number} degrees
+ */
+function withHue(shape, degrees) {
+  shape.classList.add("tinted");
+  shape.style.setProperty("--hue", String(degrees));
   return shape;
 }

@@ -1,0 +1,75 @@
+///usr/bin/env jbang "$0" "$@" ; exit $?
+//JAVA 25+
+//DEPS com.microsoft.playwright:playwright:1.55.0
+//DEPS org.slf4j:slf4j-nop:2.0.18
+//RUNTIME_OPTIONS -XX:TieredStopAtLevel=1
+//SOURCES Exhibition.java
+//SOURCES PlayPage.java
+//MAIN browser.BenchPlay
+
+package browser;
+
+import com.microsoft.playwright.Page;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.DoubleStream;
+
+/** Measures how soon {@code play} answers an action: {@code ./jbang run docs/browser/BenchPlay.java}. */
+final class BenchPlay {
+    private static final List<String> STAGES = List.of("3c", "3d", "8b");
+    private static final List<Integer> SIMULATED_SECONDS = List.of(2, 20);
+    private static final int REPETITIONS = 11;
+    private static final int GOAL_MILLIS = 100;
+
+    /** Sends a request, and returns the milliseconds until the frame after the server's reply has been painted. */
+    private static final String TIMED_REQUEST = """
+        () => new Promise(resolve => {
+          const start = performance.now();
+          document.querySelector("#requests button").click();
+          new MutationObserver((_, observer) => {
+            observer.disconnect();
+            requestAnimationFrame(() => setTimeout(() => resolve(performance.now() - start)));
+          }).observe(document.getElementById("board"), {attributeFilter: ["aria-busy"]});
+        })\
+        """;
+
+    private BenchPlay() {}
+
+    public static void main(String[] arguments) {
+        try {
+            Exhibition.requireChromium();
+        } catch (Exhibition.Closed e) {
+            System.err.println(e.getMessage());
+            System.exit(e.exit());
+        }
+        Path root = Path.of(System.getProperty("bench.root", "")).toAbsolutePath();
+        try (var exhibition = Exhibition.at(root)) {
+            STAGES.forEach(stage -> measure(root, exhibition.browser().newPage(), stage));
+        }
+    }
+
+    private static void measure(Path root, Page page, String stage) {
+        try (var play = new PlayPage(root, page, stage)) {
+            play.press("Pause");
+            for (int second = 1; second <= SIMULATED_SECONDS.getLast(); second++) {
+                play.press("Skip 1 s");
+                if (SIMULATED_SECONDS.contains(second)) {
+                    double[] millis = DoubleStream.generate(() -> ((Number) page.evaluate(TIMED_REQUEST)).doubleValue())
+                            .limit(REPETITIONS)
+                            .sorted()
+                            .toArray();
+                    double median = millis[REPETITIONS / 2];
+                    System.out.printf(
+                            Locale.ROOT,
+                            "%s after %2d s: median %4.0f ms, max %4.0f ms, median/goal %.2f%n",
+                            stage,
+                            second,
+                            median,
+                            millis[REPETITIONS - 1],
+                            median / GOAL_MILLIS);
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,105 @@
+package browser;
+
+import static browser.Visitor.require;
+
+import browser.Visitor.Wrong;
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.options.ColorScheme;
+import com.microsoft.playwright.options.ReducedMotion;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/** Uses {@code play} as a learner would. */
+final class PlayTests {
+    private static final int TIMEOUT_MILLIS = 60_000;
+    private static final String MARKUP = "\"<img src=x>\"";
+
+    private final Visitor visitor;
+    private final Path root;
+
+    PlayTests(Visitor visitor, Path root) {
+        this.visitor = visitor;
+        this.root = root;
+    }
+
+    void run() {
+        test("play: a cut link loses a value, and the saved test shows it", 1300, ColorScheme.LIGHT, this::loseValue);
+        test("play: a crashed leader is replaced", 400, ColorScheme.DARK, this::crashLeader);
+    }
+
+    private void test(String name, int width, ColorScheme scheme, Visitor.Test test) {
+        try (var context = visitor.context(width, scheme)) {
+            context.setDefaultTimeout(TIMEOUT_MILLIS);
+            visitor.test(name, context.newPage(), test);
+        }
+    }
+
+    private void loseValue(Page page) throws Wrong {
+        Path node = root.resolve("build/play/3c-mine.java");
+        Path test = node.resolveSibling("PlayedTest.java");
+        copy("challenges/exercises/3c-broadcast.java", node);
+        var play = new PlayPage(root, page, node.toString());
+        try (play) {
+            page.getByLabel("Value, as JSON").fill(MARKUP);
+            play.press("Cut", "Send");
+            page.locator(".flight.dropped").waitFor();
+            play.press("Heal", "Judge");
+            require(page.textContent("#verdict").contains("lost: "), "the verdict is " + page.textContent("#verdict"));
+            require(page.locator(".cell").count() == 4, "four nodes should have the value");
+            require(page.locator("img").count() == 0, "markup became an element");
+            visitor.requireAccessible(page);
+
+            page.waitForDownload(() -> play.press("Save as test")).saveAs(test);
+            requireTestResult(test, 1, "lost");
+
+            copy("challenges/3c.java", node);
+            page.locator("#verdict.pass").waitFor();
+            requireTestResult(test, 0, "1 passed");
+        }
+        visitor.excuseRequestsTo(play.origin());
+    }
+
+    private void crashLeader(Page page) throws Wrong {
+        page.emulateMedia(new Page.EmulateMediaOptions().setReducedMotion(ReducedMotion.REDUCE));
+        var play = new PlayPage(root, page, "8b");
+        try (play) {
+            play.press("Skip 1 s");
+            String first = play.leader();
+
+            play.press("Crash " + first, "Skip 1 s");
+
+            require(!play.leader().equals(first), first + " is still the leader");
+            require(first.equals(page.getAttribute(".server.down", "data-node")), first + " is not shown as down");
+            visitor.requireAccessible(page);
+
+            page.locator("#actions .when").click();
+            play.press("Previous event");
+            require(play.leader().equals(first), "going back does not bring back " + first);
+        }
+        visitor.excuseRequestsTo(play.origin());
+    }
+
+    private void copy(String source, Path target) throws Wrong {
+        try {
+            Files.createDirectories(target.getParent());
+            Files.writeString(target, Files.readString(root.resolve(source)));
+        } catch (IOException e) {
+            throw new Wrong("cannot write " + target + ": " + e);
+        }
+    }
+
+    private void requireTestResult(Path test, int exitCode, String text) throws Wrong {
+        try {
+            Process process = new ProcessBuilder(root.resolve("jbang").toString(), "test-node", test.toString())
+                    .redirectErrorStream(true)
+                    .start();
+            String output = process.inputReader().readAllAsString();
+            require(
+                    process.onExit().join().exitValue() == exitCode && output.contains(text),
+                    "test-node printed " + output);
+        } catch (IOException e) {
+            throw new Wrong("cannot run test-node: " + e);
+        }
+    }
+}

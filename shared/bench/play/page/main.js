@@ -1,0 +1,84 @@
+// Sets up the page, and shows the verdict.
+
+const TEST_FILE = "PlayedTest.java";
+
+/** @param {Session} session */
+async function judge(session) {
+  await session.send({ type: "Judge" });
+  session.player.seekTime(session.player.until);
+}
+
+/** @param {Session} session */
+async function saveTest(session) {
+  await judge(session);
+  const source = await ask("test");
+  element("a", { href: URL.createObjectURL(new Blob([source])), download: TEST_FILE }).click();
+  byId("verdict").append(element("p", {}, withCode(`Run the downloaded test with \`./jbang test-node ${TEST_FILE}\`.`)));
+}
+
+/** @param {Session} session */
+function showState(session) {
+  if (!session.state) {
+    return;
+  }
+  const { subject, problem, run, verdict, notes, until } = session.state;
+  document.title = `Play ${subject}`;
+  announce(byId("subject"), subject);
+  announce(byId("problem"), problem && run ? `${problem}\nThe cluster runs the last version that compiled.` : problem);
+  byId("board").hidden = session.run === null;
+
+  const headline = { "": "", pass: "This run passes.", fail: "This run fails.", inconclusive: "Inconclusive." }[verdict];
+  const end = linkButton(`Go to its end, at ${formatTime(until)}`, () => goTo(session, session.player.until));
+  byId("verdict").className = `notice ${verdict}`;
+  setChildren(byId("verdict"),
+    headline !== "" && element("p", {}, element("b", {}, headline), " ", !session.state.canAdvance && end),
+    (run?.anomalies ?? []).map(({ type, text, fails }) =>
+      element("p", {}, element("b", {}, fails ? type : `warning: ${type}`), ": ", longText(text))),
+    notes.map(note => element("p", {}, note)));
+}
+
+/**
+ * A press on a message or a node in the picture leads to its buttons.
+ * @param {Session} session
+ * @param {PointerEvent} event
+ */
+function pick(session, event) {
+  const shape = event.target instanceof Element ? event.target.closest(".flight, .server") : null;
+  if (shape) {
+    const key = shape.hasAttribute("data-message") ? "data-message" : "data-node";
+    if (key === "data-message") {
+      session.player.pause();
+    }
+    event.preventDefault();
+    [...byId("tools").querySelectorAll("li")]
+      .find(row => row.getAttribute(key) === shape.getAttribute(key))
+      ?.querySelector("button")
+      ?.focus();
+  }
+}
+
+async function showPage() {
+  const session = new Session();
+  const { player } = session;
+  const skip = () => session.send({ type: "Advance" }, Math.floor(player.time) + MICROS_PER_SECOND);
+  byId("view").append(session.view.element);
+  byId("view").addEventListener("pointerdown", event => pick(session, event));
+  byId("verbs").append(
+    button("Skip 1 s", () => session.enqueue(skip)),
+    button("Start over", () => session.enqueue(() => session.send({ type: "StartOver" }, 0))),
+    button("Save as test", () => session.enqueue(() => saveTest(session))),
+    button("Judge", () => session.enqueue(() => judge(session)), { class: "primary" }));
+  setUpRequests(session);
+  setUpReplies(session);
+  setUpFaults(session);
+  setUpMessages(session);
+  setUpActions(session);
+  session.addEventListener("state", () => showState(session));
+
+  await session.start();
+  if (session.run && session.state?.actions.length === 0 && !matchMedia("(prefers-reduced-motion: reduce)").matches) {
+    player.play();
+  }
+}
+
+showPage();

@@ -1,0 +1,74 @@
+// The form for a client's request, the switch for the background load, and what came back.
+
+const MAX_REPLIES_SHOWN = 50;
+
+/** @param {Session} session */
+function setUpRequests(session) {
+  const operation = element("select", { "aria-label": "Operation" });
+  const node = element("select", { "aria-label": "Node that gets the request" });
+  const value = element("input", { type: "text", "aria-label": "Value, as JSON", spellcheck: "false" });
+  const load = element("input", { type: "checkbox" });
+  const form = element("form", {},
+    element("div", { class: "controls" }, operation, "at", node),
+    element("div", { class: "controls" }, value, element("button", { class: "primary" }, "Send")));
+  byId("requests").append(form, element("div", { class: "controls" }, element("label", {}, load, " Background load")));
+
+  const prefill = () => {
+    value.value = session.state?.examples.find(example => example.operation === operation.value)?.value ?? "";
+    value.disabled = value.value === "";
+  };
+  operation.addEventListener("change", prefill);
+  form.addEventListener("submit", async event => {
+    event.preventDefault();
+    const before = session.state;
+    await session.act({ type: "Request", node: node.value, operation: operation.value, value: value.value });
+    if (session.state !== before) {
+      prefill();
+    }
+  });
+  load.addEventListener("change", () => session.act({ type: "Load", on: load.checked }));
+
+  session.onMoment((run, state) => {
+    offer(node, namesWith(run, "node"));
+    const isNew = offer(operation, state.examples.map(example => example.operation));
+    if (isNew) {
+      prefill();
+    }
+    load.checked = state.actions.findLast(action => action.time <= session.player.time)?.load ?? false;
+  });
+}
+
+/** @param {Session} session */
+function setUpReplies(session) {
+  const list = element("ol", { class: "rows", tabindex: 0, "aria-label": "The newest first" });
+  byId("replies").append(list);
+  session.onMoment(run => {
+    const rows = [];
+    for (let index = session.player.index; index >= 0 && rows.length < MAX_REPLIES_SHOWN; index--) {
+      const text = describeResult(run, index);
+      if (text) {
+        rows.push(element("li", { class: run.events[index].kind === "THROW" ? "thrown" : "" },
+          element("span", { class: "when" }, formatTime(run.time(index))),
+          element("span", { class: "text" }, abbreviate(text, 2 * SUMMARY_LENGTH))));
+      }
+    }
+    setChildren(list, rows);
+  });
+}
+
+/**
+ * Describes a completed operation, an exception or a node's own log line. Returns "" for any other event.
+ * @param {Run} run
+ * @param {number} index
+ */
+function describeResult(run, index) {
+  const { kind, endpoint, subject } = run.events[index];
+  if (kind === "COMPLETE") {
+    const operation = run.operations[subject];
+    const request = run.messages.findLast(message => message.from === endpoint && message.sent < index);
+    const call = operation.outcome === "ok" ? "" : `${run.texts[operation.call]}, `;
+    return `${run.name(request?.to ?? endpoint)}: ${call}${describeOutcome(run, operation)}`;
+  }
+  const isOwnLog = kind === "LOG" && !/^(declares "|has synced its disk$)/.test(run.texts[subject]);
+  return kind === "THROW" || isOwnLog ? describeEvent(run, index) : "";
+}

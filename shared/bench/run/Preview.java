@@ -1,0 +1,67 @@
+package bench.run;
+
+import bench.checker.Anomaly;
+import bench.checker.Findings;
+import bench.workload.Workload;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.LongPredicate;
+import java.util.function.Supplier;
+import node.Node;
+import sim.engine.Engine;
+import sim.engine.VirtualTime;
+import sim.event.Trace;
+
+/**
+ * A simulated run that may have been stopped before its end. Up to there it is the same as {@link Simulation#run}'s.
+ *
+ * @param outcome if the run was stopped, no checker has seen it, and its only anomalies are the nodes' own failures
+ * @param originNanos the time on the trace's clock at which the history's clock starts
+ * @param setUpNanos the time on the history's clock at which the nodes were set up. Faults count from there.
+ * @param endNanos the time on the history's clock at which the run ended
+ */
+public record Preview(Outcome outcome, long originNanos, long setUpNanos, long endNanos, boolean wasStopped) {
+    /**
+     * Sets the nodes up, and then runs until the deadline at most. Times are on the history's clock.
+     *
+     * @param stopsAt is asked after each instant whether to stop earlier
+     */
+    public static <A> Preview run(
+            Supplier<? extends Node> nodes,
+            Workload<A> workload,
+            Trial trial,
+            long seed,
+            Trace trace,
+            Duration deadline,
+            LongPredicate stopsAt) {
+        Engine engine = Engines.seeded(nodes, trial, seed, trace);
+        var run = new WorkloadRun<>(engine, workload, trial, "");
+        var time = (VirtualTime) engine.loop();
+        Runnable mainPhase = () -> {
+            time.beforeEachStep(() -> {
+                boolean isInstantOver = !time.hasStepUntil(time.nanoTime());
+                if (engine.incidents().hasFailures()
+                        || isInstantOver && stopsAt.test(time.nanoTime() - run.originNanos())) {
+                    time.close();
+                } else if (!time.hasStepUntil(run.originNanos() + deadline.toNanos())) {
+                    time.skipTo(run.originNanos() + deadline.toNanos());
+                    time.close();
+                }
+                return null;
+            });
+            run.runOperations(run.startFaults());
+        };
+        Engines.run(engine, () -> run.run(mainPhase));
+
+        boolean wasStopped = !run.isComplete() && !engine.incidents().hasFailures();
+        Outcome outcome = wasStopped ? unjudged(seed, run) : Judge.judge(seed, run);
+        return new Preview(
+                outcome, run.originNanos(), run.setUpNanos(), time.nanoTime() - run.originNanos(), wasStopped);
+    }
+
+    private static Outcome unjudged(long seed, WorkloadRun<?> run) {
+        List<Anomaly> anomalies = run.malformed().stream().toList();
+        var opinion = new Judge.Opinion(Findings.of(anomalies, null), anomalies, null);
+        return new Outcome(seed, run.history(), opinion, new Outcome.Stats(0, 0, 0, 0, 0, 0), run.log());
+    }
+}

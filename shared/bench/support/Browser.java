@@ -1,0 +1,33 @@
+package bench.support;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+
+/** Opens the user's browser with the system's own command, because the JDK's way needs a JDK with a desktop. */
+public final class Browser {
+    /** The command ends at once. One that takes longer has become the browser. */
+    private static final long WAIT_SECONDS = 3;
+
+    private Browser() {}
+
+    /** Returns why no browser was opened, or nothing if one was. */
+    public static Optional<String> open(String url) throws InterruptedException {
+        String system = System.getProperty("os.name").toLowerCase(Locale.ROOT);
+        List<String> command = system.startsWith("windows")
+                ? List.of("rundll32", "url.dll,FileProtocolHandler", url)
+                : List.of(system.startsWith("mac") ? "open" : "xdg-open", url);
+        try {
+            Process opening = new ProcessBuilder(command)
+                    .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                    .redirectError(ProcessBuilder.Redirect.DISCARD)
+                    .start();
+            boolean hasFailed = opening.waitFor(WAIT_SECONDS, TimeUnit.SECONDS) && opening.exitValue() != 0;
+            return hasFailed ? Optional.of(command.getFirst() + " found no browser") : Optional.empty();
+        } catch (IOException e) {
+            return Optional.of("cannot start a browser without " + command.getFirst());
+        }
+    }
+}

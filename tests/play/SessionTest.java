@@ -1,0 +1,224 @@
+package bench.play;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import bench.check.Target;
+import bench.run.Failure;
+import bench.run.Outcome;
+import bench.run.Simulation;
+import bench.run.Stage;
+import bench.run.Trial;
+import bench.source.NodeSource;
+import bench.source.SourceProblem;
+import bench.support.UserError;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import node.Json;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import tools.jackson.databind.JsonNode;
+
+class SessionTest {
+    private static final Path STARTER = Path.of("challenges/exercises/3c-broadcast.java");
+    private static final Command BROADCAST = new Command.Request("n0", "broadcast", "7");
+
+    @TempDir
+    Path folder;
+
+    private Session session;
+
+    private void open(String stage, Path file) {
+        Trial trial = Target.named(stage).trials(List.of("--latency", "10")).getFirst();
+        session = new Session(file, trial, 1);
+    }
+
+    private Path openChanged(String text, String replacement) throws IOException {
+        Path file = Files.writeString(
+                folder.resolve("my node.java"), Files.readString(STARTER).replace(text, replacement));
+        open("3c", file);
+        return file;
+    }
+
+    private PageState at(long millis, Command command) {
+        return session.perform(new Command.Timed(millis * 1_000, command));
+    }
+
+    private static JsonNode run(PageState state) {
+        return Json.MAPPER.readTree(state.run());
+    }
+
+    private static String firstAnomaly(PageState state, String field) {
+        return run(state).path("anomalies").path(0).path(field).asString("");
+    }
+
+    /** Returns when the copies of a message arrive, in hundredths of a second. */
+    private static List<Long> arrivals(PageState state, int message) {
+        JsonNode run = run(state);
+        return run.get("events")
+                .valueStream()
+                .filter(event ->
+                        run.get("kinds").get(event.get(0).asInt()).asString().equals("RECEIVE"))
+                .filter(event -> event.get(3).asInt() == message)
+                .map(event -> event.get(1).asLong() / 10_000)
+                .toList();
+    }
+
+    private static int firstGossip(PageState state) {
+        JsonNode run = run(state);
+        JsonNode messages = run.get("messages");
+        return IntStream.range(0, messages.size())
+                .filter(id -> run.get("texts")
+                        .get(messages.get(id).get(2).asInt())
+                        .asString()
+                        .equals("gossip"))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private PageState broadcastAcrossCut(String peer) {
+        at(100, new Command.Cut("n0", List.of(peer)));
+        at(200, BROADCAST);
+        return at(300, new Command.Judge());
+    }
+
+    @Test
+    void aValueIsLostWhicheverLinkWasCut() {
+        open("3c", STARTER);
+        for (String peer : List.of("n1", "n2", "n3", "n4")) {
+            at(0, new Command.StartOver());
+            assertEquals("lost", firstAnomaly(broadcastAcrossCut(peer), "type"), peer);
+        }
+    }
+
+    @Test
+    void healingAtAnEarlierTimeChangesTheVerdict() {
+        open("3c", STARTER);
+        assertEquals("fail", broadcastAcrossCut("n1").verdict());
+
+        assertEquals("", at(150, new Command.HealAll()).verdict());
+
+        assertEquals("pass", at(150, new Command.Judge()).verdict());
+        assertTrue(session.test().contains(".assertPasses()"));
+    }
+
+    @Test
+    void aMessageCanBeDelayedDeliveredDuplicatedAndDropped() {
+        open("3c", STARTER);
+        PageState sent = at(100, BROADCAST);
+        int gossip = firstGossip(sent);
+
+        assertEquals(List.of(11L), arrivals(sent, gossip));
+        assertEquals(List.of(111L), arrivals(at(105, new Command.Delay(gossip)), gossip));
+        assertEquals(List.of(51L), arrivals(at(500, new Command.Deliver(gossip)), gossip));
+        assertEquals(List.of(51L, 56L), arrivals(at(505, new Command.Duplicate(gossip)), gossip));
+        assertEquals(List.of(51L), arrivals(at(505, new Command.Drop(gossip)), gossip));
+        assertEquals(List.of(), arrivals(at(505, new Command.Drop(gossip)), gossip));
+        assertEquals(List.of(11L), arrivals(at(505, new Command.Remove(1)), gossip));
+    }
+
+    @Test
+    void savingReplaysTheActionsAndACompileErrorKeepsTheLastRun() throws IOException {
+        Path file = openChanged("Stage3c() {", "Stage3c() { oops");
+        assertNull(at(0, new Command.Reload()).run());
+        assertThrows(UserError.class, () -> at(100, BROADCAST));
+        Files.writeString(file, Files.readString(STARTER));
+        session.refresh();
+        PageState failed = broadcastAcrossCut("n1");
+        assertEquals(failed.revision(), session.refresh());
+
+        Files.writeString(file, "class {");
+        PageState broken = at(0, new Command.Reload());
+        assertTrue(broken.problem().contains("my node.java:1"), broken.problem());
+        assertEquals(failed.run(), broken.run());
+
+        Files.writeString(
+                file, "\uFEFF" + Files.readString(Path.of("challenges/3c.java")).replace("\n", "\r\n"));
+        PageState fixed = at(0, new Command.Reload());
+        assertEquals("pass", fixed.verdict());
+        assertEquals(failed.actions(), fixed.actions());
+    }
+
+    @Test
+    void aBrokenInvariantShowsWithoutJudging() throws IOException {
+        openChanged("seen.add(request.message());", "new node.Invariants(this).agree(\"origin\", id());");
+        assertEquals("", at(100, BROADCAST).verdict());
+
+        PageState state = at(200, new Command.Request("n1", "broadcast", "8"));
+
+        assertTrue(firstAnomaly(state, "text").contains("\"origin\""), firstAnomaly(state, "text"));
+        assertFalse(state.canAdvance());
+    }
+
+    @Test
+    @Tag("long")
+    void theSessionSurvivesANodeThatLoops() throws IOException {
+        openChanged("seen.add(request.message());", "while (seen.isEmpty()) {}");
+
+        assertTrue(firstAnomaly(at(100, BROADCAST), "text").contains("loop"));
+
+        assertTrue(at(0, new Command.Remove(0)).canAdvance());
+    }
+
+    @Test
+    void aFailureOpensAsTheSameRun() throws SourceProblem {
+        Trial trial = Target.named("3c")
+                .trials(List.of("--faults", "loss,crash", "--time-limit", "5"))
+                .getFirst();
+        Outcome outcome = Simulation.run(NodeSource.read(STARTER).load(), trial.workload(), trial, 1);
+
+        session = Session.of(STARTER, new Failure(trial, outcome));
+
+        assertEquals(outcome.gravest().text(), firstAnomaly(at(0, new Command.Reload()), "text"));
+    }
+
+    @Test
+    void aRefusedCommandChangesNothing() {
+        open("3c", STARTER);
+        PageState before = at(100, BROADCAST);
+        List<Command> refused = List.of(
+                new Command.Request("n0", "broadcast", "[1,"),
+                new Command.Request("n0", "launch", ""),
+                new Command.Crash("n9"),
+                new Command.Cut("n0", List.of("n0")),
+                new Command.Drop(9_999),
+                new Command.Remove(1));
+
+        refused.forEach(command -> assertThrows(UserError.class, () -> at(200, command), command.toString()));
+        assertThrows(UserError.class, () -> at(600_001, new Command.Advance()));
+
+        assertEquals(before, at(0, new Command.Reload()));
+    }
+
+    static Stream<String> stages() {
+        return Stage.ALL.stream().map(Stage::id);
+    }
+
+    @Tag("long")
+    @ParameterizedTest
+    @MethodSource("stages")
+    void aSolutionSurvivesTheExamplesTheLoadAndAPause(String stage) {
+        open(stage, Target.named(stage).file());
+        for (Operations.Example example : at(1_000, new Command.Load(true)).examples()) {
+            at(1_500, new Command.Request("n0", example.operation(), example.value()));
+        }
+        at(2_000, new Command.Pause("n0"));
+
+        PageState judged = at(3_000, new Command.Judge());
+
+        assertNotEquals("fail", judged.verdict(), firstAnomaly(judged, "text"));
+        assertTrue(run(judged).get("operations").size() > 20);
+        assertTrue(session.test().contains(".pause("));
+    }
+}
