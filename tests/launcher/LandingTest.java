@@ -49,6 +49,8 @@ class LandingTest {
     /** A stand-in for Maven that succeeds only with the launcher's JDK. */
     private String maven = "#!/bin/sh\n[ \"$JAVA_HOME\" = '/a new/jdk' ]\n";
 
+    private String javascriptCheck = "#!/bin/sh\n";
+
     private String mavenPath = "bin/mvn";
 
     private String promtoolPath = "bin/promtool";
@@ -66,6 +68,9 @@ class LandingTest {
         Script.executable(folder.resolve("jbang"), jbang.formatted(counts, test, verdicts, check));
         Script.executable(folder.resolve(mavenPath), maven);
         Script.executable(folder.resolve(promtoolPath), "");
+        Script.executable(folder.resolve("bin/npm"), "");
+        Script.executable(folder.resolve("bin/kcat"), "");
+        Script.executable(folder.resolve("config/javascript/check"), javascriptCheck);
         var builder = new ProcessBuilder("bash", script.toString()).redirectErrorStream(true);
         builder.environment().put("PATH", folder.resolve("bin") + ":" + TOOLS);
         var process = builder.start();
@@ -128,6 +133,12 @@ class LandingTest {
     }
 
     @Test
+    void aProblemInJavaScriptFailsTheRun() throws Exception {
+        javascriptCheck = "#!/bin/sh\nexit 1\n";
+        runWithChromium("pass pass", 0, "7 passed, 0 failed", 0).is(1, "16 passed, 1 failed, 0 skipped");
+    }
+
+    @Test
     void aFailedMavenBuildFailsTheRun() throws Exception {
         maven = "#!/bin/sh\nexit 1\n";
         runWithChromium("pass pass", 0, "7 passed, 0 failed", 0).is(1, "16 passed, 1 failed, 0 skipped");
@@ -147,7 +158,7 @@ class LandingTest {
         var ran = runWithChromium("pass pass", 0, "7 passed, 0 failed", 0);
         ran.is(1, "16 passed, 1 failed, 0 skipped");
         assertTrue(
-                ran.lines.contains("Maven is not installed, and apt-get cannot install it: E: no route"),
+                ran.lines.contains("maven is not installed, and apt-get cannot install it: E: no route"),
                 ran.lines::toString);
     }
 

@@ -125,7 +125,7 @@ public final class ExternalRun<A> {
         faults.get();
         calls.run(servers::recover).get();
         if (servers.failure().isEmpty()) {
-            clients.finish();
+            clients.finish(Optional.empty());
         }
         loop.close();
     }
