@@ -5,6 +5,7 @@
 //DEPS org.slf4j:slf4j-nop:2.0.18
 //DEPS info.picocli:picocli:4.7.7
 //RUNTIME_OPTIONS -XX:TieredStopAtLevel=1
+//SOURCES ChapterTests.java
 //SOURCES Exhibition.java
 //SOURCES PlayPage.java
 //SOURCES PlayTests.java
@@ -114,6 +115,7 @@ public final class BookInBrowser implements Callable<Integer> {
                 new PlayTests(visitor, root).run();
             }
             if (scheme == ColorScheme.LIGHT) visitor.clickOnEverything();
+            new ChapterTests(visitor, exhibition).run(scheme);
             new ReportTests(visitor, exhibition, samples).run(scheme);
             return visitor;
         }

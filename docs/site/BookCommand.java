@@ -62,13 +62,30 @@ final class BookCommand implements Callable<Integer> {
             description = "Like --measure, but run nothing: rebuild tables, plots and numbers from the stored data.")
     private boolean redraw;
 
-    @Parameters(paramLabel = "PAGE", description = "With --measure, measure only these pages, such as 3d or gallery.")
+    @Option(
+            names = "--knob",
+            paramLabel = "CHAPTER",
+            description = "Instead of building, repeat a run of this chapter's slider, as in --knob 3d star 150."
+                    + " Without a design and a value, make all its runs and refresh their table.")
+    private String knob;
+
+    @Parameters(
+            paramLabel = "PAGE",
+            description = "With --measure, measure only these pages, such as 3d or gallery."
+                    + " With --knob, give a design and a value in milliseconds instead.")
     private List<String> pages = List.of();
 
     @Override
     public Integer call() throws IOException, InterruptedException {
         var root = Book.root();
         var stdout = spec.commandLine().getOut();
+        if (knob != null) {
+            if (spec.commandLine().getParseResult().matchedOptions().size() > 1) {
+                throw new Book.Refusal("--knob takes no other option: leave the others out");
+            }
+            new KnobCommand(root, stdout, knob).run(pages);
+            return 0;
+        }
         if (measure || real || failures || redraw) {
             if (out != null || open || serve)
                 throw new Book.Refusal("--measure does not build the site: leave out --out, --open and --serve");

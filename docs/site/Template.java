@@ -20,6 +20,7 @@ final class Template {
         <link rel="icon" href="data:,">
         <link rel="stylesheet" href="pictures.css">
         <link rel="stylesheet" href="book.css">
+        <script src="knob.js" defer></script>
         <script src="book.js" defer></script>
         </head>
         <body>

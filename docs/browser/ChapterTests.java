@@ -1,0 +1,66 @@
+package browser;
+
+import static browser.Visitor.require;
+
+import com.microsoft.playwright.Browser;
+import com.microsoft.playwright.BrowserContext;
+import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.options.ColorScheme;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Tests the parts of a chapter that the reader can operate. */
+record ChapterTests(Visitor visitor, Exhibition exhibition) {
+    private static final int PHONE_WIDTH = 400;
+
+    void run(ColorScheme scheme) {
+        try (BrowserContext context = visitor.context(PHONE_WIDTH, scheme)) {
+            Page page = context.newPage();
+            for (String chapter : List.of("3d", "3e", "5c", "8a")) {
+                visitor.test(
+                        "the knob of " + chapter + " reaches every run by keyboard", page, _ -> turn(page, chapter));
+            }
+            visitor.test("a knob starts at the solution, and copies the selected command", page, this::copy);
+        }
+        var withoutScripts = new Browser.NewContextOptions().setJavaScriptEnabled(false);
+        try (BrowserContext context = exhibition.browser().newContext(withoutScripts)) {
+            visitor.test("a knob is a table without JavaScript", context.newPage(), this::readTable);
+        }
+    }
+
+    private void turn(Page page, String chapter) throws Visitor.Wrong {
+        page.navigate(exhibition.address(chapter + ".html"));
+        page.locator(".knob [type=range]").press("Home");
+        String design = page.locator(".knob :checked").inputValue();
+        for (Locator row : page.locator(".knob-runs tbody tr").all()) {
+            List<String> cells = row.locator("td").allTextContents();
+            if (!cells.getFirst().equals(design)) {
+                design = cells.getFirst();
+                List.of("Shift+Tab", "ArrowRight", "Tab", "Home").forEach(page.keyboard()::press);
+            }
+            var expected = new ArrayList<>(cells.subList(2, cells.size()));
+            expected.add("./jbang book --knob " + chapter + " " + design + " " + cells.get(1));
+            List<String> shown = page.locator(".knob :is(dd, p > b, code)").allTextContents();
+            require(shown.equals(expected), "shows " + shown + " instead of " + expected);
+            page.keyboard().press("ArrowRight");
+        }
+        visitor.requireAccessible(page);
+    }
+
+    private void copy(Page page) throws Visitor.Wrong {
+        page.navigate(exhibition.address("3d.html"));
+        String millis = page.locator(".knob-runs strong").textContent();
+        page.locator(".knob [value=tree]").check();
+        page.locator(".knob .copy").click();
+        page.locator(".knob").getByText("Copied").waitFor();
+        String copied = (String) page.evaluate("navigator.clipboard.readText()");
+        require(copied.equals("./jbang book --knob 3d tree " + millis + "\n"), "copies " + copied);
+    }
+
+    private void readTable(Page page) throws Visitor.Wrong {
+        page.navigate(exhibition.address("3d.html"));
+        require(page.locator(".knob-runs").isVisible(), "the table is hidden");
+        require(page.locator(".knob").count() == 0, "shows a slider that cannot work");
+    }
+}

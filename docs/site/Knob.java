@@ -1,0 +1,71 @@
+package site;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * A duration in a node's code that a chapter lets the reader vary. The chapter's header declares it:
+ *
+ * <pre>
+ * :knob: batch interval: 100 330 600
+ * :knob-options: --seed 1
+ * :knob-design-star: HUB_INTERVAL in 3d.java
+ * :knob-design-tree: period in variants/3d-tree4-nagle.java
+ * :measure-knob: ./jbang book --knob 3d
+ * </pre>
+ *
+ * @param values the positions of the slider, in milliseconds
+ * @param options the options of {@code check} for every run
+ * @param designs the nodes to compare; the first is the chapter's solution
+ */
+public record Knob(String stage, String label, List<Integer> values, List<String> options, List<Design> designs) {
+    /** @param member the constant or method that gives the duration, in {@code file} or one of its sources */
+    public record Design(String name, String member, Path file) {}
+
+    /**
+     * Returns the page's knob, if it declares one.
+     *
+     * @throws BrokenBook if the declaration is incomplete or malformed
+     */
+    public static Optional<Knob> of(Path root, Course.Entry page) throws IOException {
+        String text = Files.readString(root.resolve(page.source()));
+        int declaredLines = lines(text, ":knob.*").size();
+        if (declaredLines == 0) {
+            return Optional.empty();
+        }
+        List<MatchResult> sliders = lines(text, ":knob: (.+):((?: \\d{1,5})+)");
+        List<MatchResult> options = lines(text, ":knob-options: (.+)");
+        List<Design> designs = lines(text, ":knob-design-([\\w-]+): (\\w+) in (\\S+\\.java)").stream()
+                .map(line ->
+                        new Design(line.group(1), line.group(2), page.source().resolveSibling(line.group(3))))
+                .toList();
+        if (sliders.size() != 1 || options.size() != 1 || designs.isEmpty() || declaredLines != 2 + designs.size()) {
+            throw new BrokenBook(List.of(page.source() + ":1: declare a knob with \":knob: LABEL: MS MS ...\","
+                    + " \":knob-options: OPTIONS\" and at least one \":knob-design-NAME: MEMBER in FILE\""));
+        }
+        MatchResult slider = sliders.getFirst();
+        List<Integer> values = Stream.of(slider.group(2).strip().split(" "))
+                .map(Integer::valueOf)
+                .toList();
+        List<String> words = List.of(options.getFirst().group(1).split(" +"));
+        return Optional.of(new Knob(page.name(), slider.group(1), values, words, designs));
+    }
+
+    private static List<MatchResult> lines(String text, String pattern) {
+        return Pattern.compile("^" + pattern + "$", Pattern.MULTILINE)
+                .matcher(text)
+                .results()
+                .toList();
+    }
+
+    /** Returns the file with the measured runs, relative to the repository. */
+    public Path table() {
+        return Measurement.STAGES.resolve(stage + "-knob.adoc");
+    }
+}
