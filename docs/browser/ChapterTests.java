@@ -26,6 +26,7 @@ record ChapterTests(Visitor visitor, Exhibition exhibition) {
         var withoutScripts = new Browser.NewContextOptions().setJavaScriptEnabled(false);
         try (BrowserContext context = exhibition.browser().newContext(withoutScripts)) {
             visitor.test("a knob is a table without JavaScript", context.newPage(), this::readTable);
+            visitor.test("an answer unfolds by keyboard without JavaScript", context.newPage(), this::unfold);
         }
     }
 
@@ -56,6 +57,14 @@ record ChapterTests(Visitor visitor, Exhibition exhibition) {
         page.locator(".knob").getByText("Copied").waitFor();
         String copied = (String) page.evaluate("navigator.clipboard.readText()");
         require(copied.equals("./jbang book --knob 3d tree " + millis + "\n"), "copies " + copied);
+    }
+
+    private void unfold(Page page) throws Visitor.Wrong {
+        page.navigate(exhibition.address("3d.html"));
+        Locator visibleAnswers = page.locator("li > details > .content:visible");
+        require(visibleAnswers.count() == 0, "shows an answer at once");
+        page.locator("li > details > summary").first().press("Enter");
+        require(visibleAnswers.count() == 1, "shows " + visibleAnswers.count() + " answers");
     }
 
     private void readTable(Page page) throws Visitor.Wrong {

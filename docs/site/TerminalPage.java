@@ -37,7 +37,7 @@ public final class TerminalPage {
      */
     public static String of(Document body, int width, boolean isStyled) {
         var page = new TerminalPage(width, isStyled);
-        page.blocks(body.body(), "");
+        page.blocks(Answers.movedToEnd(body).body(), "");
         if (!page.addresses.isEmpty()) {
             page.begin();
             for (int i = 0; i < page.addresses.size(); i++)

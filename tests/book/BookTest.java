@@ -221,6 +221,16 @@ class BookTest extends WithPress {
         assertTrue(read.contains("~".repeat(20) + "\nStop reading here.\n" + "~".repeat(20)), read);
     }
 
+    @Test
+    void aTerminalShowsTheAnswersAfterAllQuestions() throws IOException {
+        String question = ". %s\n+\n.Answer\n[%%collapsible]\n====\n%s\n====\n\n";
+        Path root = SmallBook.in(folder, question.formatted("Who?", "n0.") + question.formatted("When?", "Now."));
+        String text =
+                TerminalPage.of(press.print(root, Path.of("challenges/1.adoc")).body(), 30, false);
+        assertTrue(text.contains("  1. Who?\n\n  2. When?\n"), text);
+        assertTrue(text.endsWith("The answers begin here.\n" + "~".repeat(30) + "\n\n  1. n0.\n\n  2. Now.\n"), text);
+    }
+
     static List<Course.Entry> chapters() {
         return Course.written(ROOT).stream().filter(Course.Entry::isSimulated).toList();
     }

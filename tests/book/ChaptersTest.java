@@ -25,11 +25,20 @@ class ChaptersTest {
     private static final List<String> SECTIONS =
             List.of("The task", "A first attempt", "The idea", "The code", "Trade-offs", "Going further");
     private static final Pattern NEEDS_THE_BOOK = Pattern.compile("\\{[a-z\\d][\\w-]*}|^(include|image)::");
+    private static final Pattern FOLDED_ANSWER =
+            Pattern.compile("\n\\+\n\\.Answer\n\\[%collapsible]\n====\n\\S.*\n====\n", Pattern.DOTALL);
     private static final int MAX_ROWS = 8;
     private static final int MAX_LABEL_LENGTH = 60;
 
     static List<Course.Entry> chapters() {
         return BookTest.chapters();
+    }
+
+    static List<Course.Entry> chaptersWithQuestions() {
+        return Course.written(Path.of("")).stream()
+                .filter(Course.Entry::isChapter)
+                .filter(chapter -> !chapter.name().equals(Course.CAPSTONE))
+                .toList();
     }
 
     private static List<String> sections(List<String> lines) {
@@ -88,5 +97,15 @@ class ChaptersTest {
         assertTrue(table.contains("scores.adoc#stage-" + chapter.name() + "["), table);
         long rows = table.lines().filter(line -> line.endsWith(".java`")).count();
         assertEquals(1 + StageScores.comparedIn(text).size(), rows, "run ./jbang book --redraw");
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("chaptersWithQuestions")
+    void everyQuestionHasAFoldedAnswer(Course.Entry chapter) throws IOException {
+        String[] parts = Files.readString(chapter.source()).split("\n=== Questions\n+");
+        assertEquals(2, parts.length, "end the chapter with === Questions");
+        for (String question : parts[1].split("(?m)^(?=\\. )")) {
+            assertTrue(FOLDED_ANSWER.matcher(question).find(), "attach an .Answer with [%collapsible] to " + question);
+        }
     }
 }
