@@ -28,6 +28,7 @@
 //SOURCES */*.java
 //SOURCES ../shared/**/*.java
 //SOURCES ../docs/site/*.java
+//SOURCES ../docs/scenarios/*.java
 //SOURCES JvmOptions.java
 //MAIN Tests
 

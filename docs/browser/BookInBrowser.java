@@ -11,6 +11,7 @@
 //SOURCES PlayTests.java
 //SOURCES Reports.java
 //SOURCES ReportTests.java
+//SOURCES ScenarioTests.java
 //SOURCES Visitor.java
 //MAIN browser.BookInBrowser
 
@@ -117,6 +118,7 @@ public final class BookInBrowser implements Callable<Integer> {
             if (scheme == ColorScheme.LIGHT) visitor.clickOnEverything();
             new ChapterTests(visitor, exhibition).run(scheme);
             new ReportTests(visitor, exhibition, samples).run(scheme);
+            new ScenarioTests(visitor, exhibition).run(scheme);
             return visitor;
         }
     }

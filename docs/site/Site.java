@@ -84,10 +84,13 @@ public final class Site {
         if (!problems.isEmpty())
             throw new BrokenBook(problems.stream().distinct().toList());
         var reports = new FailureReports(root);
+        var scenarios = new EmbeddedScenarios(root);
         for (var page : pages.entrySet()) {
             reports.link(page.getKey().source(), page.getValue());
+            scenarios.embed(page.getKey().source(), page.getValue());
         }
         files.putAll(reports.pages());
+        files.putAll(scenarios.files());
         for (var page : pages.entrySet()) files.put(page.getKey().name() + ".html", bytes(page.getValue()));
         files.put(SearchIndex.FILE, new SearchIndex(pages, links.sources()).bytes());
         for (var image : links.images()) files.put(Links.imageFile(image), Files.readAllBytes(root.resolve(image)));

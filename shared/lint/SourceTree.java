@@ -45,7 +45,9 @@ record SourceTree(Path root) {
                 || relative.startsWith("docs/comparison")) {
             return Kind.TEST;
         }
-        if (relative.startsWith("shared") || relative.startsWith("docs/site")) {
+        if (relative.startsWith("shared")
+                || relative.startsWith("docs/site")
+                || relative.startsWith("docs/scenarios")) {
             return Kind.LIBRARY;
         }
         return Kind.SCRIPT;

@@ -1,0 +1,113 @@
+package browser;
+
+import static browser.Visitor.require;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.microsoft.playwright.Browser;
+import com.microsoft.playwright.BrowserContext;
+import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.options.ColorScheme;
+import com.microsoft.playwright.options.ReducedMotion;
+import java.io.File;
+import java.net.URI;
+import java.util.HashSet;
+import java.util.List;
+
+/** Tests the scenarios in the chapters. */
+record ScenarioTests(Visitor visitor, Exhibition exhibition) {
+    private static final List<String> CHAPTERS =
+            List.of("3b", "3c", "3d", "3e", "4", "5b", "5c", "6b", "6c", "8a", "8b", "8c", "8d");
+    private static final int PHONE_WIDTH = 400;
+    private static final int MAX_BYTES = 500_000;
+
+    void run(ColorScheme scheme) {
+        try (BrowserContext context = visitor.context(PHONE_WIDTH, scheme)) {
+            Page page = context.newPage();
+            for (String chapter : CHAPTERS) {
+                visitor.test("the scenario of " + chapter + " shows every step", page, _ -> walk(page, chapter));
+            }
+            visitor.test("a scenario's switch keeps the step, by keyboard", page, this::compare);
+            visitor.test("a scenario plays one step and stops", page, this::play);
+            page.emulateMedia(new Page.EmulateMediaOptions().setReducedMotion(ReducedMotion.REDUCE));
+            visitor.test("a scenario plays with reduced motion", page, this::play);
+        }
+        var withoutScripts = new Browser.NewContextOptions().setJavaScriptEnabled(false);
+        try (BrowserContext context = exhibition.browser().newContext(withoutScripts)) {
+            visitor.test(
+                    "a scenario's section has a picture without JavaScript", context.newPage(), this::findPictures);
+        }
+    }
+
+    private void walk(Page page, String chapter) throws Visitor.Wrong {
+        page.navigate(exhibition.address(chapter + ".html"));
+        long bytes = page.locator("script.recording").textContent().getBytes(UTF_8).length
+                + sizeOf("scenario.js")
+                + sizeOf("scenario.css");
+        require(bytes <= MAX_BYTES, "adds " + bytes + " bytes to the chapter");
+
+        var endings = new HashSet<String>();
+        for (Locator option : page.locator(".scenario-switch input").all()) {
+            option.check();
+            var captions = new HashSet<String>();
+            List<Locator> steps = page.getByLabel("Result of step").all();
+            for (Locator step : steps) {
+                step.click();
+                captions.add(caption(page));
+            }
+            require(captions.size() == steps.size(), "has " + steps.size() + " steps, but shows only " + captions);
+            endings.add(caption(page));
+        }
+        require(endings.size() == 2, "should have two endings, but has " + endings);
+        Object fits = page.evaluate("document.documentElement.scrollWidth <= document.documentElement.clientWidth");
+        require(Boolean.TRUE.equals(fits), "is wider than the window");
+        visitor.requireAccessible(page);
+    }
+
+    private void compare(Page page) throws Visitor.Wrong {
+        page.navigate(exhibition.address("3c.html"));
+        page.getByLabel("Result of step 4").press("Enter");
+        requireShown(page, "n2 returns only 7", List.of("7"));
+        page.locator(".scenario-switch :checked").press("ArrowRight");
+        requireShown(page, "n2 returns 7 and 9", List.of("7", "9"));
+        page.getByLabel("Position in the run").press("Home");
+        requireShown(page, "A client broadcasts 7", List.of());
+    }
+
+    private void play(Page page) throws Visitor.Wrong {
+        page.navigate(exhibition.address("3c.html"));
+        page.locator(".player select").selectOption("16");
+        page.getByText("Play step 1").click();
+        page.locator(".player .toggle:text-is('Play')").waitFor();
+        requireShown(page, "A client broadcasts 7", List.of("7"));
+        page.getByText("Play step 2").click();
+        page.locator(".player .toggle:text-is('Play')").waitFor();
+        requireShown(page, "A partition cuts n2 off", List.of("7"));
+        require(page.locator(".severed").count() > 0, "shows no partition at the end of step 2");
+    }
+
+    private void findPictures(Page page) throws Visitor.Wrong {
+        for (String chapter : CHAPTERS) {
+            page.navigate(exhibition.address(chapter + ".html"));
+            require(
+                    page.locator(".sect1:has(.scenario) .imageblock svg")
+                            .first()
+                            .isVisible(),
+                    chapter + " has none");
+        }
+    }
+
+    private static void requireShown(Page page, String words, List<String> valuesOfN2) throws Visitor.Wrong {
+        require(caption(page).contains(words), "has the caption: " + caption(page));
+        List<String> shown = page.locator(".node-row[data-node=n2] .cell").allTextContents();
+        require(shown.equals(valuesOfN2), "shows " + shown + " at n2 instead of " + valuesOfN2);
+    }
+
+    private static String caption(Page page) {
+        return page.locator(".scenario-captions p:visible").textContent();
+    }
+
+    private long sizeOf(String file) {
+        return new File(URI.create(exhibition.address(file))).length();
+    }
+}

@@ -1,0 +1,102 @@
+package book;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.jsoup.Jsoup;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import site.BrokenBook;
+import site.Site;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Builds a small book, in which a shell script stands in for the recorder. */
+class EmbeddedScenariosTest extends WithPress {
+    private static final String VIEW = "shared/bench/report/html/page";
+    private static final String PARAGRAPH = "[.scenario]\nSee link:../docs/scenarios/Echo.java[].";
+
+    @TempDir
+    private Path root;
+
+    @BeforeEach
+    void createBook() throws IOException {
+        SmallBook.in(root, PARAGRAPH);
+        for (String folder : List.of("docs/scenarios", "tests/gallery", VIEW)) {
+            Files.createDirectories(root.resolve(folder));
+        }
+        try (DirectoryStream<Path> files = Files.newDirectoryStream(ROOT.resolve(VIEW))) {
+            for (Path file : files) {
+                Files.copy(file, root.resolve(VIEW).resolve(file.getFileName()));
+            }
+        }
+        Files.createFile(root.resolve("docs/theme/scenario.js"));
+        Files.createFile(root.resolve("docs/theme/scenario.css"));
+        Files.writeString(root.resolve("docs/scenarios/Echo.java"), "class Echo {}");
+    }
+
+    private void useRecorder(String command) throws IOException {
+        Path launcher = Files.writeString(root.resolve("jbang"), "#!/bin/sh\n" + command + "\n");
+        assertTrue(launcher.toFile().setExecutable(true));
+    }
+
+    private void willRecord(String scenario, String text) throws IOException {
+        useRecorder("echo '{\"%s\": \"%s\"}' > \"$3\"".formatted(scenario, text));
+    }
+
+    private String embedded() throws IOException {
+        Map<String, byte[]> files = new Site(root, press).build();
+        assertFalse(new String(files.get("index.html"), UTF_8).contains("scenario.js"));
+        String json = Jsoup.parse(new String(files.get("1.html"), UTF_8))
+                .expectFirst("script.recording")
+                .data();
+        return JsonMapper.shared().readValue(json, String.class);
+    }
+
+    @Test
+    void recordsAgainOnlyIfASourceChangesOrTheCacheIsDamaged() throws IOException {
+        willRecord("Echo", "first");
+        assertEquals("first", embedded());
+
+        willRecord("Echo", "second");
+        Files.writeString(root.resolve("challenges/1.adoc"), "= Reworded\n\n" + PARAGRAPH);
+        assertEquals("first", embedded());
+
+        Files.writeString(root.resolve("challenges/1.java"), "int changed;");
+        assertEquals("second", embedded());
+
+        willRecord("Echo", "third");
+        Files.writeString(root.resolve("build/scenarios.json"), "{\"ver");
+        assertEquals("third", embedded());
+    }
+
+    @Test
+    void markupInARecordingStaysText() throws IOException {
+        willRecord("Echo", "</script><b>");
+        assertEquals("</script><b>", embedded());
+    }
+
+    @Test
+    void aBrokenScenarioBreaksTheBook() throws IOException {
+        useRecorder("echo 'Echo.java:7: false caption' >&2; exit 1");
+        List<String> problems = assertThrows(BrokenBook.class, this::embedded).problems();
+        assertEquals("Echo.java:7: false caption", problems.getLast().strip());
+    }
+
+    @Test
+    void anUnlistedScenarioIsReportedWithItsLine() throws IOException {
+        willRecord("Other", "text");
+        String problem =
+                assertThrows(BrokenBook.class, this::embedded).problems().getFirst();
+        assertTrue(problem.startsWith("challenges/1.adoc:3: this paragraph must link to a scenario"), problem);
+    }
+}

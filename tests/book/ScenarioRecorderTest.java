@@ -1,0 +1,97 @@
+package book;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Consumer;
+import node.Node;
+import org.junit.jupiter.api.Test;
+import scenarios.BrokenScenario;
+import scenarios.Narration;
+import scenarios.Recorder;
+import scenarios.Recording;
+import scenarios.Scenario;
+import scenarios.Scenarios;
+import sim.Cluster;
+
+/** A scenario is recorded only if its captions are true. Building the book records those of the chapters. */
+class ScenarioRecorderTest {
+    private record Scripted(Consumer<Narration> script) implements Scenario {
+        @Override
+        public Setup setup() {
+            return new Setup("challenges/variants/1-text.java", "challenges/1.java", 1, Duration.ZERO, List.of());
+        }
+
+        @Override
+        public void play(Cluster<Node> cluster, Narration narration) {
+            narration.assume(cluster.engine().randomness().seed() >= 3, "the seed is 3 or more");
+            narration.step("Count.");
+            script.accept(narration);
+        }
+    }
+
+    private static Recording record(Consumer<Narration> script) throws BrokenScenario {
+        return new Recorder(Path.of(""), new Scripted(script)).record(1);
+    }
+
+    private static void assertBroken(String problem, Consumer<Narration> script) {
+        String message =
+                assertThrows(BrokenScenario.class, () -> record(script)).getMessage();
+        assertTrue(message.endsWith(problem), message);
+    }
+
+    @Test
+    void eachRunHasItsOwnCaptionsAndTheFirstSuitableSeed() throws BrokenScenario {
+        Recording recording = record(narration ->
+                narration.observe(1).both(1, "One.").firstAttempt(1, "Bad.").solution(1, "Good."));
+
+        assertEquals(3, recording.seed());
+        assertEquals(
+                List.of("One. Bad.", "One. Good."),
+                recording.runs().stream()
+                        .map(run -> run.steps().getFirst().outcome())
+                        .toList());
+    }
+
+    @Test
+    void aFalseCaptionFailsWithoutTryingAnotherSeed() {
+        assertBroken(
+                "challenges/1.java and seed 3, the caption \"Two.\" expects 2, but the run has 1",
+                narration -> narration.observe(1).firstAttempt(1, "One.").solution(2, "Two."));
+    }
+
+    @Test
+    void aStepMustAssertAnOutcomeForBothDesigns() {
+        assertBroken(
+                "1-text.java and seed 3, the step \"Count.\" asserts no outcome",
+                narration -> narration.observe(1).solution(1, "One."));
+    }
+
+    @Test
+    void aFailureThatNoSeedShowsEndsTheSearch() {
+        assertBroken(
+                "none of 200 seeds suits the assumption \"Two.\"",
+                narration -> narration.observe(1).unluckyFirstAttempt(2, "Two."));
+    }
+
+    @Test
+    void eachScenarioFollowsItsChaptersFirstAttempt() throws IOException {
+        for (Scenario scenario : Scenarios.ALL) {
+            Path chapter = Path.of(scenario.setup().solution().replace(".java", ".adoc"));
+            String text = Files.readString(chapter);
+            int begin = text.indexOf("== A first attempt");
+            int end = text.indexOf("== The idea");
+            String attempt =
+                    Path.of(scenario.setup().firstAttempt()).getFileName().toString();
+            assertTrue(text.substring(begin, end).contains(attempt), chapter + " does not introduce " + attempt);
+            String file = "docs/scenarios/" + scenario.getClass().getSimpleName() + ".java";
+            assertTrue(text.indexOf(file) > end, chapter + " must show " + file + " after its idea");
+        }
+    }
+}
