@@ -15,7 +15,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.random.RandomGenerator;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -91,7 +90,7 @@ public final class SmallRuns implements VariedRuns {
             double interval = seconds * Chance.logUniform(MIN_PARTITION_LENGTH, 1, random);
             values.put("--nemesis-interval", rounded(Math.max(MIN_SECONDS, interval)));
         }
-        if (Arguments.misplaced(List.of("--key-count"), Set.of(base.workload())).isEmpty()) {
+        if (Arguments.applies("--key-count", base.workload())) {
             values.put("--key-count", Integer.toString(1 + random.nextInt(MAX_KEYS)));
         }
         var words = new ArrayList<String>();

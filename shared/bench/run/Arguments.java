@@ -219,6 +219,11 @@ public final class Arguments {
                 .findFirst();
     }
 
+    /** Whether the option with this name has an effect on a workload. */
+    public static boolean applies(String option, String workload) {
+        return concerns(SPEC.findOption(option), workload);
+    }
+
     private static boolean concerns(OptionSpec option, String workload) {
         var only = annotation(option, Only.class);
         return only == null || Stream.of(only.value()).anyMatch(workload::startsWith);

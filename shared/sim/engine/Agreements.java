@@ -7,36 +7,35 @@ import java.util.Optional;
 import node.Json;
 import sim.event.Place;
 import sim.runtime.NodeEnded;
-import tools.jackson.databind.JsonNode;
 
 /** Checks the calls of {@link node.Invariants#agree}: each name has one value for the whole run. */
 final class Agreements {
     private static final int MAX_SHOWN_CHARACTERS = 200;
 
-    private record Declaration(String node, JsonNode value, long timeNanos, Optional<Place> place) {}
+    private record Declaration(String node, String json, long timeNanos, Optional<Place> place) {}
 
     private final Map<String, Declaration> firstDeclarations = new HashMap<>();
 
-    /** Returns a copy of the value as a receiver would read it, so that an int equals the same long. */
-    static JsonNode snapshot(Object value) {
-        return Json.MAPPER.readTree(Json.MAPPER.writeValueAsBytes(value));
+    /** Parses only texts that differ, which they may do merely in the order of an object's fields. */
+    private static boolean isSameValue(String json, String other) {
+        return json.equals(other) || Json.MAPPER.readTree(json).equals(Json.MAPPER.readTree(other));
     }
 
     /** Throws {@link NodeEnded} if any node has declared another value for {@code name}. */
-    void declare(String node, String name, JsonNode value, long nowNanos) {
+    void declare(String node, String name, String json, long nowNanos) {
         Declaration first =
-                firstDeclarations.computeIfAbsent(name, _ -> new Declaration(node, value, nowNanos, Place.here()));
-        if (!first.value().equals(value)) {
+                firstDeclarations.computeIfAbsent(name, _ -> new Declaration(node, json, nowNanos, Place.here()));
+        if (!isSameValue(first.json(), json)) {
             String firstPlace = first.place().map(place -> " (" + place + ")").orElse("");
             throw new NodeEnded(
                     "broke the invariant \"" + name + "\": " + describe(first) + firstPlace + ", but "
-                            + describe(new Declaration(node, value, nowNanos, Optional.empty())),
+                            + describe(new Declaration(node, json, nowNanos, Optional.empty())),
                     NodeEnded.Reason.INVARIANT);
         }
     }
 
     private static String describe(Declaration declaration) {
-        String value = declaration.value().toString();
+        String value = Json.MAPPER.readTree(declaration.json()).toString();
         String shown = value.length() > MAX_SHOWN_CHARACTERS ? value.substring(0, MAX_SHOWN_CHARACTERS) + "..." : value;
         return String.format(
                 Locale.ROOT, "%s declared %s at %.3f s", declaration.node(), shown, declaration.timeNanos() / 1e9);

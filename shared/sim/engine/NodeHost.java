@@ -3,6 +3,7 @@ package sim.engine;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import node.Json;
 import node.Loop;
 import node.Message;
 import node.Node;
@@ -10,7 +11,6 @@ import node.Storage;
 import sim.fault.Aim;
 import sim.runtime.NodeEnvironment;
 import sim.runtime.NodeOutput;
-import tools.jackson.databind.JsonNode;
 
 /** Drives one incarnation of a node under test. Whatever the node throws past the kernel fails the run. */
 final class NodeHost extends Host {
@@ -116,9 +116,11 @@ final class NodeHost extends Host {
     public void agree(String name, Object value) {
         requireOwnThread();
         if (!isStopped()) {
-            JsonNode snapshot = Agreements.snapshot(value);
-            engine.recorder().declared(id, name, snapshot);
-            engine.agreements().declare(id, name, snapshot, loop().nanoTime());
+            String json = Json.MAPPER.writeValueAsString(value);
+            if (engine.recorder().isRecording()) {
+                engine.recorder().declared(id, name, Json.MAPPER.readTree(json));
+            }
+            engine.agreements().declare(id, name, json, loop().nanoTime());
         }
     }
 
