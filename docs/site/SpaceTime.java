@@ -144,6 +144,11 @@ public final class SpaceTime {
         var all = new TreeSet<String>();
         for (var message : messages) all.addAll(List.of(message.from(), message.to()));
         changes.forEach(change -> all.add(change.node()));
+        story.get("events")
+                .valueStream()
+                .map(event -> event.get("who").stringValue())
+                .filter(who -> who.matches("n\\d+"))
+                .forEach(all::add);
         var servers = all.stream().filter(name -> !isClient(name)).toList();
         var order = new ArrayList<String>();
         for (var server : servers) {
@@ -244,7 +249,7 @@ public final class SpaceTime {
         double needed = Stream.concat(notes, spells.stream().map(SpaceTime::name))
                 .map(SpaceTime::roomFor)
                 .reduce(0d, Math::max);
-        double last = x(processes.getLast());
+        double last = processes.isEmpty() ? FIRST_PROCESS : x(processes.getLast());
         return last + Math.max(MIN_MARGIN, Math.min(Math.ceil(needed), PAGE_WIDTH - last));
     }
 

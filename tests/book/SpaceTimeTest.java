@@ -178,6 +178,23 @@ class SpaceTimeTest {
         assertTrue(Double.parseDouble(note.attr("y")) < event, note::toString);
     }
 
+    @Test
+    void aFailureWithoutMessagesShowsItsNodes() {
+        var story = """
+            {"subject": "x.java", "anomaly": "node failure", "why": "", "culprits": [], "events": [%s]}
+            """;
+        var event = """
+            {"time_ms": 150.0, "who": "n1", "what": "throws AssertionError", "note": "line 9"}
+            """;
+        assertEquals(List.of("n1"), namesIn(story.formatted(event)));
+        assertEquals(List.of(), namesIn(story.formatted("")));
+    }
+
+    private static List<String> namesIn(String story) {
+        String svg = new SpaceTime(Json.MAPPER.readTree(story), Transcript.of(List.of())).svg();
+        return Jsoup.parse(svg).select(".name").eachText();
+    }
+
     /** Time runs down: whatever was sent at a moment is drawn at one height, and arrivals below departures. */
     @Test
     void arrowsRunDown() {

@@ -3,6 +3,7 @@ package bench.explain;
 import bench.explain.finding.Cause;
 import bench.explain.finding.Facts;
 import bench.explain.finding.Finding;
+import bench.explain.flow.BrokenInvariant;
 import bench.explain.flow.DataFlow;
 import bench.explain.graph.EventGraph;
 import bench.explain.graph.FailedRun;
@@ -20,11 +21,16 @@ final class Analyses {
     private Analyses() {}
 
     static Finding of(FailedRun run) {
-        return FailedRequests.analyse(run).or(() -> DataFlow.analyse(run)).orElseGet(() -> {
-            var facts = new Facts(run.graph()).say(NO_FINDING);
-            run.evidence().reversed().forEach(each -> each.reply().ifPresent(reply -> facts.cite(reply.sent())));
-            return facts.toFinding(List.of());
-        });
+        return BrokenInvariant.analyse(run)
+                .or(() -> FailedRequests.analyse(run))
+                .or(() -> DataFlow.analyse(run))
+                .orElseGet(() -> {
+                    var facts = new Facts(run.graph()).say(NO_FINDING);
+                    run.evidence()
+                            .reversed()
+                            .forEach(each -> each.reply().ifPresent(reply -> facts.cite(reply.sent())));
+                    return facts.toFinding(List.of());
+                });
     }
 
     /** Adds the first line at which {@code ==} told equal strings or numbers apart, which a node never means to do. */

@@ -8,6 +8,7 @@ import bench.explain.finding.Cause;
 import bench.explain.finding.Finding;
 import bench.explain.finding.Overrun;
 import bench.explain.finding.Premise;
+import bench.explain.flow.BrokenInvariant;
 import bench.explain.graph.FailedRun;
 import bench.explain.graph.Phrases;
 import bench.explain.graph.TracedMessage;
@@ -28,10 +29,16 @@ record Diagnosis(FailedRun run, Finding finding, Optional<Experiment> experiment
     private static final int MIN_TIMELINE = 6;
     private static final int MAX_TIMELINE = 8;
 
+    /** A broken invariant has two sides, each with its own messages. */
+    private static final int INVARIANT_TIMELINE = 20;
+
     /** What an explanation says about the original run and about its size. At most one of the last two is not null. */
     record Heading(String subject, long seed, String replay, Shrunk shrunk, Overrun overrun) {}
 
     Explanation explanation(Heading heading) {
+        if (BrokenInvariant.isCauseOf(run.anomaly())) {
+            return explanation(heading, Timeline.of(run, finding, INVARIANT_TIMELINE));
+        }
         int room = TARGET_LINES
                 - ExplanationText.of(explanation(heading, List.of())).size();
         int least = heading.overrun() == null || heading.overrun().costs().isEmpty() ? MIN_TIMELINE : 0;

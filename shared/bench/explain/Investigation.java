@@ -8,6 +8,7 @@ import bench.explain.experiment.Experiments;
 import bench.explain.experiment.Replays;
 import bench.explain.finding.Cause;
 import bench.explain.finding.Finding;
+import bench.explain.flow.BrokenInvariant;
 import bench.explain.graph.EventGraph;
 import bench.explain.graph.FailedRun;
 import bench.explain.graph.FaultPhrases;
@@ -135,8 +136,11 @@ public final class Investigation {
         var type = original.outcome().gravest().type();
         var traced = trace(shrunk.failure(), type);
         var graph = EventGraph.of(traced.outcome().history(), traced.trace());
-        var idle = traced.trace().looksIntoNodes() ? idle(shrunk.failure()) : Optional.<EventGraph>empty();
-        var run = new FailedRun(anomaly(traced.outcome(), type), graph, idle);
+        var anomaly = anomaly(traced.outcome(), type);
+        // Nodes can break an invariant without any client, so there the background must not be left out.
+        boolean needsIdleRun = traced.trace().looksIntoNodes() && !BrokenInvariant.isCauseOf(anomaly);
+        var idle = needsIdleRun ? idle(shrunk.failure()) : Optional.<EventGraph>empty();
+        var run = new FailedRun(anomaly, graph, idle);
 
         var finding = Analyses.withIdentityComparison(graph, Analyses.of(run));
         var experiments = new Experiments(shrunk.failure(), run, replays);

@@ -160,6 +160,7 @@ public final class Timeline {
                         yield line(id, message.route(), message.text(), fate(message));
                     }
                     case Event.Changed changed -> line(id, who, Phrases.change(changed), place);
+                    case Event.Declared declared -> line(id, who, Phrases.declaration(declared), place);
                     case Event.Awaits _ -> line(id, who, "awaits", place);
                     case Event.Threw threw when threw.isStop() -> line(id, who, threw.message(), place);
                     case Event.Threw threw -> line(id, who, "throws " + Phrases.exception(threw), place);

@@ -6,6 +6,7 @@ import bench.run.Outcome;
 import bench.run.Schedule;
 import bench.run.Script;
 import bench.run.Script.Cue;
+import bench.run.Stress;
 import bench.run.Symptom;
 import bench.run.Trial;
 import bench.workload.Options;
@@ -54,6 +55,12 @@ public final class Shrinker {
     private static final int MOST_SEEDS = 30;
     private static final int FEW_SEEDS = 10;
     private static final int FEW_CUES = 10;
+
+    /** The explanation of a broken invariant picks its own events, so a minimal run is worth less there. */
+    private static final long MOST_MESSAGES_FOR_INVARIANT = 250_000;
+
+    /** The tasks promise this many. In a smaller cluster, a correct node may never elect a leader. */
+    private static final int FEWEST_CONSENSUS_NODES = 3;
 
     /** Faults come and go by shares of the run's time; in no time at all they would never end. */
     private static final Duration SHORTEST_WITH_FAULTS = Duration.ofMillis(500);
@@ -184,7 +191,7 @@ public final class Shrinker {
         if (isCutShort || !trial.workload().canRun(trial.options())) return false;
         var run = new Run(trial, seed);
         if (refuted.contains(run)) return false;
-        isCutShort = stopped || messages > MOST_MESSAGES;
+        isCutShort = stopped || messages > (isOfInvariant() ? MOST_MESSAGES_FOR_INVARIANT : MOST_MESSAGES);
         if (isCutShort) return false;
         var trace = needsUndisturbed ? Trace.withoutStates() : null;
         var outcome = runner.run(trial, seed, trace);
@@ -195,6 +202,10 @@ public final class Shrinker {
         if (fails) best = new Failure(trial, outcome);
         else refuted.add(run);
         return fails;
+    }
+
+    private boolean isOfInvariant() {
+        return symptom.orElse(null) instanceof Symptom.BrokenInvariant;
     }
 
     private boolean hasSameAnomaly(Outcome outcome) {
@@ -289,6 +300,7 @@ public final class Shrinker {
         double operations = options.rate() * options.timeLimit().toNanos() / 1e9;
         for (double fewer = FEWEST_OPERATIONS; fewer < Math.min(operations, MOST_OPERATIONS); fewer *= 4) {
             int seeds = (int) Math.clamp(SEEDS_TIMES_OPERATIONS / fewer, 1, MOST_SEEDS);
+            int sparserSeeds = isOfInvariant() ? 1 : seeds; // full-length runs would use up its smaller budget
             for (int nodes : fewerNodes(options)) {
                 int threads = nodes * threadsPerNode(options);
                 var shorter =
@@ -296,18 +308,23 @@ public final class Shrinker {
                 if (failsWithSomeSeed(best.trial().with(shorter), seeds)) return;
                 var sparser =
                         options.scaledTo(nodes, threads, options.rate() * fewer / operations, options.timeLimit());
-                if (failsWithSomeSeed(best.trial().with(sparser), seeds)) return;
+                if (failsWithSomeSeed(best.trial().with(sparser), sparserSeeds)) return;
             }
         }
     }
 
     /** A crash takes from a single node all there is, whoever wrote it: that would be another failure. */
-    private static int[] fewerNodes(Options options) {
-        int fewest = options.faults().contains(Fault.CRASH) ? Math.min(2, options.nodeCount()) : 1;
+    private int[] fewerNodes(Options options) {
+        int forCrashes = options.faults().contains(Fault.CRASH) ? 2 : 1;
+        int fewest = Math.min(options.nodeCount(), isOfConsensusStage() ? FEWEST_CONSENSUS_NODES : forCrashes);
         return IntStream.of(1, 2, 3, options.nodeCount())
                 .filter(nodes -> nodes >= fewest && nodes <= options.nodeCount())
                 .distinct()
                 .toArray();
+    }
+
+    private boolean isOfConsensusStage() {
+        return original.trial().stress().filter(Stress::requiresRecovery).isPresent();
     }
 
     private static int threadsPerNode(Options options) {

@@ -195,6 +195,11 @@ public final class Phrases {
         return field + ": " + state(change.before()) + " → " + state(change.after());
     }
 
+    /** Returns {@code declares "leader of term 4" to be n1}. */
+    public static String declaration(Event.Declared declared) {
+        return "declares \"" + Words.oneLine(declared.name(), Words.WIDTH) + "\" to be " + value(declared.value());
+    }
+
     /** Returns the value of a field, as {@link Event.Changed} has it. */
     private static String state(Object value) {
         return value instanceof List<?> list ? "[" + join(list) + "]" : String.valueOf(value);

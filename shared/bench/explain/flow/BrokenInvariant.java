@@ -1,0 +1,171 @@
+package bench.explain.flow;
+
+import bench.checker.Anomaly;
+import bench.explain.finding.Finding;
+import bench.explain.graph.EventGraph;
+import bench.explain.graph.FailedRun;
+import bench.explain.graph.TracedMessage;
+import bench.explain.graph.TracedTask;
+import bench.explain.graph.Words;
+import bench.run.Symptom;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import sim.event.Event;
+import sim.event.Place;
+import sim.fault.Cut;
+
+/**
+ * Explains two declarations that contradict each other, or a failed assertion, by the {@link Inputs} of each. For two
+ * leaders of one term, those are the votes that each has counted.
+ */
+public final class BrokenInvariant {
+    private static final int MAX_CRASHES = 2;
+
+    private final EventGraph graph;
+
+    /** The inputs of the failed assertion, or of the two declarations in their order. */
+    private final List<Inputs> sides;
+
+    private final Event.Threw failure;
+
+    private BrokenInvariant(EventGraph graph, int threw) {
+        this.graph = graph;
+        this.failure = (Event.Threw) graph.event(threw);
+        List<Integer> events = failure.isStop() ? contradiction(threw) : List.of(threw);
+        this.sides = events.stream()
+                .flatMap(id -> runningTask(id).map(task -> new Inputs(graph, task, id)).stream())
+                .toList();
+    }
+
+    public static boolean isCauseOf(Anomaly anomaly) {
+        return Symptom.of(anomaly).orElse(null) instanceof Symptom.BrokenInvariant;
+    }
+
+    /** Returns nothing if the anomaly is of another kind, or if the run does not show the failure. */
+    public static Optional<Finding> analyse(FailedRun run) {
+        if (!isCauseOf(run.anomaly())) {
+            return Optional.empty();
+        }
+        EventGraph graph = run.graph();
+        return graph.idsOf(Event.Threw.class)
+                .filter(id -> graph.event(id) instanceof Event.Threw threw
+                        && (threw.isStop() || threw.type().equals(AssertionError.class.getName())))
+                .mapToObj(threw -> new BrokenInvariant(graph, threw))
+                .filter(analysis -> !analysis.sides.isEmpty())
+                .findFirst()
+                .map(BrokenInvariant::finding);
+    }
+
+    /** Returns the last declaration before the node was stopped, preceded by the first one with the same name. */
+    private List<Integer> contradiction(int stop) {
+        List<Integer> all = graph.idsOf(Event.Declared.class)
+                .filter(id -> id < stop)
+                .boxed()
+                .toList();
+        return all.stream()
+                .filter(id ->
+                        declaration(id).name().equals(declaration(all.getLast()).name()))
+                .findFirst()
+                .map(first -> List.of(first, all.getLast()))
+                .orElse(List.of());
+    }
+
+    private Event.Declared declaration(int id) {
+        return (Event.Declared) graph.event(id);
+    }
+
+    /** A declaration names no task. Tasks take turns, so it belongs to the one that has the latest event. */
+    private Optional<TracedTask> runningTask(int event) {
+        return backFrom(event)
+                .flatMap(id -> graph.taskOf(id).stream())
+                .filter(task -> graph.endpointOf(event).equals(Optional.of(task.node())))
+                .findFirst();
+    }
+
+    private static Stream<Integer> backFrom(int event) {
+        return IntStream.iterate(event, id -> id >= 0, id -> id - 1).boxed();
+    }
+
+    private Finding finding() {
+        List<Integer> messages = sides.stream()
+                .flatMap(side -> side.messages().stream())
+                .map(TracedMessage::sent)
+                .toList();
+        List<Integer> changes = sides.reversed().stream()
+                .flatMap(side -> side.changes().stream())
+                .toList();
+
+        var events = new ArrayList<>(sides.stream().map(Inputs::event).toList());
+        events.addAll(messages);
+        events.addAll(faults());
+        events.addAll(changes);
+
+        List<Integer> triggers = sides.stream()
+                .flatMap(side -> side.task().message().stream())
+                .map(TracedMessage::sent)
+                .toList();
+        String statement = Stream.concat(summary().stream(), sides.stream().map(this::describe))
+                .collect(Collectors.joining(" "));
+        return new Finding(Optional.empty(), statement, events, triggers, suspectLines(changes));
+    }
+
+    /** Returns the calls that led to the failure, and then the lines that made the state. */
+    private List<Place> suspectLines(List<Integer> changes) {
+        Stream<Place> writers = changes.stream().flatMap(id -> graph.placeOf(id).stream());
+        return Stream.concat(failure.frames().stream(), writers).distinct().toList();
+    }
+
+    /** Returns the latest crashes, and the latest partition that dropped a message to or from each side. */
+    private List<Integer> faults() {
+        Stream<Integer> crashes = backFrom(sides.getLast().event())
+                .filter(id -> graph.event(id) instanceof Event.Began began
+                        && sides.stream()
+                                .anyMatch(side ->
+                                        began.act().effect().crashes(side.task().node())))
+                .limit(MAX_CRASHES);
+        return Stream.concat(crashes, sides.stream().flatMap(side -> latestPartition(side).stream()))
+                .toList();
+    }
+
+    private Optional<Integer> latestPartition(Inputs side) {
+        return backFrom(side.event())
+                .filter(id ->
+                        graph.event(id) instanceof Event.Lost lost && lost.act().effect() instanceof Cut)
+                .flatMap(id -> graph.messageOf(id).stream())
+                .filter(message -> List.of(message.src(), message.dest())
+                        .contains(side.task().node()))
+                .findFirst()
+                .flatMap(TracedMessage::drop)
+                .flatMap(partition -> backFrom(side.event())
+                        .filter(id -> graph.event(id) instanceof Event.Began began
+                                && began.act().equals(partition))
+                        .findFirst());
+    }
+
+    /** If two nodes each declared their own id, the name is that of a role which only one may have. */
+    private Optional<String> summary() {
+        boolean areRivals = sides.size() == 2
+                && sides.stream()
+                        .map(side -> declaration(side.event()))
+                        .allMatch(declared ->
+                                declared.node().equals(declared.value().stringValue("")));
+        if (!areRivals) {
+            return Optional.empty();
+        }
+        String role = Words.oneLine(declaration(sides.getFirst().event()).name(), Words.WIDTH);
+        return Optional.of(Words.some(sides.stream().map(side -> side.task().node())) + " were both \"" + role + "\".");
+    }
+
+    private String describe(Inputs side) {
+        String action = failure.isStop() ? " made its declaration " : " failed the assertion ";
+        List<TracedMessage> messages = side.messages();
+        String basis = messages.isEmpty()
+                ? " in a background task"
+                : ", after " + Words.some(messages.stream().map(Words::name));
+        return side.task().node() + action + graph.when(side.event()) + basis + ".";
+    }
+}
