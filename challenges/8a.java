@@ -29,7 +29,7 @@ import node.SimulatorHints;
  * <p>Stages 8b to 8d extend this class. Everything is in memory: a node that crashes forgets its vote.
  */
 class ElectionNode extends Node {
-    /** A follower waits between one and two times this long for its leader. All other intervals follow from it. */
+    /** A follower waits between one and two times this long for its leader. Other intervals follow from it. */
     static final Duration ELECTION_TIMEOUT = Duration.ofMillis(150);
 
     /** One lost heartbeat does not cause an election. */

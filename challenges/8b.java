@@ -144,7 +144,7 @@ class ReplicationNode extends ElectionNode {
             try {
                 return role == Role.LEADER ? propose(command) : forward(command);
             } catch (RpcError _) {
-                sleep(ELECTION_TIMEOUT); // Another leader may be known by then.
+                sleep(Duration.ofMillis(150)); // Another leader may be known by then, and the client is waiting.
             }
         }
         throw new RpcError(RpcError.TIMEOUT, "no leader has confirmed the request");

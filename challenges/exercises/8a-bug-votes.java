@@ -21,7 +21,7 @@ import node.SimulatorHints;
  * <p>TODO: No node votes twice, and yet a term can have two leaders. Messages can be lost, late or duplicated.
  */
 final class Stage8aBug extends Node {
-    /** A follower waits between one and two times this long for its leader. All other intervals follow from it. */
+    /** A follower waits between one and two times this long for its leader. Other intervals follow from it. */
     static final Duration ELECTION_TIMEOUT = Duration.ofMillis(150);
 
     /** One lost heartbeat does not cause an election. */

@@ -24,7 +24,7 @@ import node.SimulatorHints;
  * a fault would hurt most. Stages 8b to 8d extend this class, so keep the names of its fields and methods.
  */
 class Stage8a extends Node {
-    /** A follower waits at least this long for its leader. All other intervals follow from it. */
+    /** A follower waits at least this long for its leader. Other intervals follow from it. */
     static final Duration ELECTION_TIMEOUT = Duration.ofMillis(150);
 
     /** One lost heartbeat does not cause an election. */

@@ -12,11 +12,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -42,7 +40,7 @@ class RaftBugsTest {
 
     record BugsFile(List<Bug> bug) {}
 
-    record Bug(String name, String stage, String old, String replacement, Optional<String> missedAtOneSecond) {
+    record Bug(String name, String stage, String old, String replacement) {
         Exercise exercise() {
             return CATALOG.find(stage).orElseThrow();
         }
@@ -87,9 +85,6 @@ class RaftBugsTest {
     @ParameterizedTest(name = "{0}, {1} ms")
     @MethodSource("cases")
     void aPlainCheckCatches(Bug bug, int timeoutMillis) throws IOException {
-        if (timeoutMillis != SOLUTION_TIMEOUT_MILLIS) {
-            bug.missedAtOneSecond().ifPresent(Assumptions::abort);
-        }
         Path file = Setup.run(Path.of(""), workspace).workspace().file(bug.exercise());
         Files.writeString(file, bug.source(timeoutMillis));
 

@@ -49,8 +49,20 @@ class RaftStagesTest {
     }
 
     @Test
+    @Tag("long")
+    void aShrunkStressRunKeepsThreeNodes() {
+        assertFailsWith("shrunk to 3 nodes", check("challenges/variants/8a-no-votes.java --stress --seed 7"));
+    }
+
+    @Test
     void withoutSnapshotsTheDiskFills() {
         assertFailsWith("filled its disk", check("8c --disk-quota 64"));
+    }
+
+    @Test
+    @Tag("long")
+    void aPlainCheckCatchesALeaseOnTheWallClock() {
+        assertFailsWith("nonlinearizable", check("challenges/variants/8b-lease.java --no-story"));
     }
 
     @Test
@@ -66,9 +78,10 @@ class RaftStagesTest {
         }
         for (String stage : STAGES) {
             String source = Files.readString(Path.of("challenges", stage + ".java"));
-            assertEquals(stage.equals("8a"), source.contains("ofMillis(150)"), stage);
+            assertEquals(stage.equals("8a"), source.contains("TIMEOUT = Duration.ofMillis(150)"), stage);
             Path file = challenges.resolve(stage + ".java");
-            Files.writeString(file, source.replace("ofMillis(150)", "ofMillis(1000)"));
+            Files.writeString(
+                    file, source.replace("TIMEOUT = Duration.ofMillis(150)", "TIMEOUT = Duration.ofMillis(1000)"));
             assertPasses(Check.run("check", file.toString(), "--seeds", "20"));
         }
     }

@@ -18,6 +18,7 @@ import bench.workload.Generator;
 import bench.workload.Options.Topology;
 import bench.workload.Workload;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
@@ -54,6 +55,25 @@ class LinKvWorkloadTest {
         int writes = 0;
         for (int i = 0; i < 9_000; i++) if (generator.next(1, 0) instanceof Write) writes++;
         assertEquals(3_000, writes, 300);
+    }
+
+    @Test
+    void underStressEachValueIsNewAndACasExpectsTheLastOneSeen() {
+        var generator = LIN_KV.stressGenerator(Table.options(1, 2, Topology.GRID, 16), new SplittableRandom(3));
+        var written = new HashSet<Object>();
+        Object current = 0L;
+        for (int i = 0; i < 100; i++) {
+            KvAction action = generator.next(1, 0);
+            if (action instanceof Cas(var cas)) {
+                assertEquals(current, cas.value().from());
+                current = cas.value().to();
+            } else {
+                current = action.value().value();
+            }
+            written.add(current);
+            generator.observe(new Op<>(i, 0, 1, Type.OK, action, null));
+        }
+        assertEquals(100, written.size());
     }
 
     @Test

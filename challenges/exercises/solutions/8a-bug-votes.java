@@ -22,7 +22,7 @@ import node.SimulatorHints;
  * candidate in the current term. {@code observeTerm} deals only with newer terms, so each handler must refuse older ones.
  */
 final class Stage8aBug extends Node {
-    /** A follower waits between one and two times this long for its leader. All other intervals follow from it. */
+    /** A follower waits between one and two times this long for its leader. Other intervals follow from it. */
     static final Duration ELECTION_TIMEOUT = Duration.ofMillis(150);
 
     /** One lost heartbeat does not cause an election. */

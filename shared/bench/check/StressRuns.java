@@ -4,6 +4,7 @@ import bench.run.Limits;
 import bench.run.ProcessFaults;
 import bench.run.Stage;
 import bench.run.Stress;
+import bench.run.StressStyle;
 import bench.run.Trial;
 import bench.workload.Options;
 import bench.workload.Options.LatencyDist;
@@ -54,13 +55,11 @@ public final class StressRuns implements VariedRuns {
     private static final double MIN_OPERATIONS = 30;
     private static final double MAX_OPERATIONS = 600;
 
-    /** Every third run goes on without faults for longer than nodes may take to recover. */
-    private static final int RUNS_PER_CALM_PERIOD = 3;
-
+    /** Longer than nodes may take to recover. */
     private static final Duration CALM_PERIOD = Duration.ofSeconds(16);
 
-    /** Enough to ask each node for each type of operation several times in the calm period. */
-    private static final double CALM_RATE = 20;
+    /** Enough to ask each node for each type of operation several times in the calm period, or in an ambush. */
+    private static final double STEADY_RATE = 20;
 
     /** A stressed stage keeps some official runs, which have longer partitions and more operations than any other. */
     private static final int RUNS_PER_OFFICIAL_RUN = 25;
@@ -126,7 +125,8 @@ public final class StressRuns implements VariedRuns {
         }
         RandomGenerator random = new Randomness(seed).stream("stress run");
         Options official = base.options();
-        boolean hasCalmPeriod = seed % RUNS_PER_CALM_PERIOD == 0;
+        StressStyle style = StressStyle.of(seed);
+        boolean hasCalmPeriod = style == StressStyle.RECOVERY;
         Duration calm = hasCalmPeriod ? CALM_PERIOD : Duration.ZERO;
 
         double paceSeconds = Chance.logUniform(backend.minPaceSeconds, MAX_PACE_SECONDS, random);
@@ -134,9 +134,9 @@ public final class StressRuns implements VariedRuns {
                 paceSeconds * Chance.logUniform(MIN_PACES, MAX_PACES, random),
                 MIN_FAULT_SECONDS,
                 backend.maxFaultSeconds);
-        double faultSeconds = Stress.isChase(seed) ? backend.maxFaultSeconds : pacedSeconds;
+        double faultSeconds = style.isPaced() ? pacedSeconds : backend.maxFaultSeconds;
         double operations = Chance.logUniform(MIN_OPERATIONS, MAX_OPERATIONS, random);
-        double rate = hasCalmPeriod ? CALM_RATE : Math.ceil(operations / faultSeconds);
+        double rate = hasCalmPeriod || style == StressStyle.AMBUSH ? STEADY_RATE : Math.ceil(operations / faultSeconds);
         Duration timeLimit = choose(
                 "--time-limit", official.timeLimit(), seconds(faultSeconds).plus(calm));
         Duration faultsEnd = timeLimit.compareTo(calm) > 0 ? timeLimit.minus(calm) : timeLimit;
@@ -149,7 +149,7 @@ public final class StressRuns implements VariedRuns {
                                 "--latency-dist",
                                 official.latencyDist(),
                                 Chance.oneOf(List.of(LatencyDist.values()), random)))
-                .struckBy(false, drawFaults(seed, random));
+                .struckBy(false, drawFaults(style, random));
         return base.with(options).with(Limits.NONE).with(new Stress(seed, pace, faultsEnd, requiresRecovery));
     }
 
@@ -187,16 +187,13 @@ public final class StressRuns implements VariedRuns {
     }
 
     /** With every fault at once, a cluster makes no progress, and so no mistakes. Most runs get only a few. */
-    private Set<Fault> drawFaults(long seed, RandomGenerator random) {
+    private Set<Fault> drawFaults(StressStyle style, RandomGenerator random) {
         Set<Fault> faults = EnumSet.noneOf(Fault.class);
         double share = random.nextDouble(0.1, 0.7);
         for (Fault fault : allowed) {
-            if (random.nextDouble() < share) {
+            if (random.nextDouble() < share || style.essentialFaults().contains(fault)) {
                 faults.add(fault);
             }
-        }
-        if (Stress.isChase(seed) && allowed.contains(Fault.PARTITION)) {
-            faults.add(Fault.PARTITION);
         }
         if (faults.isEmpty() && !allowed.isEmpty()) {
             faults.add(Chance.oneOf(allowed, random));

@@ -1,5 +1,6 @@
 package bench.report;
 
+import bench.run.Stress;
 import bench.run.Trial;
 import bench.workload.Options;
 import java.math.BigDecimal;
@@ -27,9 +28,18 @@ public final class RunDescription {
             parts.add("with faults (" + String.join(", ", faults) + ")");
         }
         trial.stress()
-                .ifPresent(stress -> parts.add("at a pace of " + stress.pace().toMillis() + " ms, with a latency of "
-                        + plain(run.latencyMillis()) + " ms"));
+                .ifPresent(stress ->
+                        parts.add(style(stress) + ", with a latency of " + plain(run.latencyMillis()) + " ms"));
         return String.join(", ", parts);
+    }
+
+    private static String style(Stress stress) {
+        return switch (stress.style()) {
+            case PACED, RECOVERY -> "at a pace of " + stress.pace().toMillis() + " ms";
+            case CHASE -> "as a chase";
+            case CONGESTED_CHASE -> "as a congested chase";
+            case AMBUSH -> "as an ambush";
+        };
     }
 
     private static String plain(double number) {

@@ -33,6 +33,7 @@ final class Crew<A> {
     private final Engine engine;
     private final Workload<A> workload;
     private final Options options;
+    private final int timeoutFactor;
     private final Generator<A> generator;
     private final RandomGenerator random;
     private final List<Op<A>> ops = new ArrayList<>();
@@ -72,6 +73,7 @@ final class Crew<A> {
 
         void open() {
             client = workload.client(options);
+            client.multiplyTimeouts(timeoutFactor);
             clientId = join(client, engine.nodeIds().size() + thread);
         }
 
@@ -87,12 +89,17 @@ final class Crew<A> {
         }
     }
 
-    Crew(Engine engine, Workload<A> workload, Options options) {
+    Crew(Engine engine, Workload<A> workload, Trial trial) {
         this.engine = engine;
         this.workload = workload;
-        this.options = options;
-        this.liveness = new Liveness(engine, options.latencyMillis());
-        this.generator = workload.generator(options, engine.randomness().stream("generator"));
+        this.options = trial.options();
+        this.timeoutFactor =
+                trial.stress().map(stress -> stress.style().timeoutFactor()).orElse(1);
+        this.liveness = new Liveness(engine, options.latencyMillis(), timeoutFactor);
+        RandomGenerator operations = engine.randomness().stream("generator");
+        this.generator = trial.stress().isPresent()
+                ? workload.stressGenerator(options, operations)
+                : workload.generator(options, operations);
         this.random = engine.randomness().stream("crew");
         this.clientsOpened = new int[options.nodeCount() + options.concurrency()];
         Arrays.fill(clientsOpened, 0, options.nodeCount(), 1); // these have sent the init messages

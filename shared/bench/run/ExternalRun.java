@@ -118,7 +118,7 @@ public final class ExternalRun<A> {
             engine.addServer(id, new SimulatedServer<Node>(engine, id, () -> servers.adapter(id, calls)));
             engine.start(id);
         }
-        clients = new Crew<>(engine, workload, trial.options());
+        clients = new Crew<>(engine, workload, trial);
         var timeLimit = trial.options().timeLimit();
         var faults = calls.run(() -> servers.injectFaults(timeLimit));
         clients.work(timeLimit);

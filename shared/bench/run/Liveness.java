@@ -71,12 +71,15 @@ public final class Liveness {
 
     private final Engine engine;
     private final double latencyMillis;
+    private final Duration minWait;
     private final Map<Key, Tally> tallies = new LinkedHashMap<>();
     private final Refusals refusals;
 
-    Liveness(Engine engine, double latencyMillis) {
+    /** @param timeoutFactor how many times as long as usual the clients wait */
+    Liveness(Engine engine, double latencyMillis, int timeoutFactor) {
         this.engine = engine;
         this.latencyMillis = latencyMillis;
+        this.minWait = MIN_WAIT.multipliedBy(timeoutFactor);
         this.refusals = new Refusals(engine.faults().log());
     }
 
@@ -145,7 +148,7 @@ public final class Liveness {
     }
 
     private boolean isUnresponsive(Tally tally) {
-        if (tally.waitedNanos < MIN_WAIT.toNanos()) {
+        if (tally.waitedNanos < minWait.toNanos()) {
             return false;
         }
         return latencyMillis <= LOW_LATENCY_MILLIS

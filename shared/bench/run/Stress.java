@@ -32,22 +32,23 @@ public record Stress(long seed, Duration pace, Duration faultsEnd, boolean requi
 
     private static final double MAX_DUPLICATION_RATE = 0.4;
 
-    private static final int RUNS_PER_CHASE = 3;
+    /** Most messages are later than a node is likely to wait, and the others overtake them. */
+    private static final FaultRates CONGESTION = new FaultRates(
+            MIN_RATE, MIN_DUPLICATION_RATE, 0.7, MIN_RATE, Duration.ofMillis(700), Duration.ofMillis(2800));
 
-    /** Whether the run is a {@linkplain Aim#CHASE chase}. The nodes set its pace, and its other faults are rare. */
-    public static boolean isChase(long seed) {
-        return Math.floorMod(seed, RUNS_PER_CHASE) == RUNS_PER_CHASE - 1;
+    public StressStyle style() {
+        return StressStyle.of(seed);
     }
 
     RandomFaults faults(Set<Fault> kinds, Set<Act> omitted) {
         RandomGenerator random = new Randomness(seed).stream("stress faults");
-        double duplication = Chance.logUniform(MIN_DUPLICATION_RATE, MAX_DUPLICATION_RATE, random);
-        var rates = new FaultRates(drawRate(random), duplication, drawRate(random), drawRate(random));
-        if (isChase(seed)) {
-            return new RandomFaults(kinds, rates, Set.of(), false, pace, Set.of(Aim.CHASE), omitted);
+        FaultRates rates = style() == StressStyle.CONGESTED_CHASE ? CONGESTION : drawRates(random);
+        if (!style().isPaced()) {
+            Aim aim = style() == StressStyle.AMBUSH ? Aim.AMBUSH : Aim.CHASE;
+            return new RandomFaults(kinds, rates, Set.of(), false, pace, Set.of(aim), omitted);
         }
         Set<Aim> aims = EnumSet.noneOf(Aim.class);
-        for (Aim aim : EnumSet.complementOf(EnumSet.of(Aim.CHASE))) {
+        for (Aim aim : EnumSet.complementOf(EnumSet.of(Aim.CHASE, Aim.AMBUSH))) {
             if (random.nextBoolean()) {
                 aims.add(aim);
             }
@@ -58,6 +59,11 @@ public record Stress(long seed, Duration pace, Duration faultsEnd, boolean requi
     /** A power loss stops every node, so at a fast pace the cluster would never get going. It comes a few times. */
     private static Set<Fault> paced(Set<Fault> kinds) {
         return kinds.stream().filter(kind -> kind != Fault.POWER_LOSS).collect(Collectors.toUnmodifiableSet());
+    }
+
+    private static FaultRates drawRates(RandomGenerator random) {
+        double duplication = Chance.logUniform(MIN_DUPLICATION_RATE, MAX_DUPLICATION_RATE, random);
+        return new FaultRates(drawRate(random), duplication, drawRate(random), drawRate(random));
     }
 
     private static double drawRate(RandomGenerator random) {

@@ -55,7 +55,7 @@ final class WorkloadRun<A> {
             return;
         }
         originNanos = engine.loop().nanoTime();
-        crew = new Crew<>(engine, workload, trial.options());
+        crew = new Crew<>(engine, workload, trial);
         try {
             engine.nodeIds().forEach(crew::setUp);
         } catch (RpcError e) {

@@ -31,6 +31,13 @@ public abstract class Client<A> extends Node {
 
     private static final ClassValue<ObjectReader> READERS = Json.readers(STRICT);
 
+    private int timeoutFactor = 1;
+
+    /** Makes this client wait {@code factor} times as long for each reply as Maelstrom's does. */
+    public final void multiplyTimeouts(int factor) {
+        timeoutFactor = factor;
+    }
+
     /** Gives this client its id on the network. */
     public final void join(String id) {
         initialise(id, List.of(id));
@@ -76,7 +83,12 @@ public abstract class Client<A> extends Node {
 
     /** {@link #rpc} with the patience of Maelstrom's clients. */
     protected final <M extends Record & Request<R>, R extends Record> R ask(String server, M request) {
-        return rpc(server, request, TIMEOUT);
+        return ask(server, request, TIMEOUT);
+    }
+
+    /** The same for a workload whose clients have another timeout in Maelstrom. */
+    final <M extends Record & Request<R>, R extends Record> R ask(String server, M request, Duration timeout) {
+        return rpc(server, request, timeout.multipliedBy(timeoutFactor));
     }
 
     @Override

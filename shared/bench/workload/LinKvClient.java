@@ -47,13 +47,13 @@ final class LinKvClient extends Client<KvAction> {
     public KvAction invoke(String server, KvAction action) {
         switch (action) {
             case KvAction.Read(var asked) -> {
-                var answer = rpc(server, new Read(asked.key()), timeout);
+                var answer = ask(server, new Read(asked.key()), timeout);
                 return new KvAction.Read(
                         new Keyed<>(asked.key(), Json.MAPPER.treeToValue(answer.value(), Object.class)));
             }
-            case KvAction.Write(var pair) -> rpc(server, new Write(pair.key(), pair.value()), timeout);
+            case KvAction.Write(var pair) -> ask(server, new Write(pair.key(), pair.value()), timeout);
             case KvAction.Cas(var pair) ->
-                rpc(
+                ask(
                         server,
                         new Cas(pair.key(), pair.value().from(), pair.value().to()),
                         timeout);

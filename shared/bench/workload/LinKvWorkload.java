@@ -26,6 +26,11 @@ final class LinKvWorkload implements Workload<KvAction> {
     }
 
     @Override
+    public Generator<KvAction> stressGenerator(Options options, RandomGenerator random) {
+        return new UniqueValuesGenerator(generator(options, random));
+    }
+
+    @Override
     public Checker<KvAction> checker(Options options) {
         return new LinearizabilityChecker();
     }

@@ -22,6 +22,11 @@ public interface Workload<A> {
 
     Generator<A> generator(Options options, RandomGenerator random);
 
+    /** Returns the generator of a stress run, which may depart from Maelstrom's to make a bug easier to see. */
+    default Generator<A> stressGenerator(Options options, RandomGenerator random) {
+        return generator(options, random);
+    }
+
     Checker<A> checker(Options options);
 
     /** Returns the checker for a run whose faults are known. Override it to require progress between the faults. */

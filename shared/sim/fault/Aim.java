@@ -15,8 +15,11 @@ public enum Aim {
     MARK,
 
     /**
-     * Every mark, or every rare message if the nodes mark nothing. The fault begins some messages later and holds until
-     * the next one, so each new leader is cut off in turn.
+     * Every mark, or if the nodes mark nothing, every rare message or new busiest sender. The fault begins some
+     * messages later and holds until the next one, so each new leader is cut off in turn.
      */
-    CHASE
+    CHASE,
+
+    /** The node is working on a client's request. The fault lasts for seconds, whatever the interval is. */
+    AMBUSH
 }

@@ -73,6 +73,12 @@ final class AimedFaults implements Network.Interceptor {
         return traffic.betweenServers(envelope.message().type()) <= RARE_SHARE * traffic.servers();
     }
 
+    static boolean isSuccessForClient(Envelope envelope, Engine engine) {
+        return envelope.involvesClient()
+                && engine.nodeIds().contains(envelope.src())
+                && !envelope.message().type().equals("error");
+    }
+
     private boolean isReady(Aim aim) {
         return context.faults().aims().contains(aim)
                 && !faults.kinds().isEmpty()

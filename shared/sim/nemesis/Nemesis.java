@@ -67,6 +67,9 @@ public final class Nemesis {
         if (faults.aims().contains(Aim.CHASE)) {
             intercept(new Chase(context));
         }
+        if (faults.aims().contains(Aim.AMBUSH)) {
+            intercept(new Ambush(context));
+        }
         if (!faults.kinds().isEmpty()) {
             intercept(messageFaults);
         }

@@ -1,5 +1,6 @@
 package sim.nemesis;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.random.RandomGenerator;
@@ -8,8 +9,12 @@ import sim.fault.Act;
 import sim.fault.Cut;
 import sim.fault.Effect;
 import sim.fault.Fault;
+import sim.fault.Partitions;
 
-/** Applies faults to chosen nodes, one at a time: each fault ends the previous one. */
+/**
+ * Applies faults to chosen nodes, one at a time: each fault ends the previous one. If the run has clock faults, the
+ * node's clock jumps for the same time, because a node relies on its clock most when it hears from no other.
+ */
 final class NodeFaults {
     private static final Set<Fault> OF_ONE_NODE =
             Set.of(Fault.PARTITION, Fault.ONE_WAY, Fault.PAUSE, Fault.CRASH, Fault.POWER_LOSS);
@@ -18,12 +23,14 @@ final class NodeFaults {
     private final Engine engine;
     private final RandomGenerator random;
     private final List<Fault> kinds;
-    private Act latest;
+    private final RandomGenerator randomClocks;
+    private final List<Act> latest = new ArrayList<>();
 
     NodeFaults(RecurringFault.Context context, RandomGenerator random) {
         this.context = context;
         this.engine = context.engine();
         this.random = random;
+        this.randomClocks = engine.randomness().stream("aimed clocks", engine.loop()::nanoTime);
         this.kinds =
                 context.faults().kinds().stream().filter(OF_ONE_NODE::contains).toList();
     }
@@ -35,17 +42,29 @@ final class NodeFaults {
 
     void strike(Fault kind, String node, long delayNanos, long lengthNanos) {
         Effect effect = effect(kind, node);
-        engine.loop().after(delayNanos, () -> begin(new Act(kind, engine.loop().nanoTime(), effect), lengthNanos));
+        engine.loop().after(delayNanos, () -> replaceLatest(kind, effect, node, lengthNanos));
     }
 
-    private void begin(Act act, long lengthNanos) {
+    /** Separates a bare majority from the other nodes, at once. */
+    void split(long lengthNanos) {
+        begin(Fault.PARTITION, new Cut(Partitions.MAJORITY.draw(engine.nodeIds(), random)), lengthNanos);
+    }
+
+    private void replaceLatest(Fault kind, Effect effect, String node, long lengthNanos) {
         if (context.isOver()) {
             return;
         }
-        if (latest != null) {
-            context.nemesis().end(latest);
+        latest.forEach(context.nemesis()::end);
+        latest.clear();
+        begin(kind, effect, lengthNanos);
+        if (context.faults().kinds().contains(Fault.CLOCK) && !effect.crashes(node)) {
+            begin(Fault.CLOCK, Effect.Clock.draw(List.of(node), randomClocks), lengthNanos);
         }
-        latest = act;
+    }
+
+    private void begin(Fault kind, Effect effect, long lengthNanos) {
+        var act = new Act(kind, engine.loop().nanoTime(), effect);
+        latest.add(act);
         if (!context.faults().omitted().contains(act)) {
             context.nemesis().begin(act);
             engine.loop().after(lengthNanos, () -> context.nemesis().end(act));

@@ -21,8 +21,6 @@ import sim.service.Services;
 
 /** Loses, duplicates and delays messages between servers at random. A message's draw is the same whichever kinds are on. */
 final class RandomMessageFaults implements Network.Interceptor {
-    private static final double MIN_DELAY_NANOS = 1e6;
-    private static final double MAX_DELAY_NANOS = 5e9;
     private static final int RECENT_LINKS = 50;
 
     private final Network network;
@@ -55,7 +53,9 @@ final class RandomMessageFaults implements Network.Interceptor {
         }
         rememberLink(envelope);
         double drawn = random.nextDouble();
-        long delayNanos = (long) Chance.logUniform(MIN_DELAY_NANOS, MAX_DELAY_NANOS, random);
+        FaultRates rates = faults.rates();
+        long delayNanos = (long)
+                Chance.logUniform(rates.minDelay().toNanos(), rates.maxDelay().toNanos(), random);
         boolean isServiceReply = Services.IDS.contains(envelope.src());
         Optional<Act> fault = takeForced(isServiceReply)
                 .or(() -> kindOf(drawn, isServiceReply))
