@@ -9,6 +9,7 @@ import bench.explain.graph.EventGraph;
 import bench.explain.graph.FailedRun;
 import bench.explain.graph.Words;
 import bench.explain.waits.FailedRequests;
+import bench.run.Symptom;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -21,7 +22,9 @@ final class Analyses {
     private Analyses() {}
 
     static Finding of(FailedRun run) {
-        return BrokenInvariant.analyse(run)
+        Optional<Finding> ofInvariant =
+                Symptom.isBrokenInvariant(run.anomaly()) ? BrokenInvariant.analyse(run.graph()) : Optional.empty();
+        return ofInvariant
                 .or(() -> FailedRequests.analyse(run))
                 .or(() -> DataFlow.analyse(run))
                 .orElseGet(() -> {

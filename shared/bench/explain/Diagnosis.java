@@ -8,11 +8,11 @@ import bench.explain.finding.Cause;
 import bench.explain.finding.Finding;
 import bench.explain.finding.Overrun;
 import bench.explain.finding.Premise;
-import bench.explain.flow.BrokenInvariant;
 import bench.explain.graph.FailedRun;
 import bench.explain.graph.Phrases;
 import bench.explain.graph.TracedMessage;
 import bench.explain.lines.SuspectLines.Quote;
+import bench.run.Symptom;
 import java.util.List;
 import java.util.Optional;
 import sim.event.Event;
@@ -36,7 +36,7 @@ record Diagnosis(FailedRun run, Finding finding, Optional<Experiment> experiment
     record Heading(String subject, long seed, String replay, Shrunk shrunk, Overrun overrun) {}
 
     Explanation explanation(Heading heading) {
-        if (BrokenInvariant.isCauseOf(run.anomaly())) {
+        if (Symptom.isBrokenInvariant(run.anomaly())) {
             return explanation(heading, Timeline.of(run, finding, INVARIANT_TIMELINE));
         }
         int room = TARGET_LINES

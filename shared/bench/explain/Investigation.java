@@ -8,7 +8,6 @@ import bench.explain.experiment.Experiments;
 import bench.explain.experiment.Replays;
 import bench.explain.finding.Cause;
 import bench.explain.finding.Finding;
-import bench.explain.flow.BrokenInvariant;
 import bench.explain.graph.EventGraph;
 import bench.explain.graph.FailedRun;
 import bench.explain.graph.FaultPhrases;
@@ -18,6 +17,7 @@ import bench.explain.lines.SuspectLines;
 import bench.run.Failure;
 import bench.run.Outcome;
 import bench.run.Script;
+import bench.run.Symptom;
 import bench.shrink.Shrinker;
 import bench.source.NodeSource;
 import bench.source.SourceProblem;
@@ -138,7 +138,7 @@ public final class Investigation {
         var graph = EventGraph.of(traced.outcome().history(), traced.trace());
         var anomaly = anomaly(traced.outcome(), type);
         // Nodes can break an invariant without any client, so there the background must not be left out.
-        boolean needsIdleRun = traced.trace().looksIntoNodes() && !BrokenInvariant.isCauseOf(anomaly);
+        boolean needsIdleRun = traced.trace().looksIntoNodes() && !Symptom.isBrokenInvariant(anomaly);
         var idle = needsIdleRun ? idle(shrunk.failure()) : Optional.<EventGraph>empty();
         var run = new FailedRun(anomaly, graph, idle);
 

@@ -24,6 +24,10 @@ public sealed interface Symptom {
         return anomaly.evidence().value() instanceof Symptom symptom ? Optional.of(symptom) : Optional.empty();
     }
 
+    static boolean isBrokenInvariant(Anomaly anomaly) {
+        return anomaly.evidence().value() instanceof BrokenInvariant;
+    }
+
     /** Returns an anomaly that fails a run and carries this symptom as its evidence. */
     default Anomaly fails(String type, String text) {
         return new Anomaly(type, 1, text, Anomaly.Severity.FAILS, Evidence.NONE.ofValue(this));

@@ -1,13 +1,10 @@
 package bench.explain.flow;
 
-import bench.checker.Anomaly;
 import bench.explain.finding.Finding;
 import bench.explain.graph.EventGraph;
-import bench.explain.graph.FailedRun;
 import bench.explain.graph.TracedMessage;
 import bench.explain.graph.TracedTask;
 import bench.explain.graph.Words;
-import bench.run.Symptom;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -41,16 +38,8 @@ public final class BrokenInvariant {
                 .toList();
     }
 
-    public static boolean isCauseOf(Anomaly anomaly) {
-        return Symptom.of(anomaly).orElse(null) instanceof Symptom.BrokenInvariant;
-    }
-
-    /** Returns nothing if the anomaly is of another kind, or if the run does not show the failure. */
-    public static Optional<Finding> analyse(FailedRun run) {
-        if (!isCauseOf(run.anomaly())) {
-            return Optional.empty();
-        }
-        EventGraph graph = run.graph();
+    /** Returns nothing if the run does not show the failure. */
+    public static Optional<Finding> analyse(EventGraph graph) {
         return graph.idsOf(Event.Threw.class)
                 .filter(id -> graph.event(id) instanceof Event.Threw threw
                         && (threw.isStop() || threw.type().equals(AssertionError.class.getName())))
