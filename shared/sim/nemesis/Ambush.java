@@ -1,6 +1,7 @@
 package sim.nemesis;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.random.RandomGenerator;
 import sim.engine.Departure;
 import sim.engine.Engine;
@@ -32,6 +33,7 @@ final class Ambush implements Network.Interceptor {
     private final Engine engine;
     private final NodeFaults faults;
     private final RandomGenerator random;
+    private final List<Fault> kinds;
     private long readyNanos;
 
     /** The node to hit next, or null. */
@@ -44,6 +46,10 @@ final class Ambush implements Network.Interceptor {
         this.engine = context.engine();
         this.random = engine.randomness().stream("ambush", engine.loop()::nanoTime);
         this.faults = new NodeFaults(context, random);
+        // A power loss seldom finds an unsynced write, so half of the runs spend all their time on it.
+        boolean hasOnlyPowerLoss = faults.kinds().contains(Fault.POWER_LOSS)
+                && engine.randomness().stream("ambush kinds").nextBoolean();
+        this.kinds = hasOnlyPowerLoss ? List.of(Fault.POWER_LOSS) : faults.kinds();
         this.readyNanos = engine.loop().nanoTime() + MIN_LENGTH.toNanos();
         if (faults.kinds().contains(Fault.PARTITION)) {
             faults.split(MIN_LENGTH.toNanos());
@@ -54,12 +60,12 @@ final class Ambush implements Network.Interceptor {
     @Override
     public boolean intercept(Departure departure) {
         Envelope envelope = departure.envelope();
-        if (faults.kinds().isEmpty() || departure.timeNanos() < readyNanos) {
+        if (kinds.isEmpty() || departure.timeNanos() < readyNanos) {
             return false;
         }
         if (envelope.involvesClient() && engine.nodeIds().contains(envelope.dest())) {
             target = envelope.dest();
-            kind = Chance.oneOf(faults.kinds(), random);
+            kind = Chance.oneOf(kinds, random);
             messagesLeft = 1 + random.nextInt(MAX_MESSAGES);
         } else if (envelope.involvesClient() && envelope.src().equals(target)) {
             if (kind == Fault.POWER_LOSS && AimedFaults.isSuccessForClient(envelope, engine)) {
