@@ -112,6 +112,13 @@
             <version>1.6.30</version>
         </dependency>
 
+        <!-- The broker's Kafka protocol -->
+        <dependency>
+            <groupId>org.apache.kafka</groupId>
+            <artifactId>kafka-clients</artifactId>
+            <version>4.4.0</version>
+        </dependency>
+
         <!-- bench-broker -->
         <dependency>
             <groupId>org.apache.kafka</groupId>

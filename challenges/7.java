@@ -10,6 +10,7 @@
 //DEPS tools.jackson.core:jackson-databind:3.3.0
 //DEPS info.picocli:picocli:4.7.7
 //DEPS org.slf4j:slf4j-simple:2.0.18
+//DEPS org.apache.kafka:kafka-clients:4.4.0
 //SOURCES ../shared/broker/*.java
 //SOURCES ../shared/broker/*/*.java
 //RUNTIME_OPTIONS --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow
@@ -20,8 +21,9 @@ import broker.Broker;
 /**
  * Stage 7: the log of stage 5 as a real broker, with sockets, disks and crashes.
  *
- * <p>Apache Ratis replicates each partition with Raft, ScaleCube finds the live brokers with SWIM, Javalin serves HTTP
- * and Micrometer exports metrics. The code is in {@code shared/broker}: start reading at {@link Broker}.
+ * <p>Apache Ratis replicates each partition with Raft, ScaleCube finds the live brokers with SWIM, Javalin serves HTTP,
+ * Kafka's client library encodes its protocol, and Micrometer exports metrics. The code is in {@code shared/broker}:
+ * start reading at {@link Broker}.
  */
 final class BrokerMain {
     void main(String[] args) {

@@ -6,6 +6,7 @@
 //DEPS net.jqwik:jqwik:1.9.3
 //DEPS com.tngtech.archunit:archunit:1.5.0
 //DEPS org.slf4j:slf4j-nop:2.0.18
+//DEPS org.apache.kafka:kafka-clients:4.4.0
 //DEPS info.picocli:picocli:4.7.7
 //DEPS tools.jackson.core:jackson-databind:3.3.0
 //DEPS tools.jackson.dataformat:jackson-dataformat-toml:3.3.0

@@ -4,7 +4,8 @@
 //DEPS tools.jackson.core:jackson-databind:3.3.0
 //DEPS org.slf4j:slf4j-simple:2.0.18
 //DEPS org.apache.kafka:kafka_2.13:4.4.0
-//SOURCES KafkaService.java
+//SOURCES ApacheKafka.java
+//SOURCES KafkaClients.java
 //SOURCES ../../shared/benchmark/*.java
 //SOURCES ../../shared/bench/Bench.java
 //RUNTIME_OPTIONS -Dorg.slf4j.simpleLogger.defaultLogLevel=off
@@ -14,6 +15,8 @@ package comparison;
 
 import bench.broker.BrokerProgram;
 import bench.broker.ClusterException;
+import bench.broker.LocalCluster;
+import bench.broker.Ports;
 import bench.broker.RequestException;
 import bench.cli.Output;
 import bench.cli.Stamp;
@@ -31,7 +34,7 @@ import benchmark.LogService;
 import benchmark.Report;
 import benchmark.Scratch;
 import benchmark.TuningStudy;
-import comparison.KafkaService.Flush;
+import comparison.ApacheKafka.Flush;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -48,8 +51,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 /**
- * The {@code bench-broker} verb. It lives outside {@code shared}, with the one class that uses Kafka, so that no other
- * verb has to download Kafka's libraries.
+ * The {@code bench-broker} verb. It lives outside {@code shared}, with the class that starts Kafka, so that no other
+ * verb has to download Kafka's server.
  */
 @Command(
         name = "bench-broker",
@@ -104,8 +107,19 @@ public final class BenchBroker implements Callable<Integer> {
             description = "How often to repeat the comparison, with new clusters (default: ${DEFAULT-VALUE}).")
     private int runs = 1;
 
-    @Option(names = "--baseline", paramLabel = "COMMIT", description = "Also measure stage 7 as of this Git commit.")
+    @Option(
+            names = "--baseline",
+            paramLabel = "COMMIT",
+            description = "Also measure stage 7 as of this Git commit, and as it is now, both over HTTP.")
     private String baseline;
+
+    @Option(names = "--only-fsync", description = "Leave out the runs in which Kafka does not flush every write.")
+    private boolean onlyFsync;
+
+    @Option(
+            names = "--serve-kafka",
+            description = "Measure nothing. Run Apache Kafka's three brokers on 127.0.0.1 until you press Ctrl-C.")
+    private boolean servesKafka;
 
     @Option(names = "--adoc", paramLabel = "OUT", description = "Also write the results to this file as AsciiDoc.")
     private Path adoc;
@@ -138,6 +152,10 @@ public final class BenchBroker implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
+        if (servesKafka) {
+            serveKafka();
+            return ExitCodes.PASS;
+        }
         var output = new Output("--adoc", adoc);
         Report report = tuning ? study() : compare();
         spec.commandLine().getOut().print(report.toText());
@@ -147,8 +165,20 @@ public final class BenchBroker implements Callable<Integer> {
         return ExitCodes.PASS;
     }
 
+    private void serveKafka() throws IOException, InterruptedException {
+        if (spec.commandLine().getParseResult().matchedOptions().size() > 1) {
+            throw new UserError("--serve-kafka measures nothing. Leave out the other options.");
+        }
+        try (var scratch = Scratch.in(scratchParent());
+                var kafka = ApacheKafka.start(scratch.folder(), Flush.DEFAULT)) {
+            spec.commandLine().getOut().println("Apache Kafka is ready at " + kafka.bootstrapServers());
+            spec.commandLine().getOut().flush();
+            Thread.currentThread().join();
+        }
+    }
+
     private Report study() throws IOException, InterruptedException {
-        for (String option : List.of("--producers", "--runs", "--baseline")) {
+        for (String option : List.of("--producers", "--runs", "--baseline", "--only-fsync")) {
             if (spec.commandLine().getParseResult().hasMatchedOption(option)) {
                 throw new UserError("--tuning measures two idle clusters once. Leave out " + option + ".");
             }
@@ -169,7 +199,7 @@ public final class BenchBroker implements Callable<Integer> {
         UserError.unlessBetween("--producers", producers, LogService.PARTITIONS, MAX_PRODUCERS);
         UserError.unlessBetween("--runs", runs, 1, MAX_RUNS);
         var load = new Load(producers, warmUpsOr(List.of(30, 180)), measuredOr(20));
-        var comparison = new Comparison(load, KafkaService.version());
+        var comparison = new Comparison(load, ApacheKafka.version());
         try (var checkout = Scratch.in(scratchParent().resolveSibling("bench-broker-baseline"))) {
             Map<Contender, Starter> starters = starters(checkout.folder());
             // The contenders take turns, so that a slow spell of the machine does not hit all runs of one.
@@ -184,15 +214,29 @@ public final class BenchBroker implements Callable<Integer> {
 
     private Map<Contender, Starter> starters(Path checkout) throws IOException, InterruptedException {
         var starters = new EnumMap<Contender, Starter>(Contender.class);
+        BrokerProgram ours = BrokerProgram.build();
+        starters.put(Contender.OURS, folder -> startOurs(ours, folder));
+        starters.put(Contender.KAFKA, folder -> startKafka(folder, Flush.EACH_WRITE));
+        if (!onlyFsync) {
+            starters.put(Contender.KAFKA_WITHOUT_FSYNC, folder -> startKafka(folder, Flush.DEFAULT));
+        }
         if (baseline != null) {
+            // Every commit serves HTTP, but not every commit serves Kafka's protocol.
             BrokerProgram other = Baseline.build(baseline, checkout);
+            starters.put(Contender.OURS_OVER_HTTP, folder -> BrokerService.start(ours, folder));
             starters.put(Contender.BASELINE, folder -> BrokerService.start(other, folder));
         }
-        BrokerProgram ours = BrokerProgram.build();
-        starters.put(Contender.OURS, folder -> BrokerService.start(ours, folder));
-        starters.put(Contender.KAFKA, folder -> KafkaService.start(folder, Flush.EACH_WRITE));
-        starters.put(Contender.KAFKA_WITHOUT_FSYNC, folder -> KafkaService.start(folder, Flush.DEFAULT));
         return starters;
+    }
+
+    private static LogService startOurs(BrokerProgram program, Path folder) {
+        LocalCluster cluster = BrokerService.startCluster(program, folder, Ports.forCluster(LogService.BROKERS));
+        return new KafkaClients(cluster.bootstrapServers(), cluster::close);
+    }
+
+    private static LogService startKafka(Path folder, Flush flush) throws IOException, InterruptedException {
+        ApacheKafka cluster = ApacheKafka.start(folder, flush);
+        return new KafkaClients(cluster.bootstrapServers(), cluster::close);
     }
 
     private List<Throughput> measure(String name, Load load, Starter starter) throws IOException, InterruptedException {

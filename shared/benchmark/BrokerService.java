@@ -4,11 +4,12 @@ import bench.broker.Api;
 import bench.broker.BrokerClient;
 import bench.broker.BrokerProgram;
 import bench.broker.LocalCluster;
+import bench.broker.Ports;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Three of stage 7's brokers, as a {@link LogService}. */
+/** Three of stage 7's brokers, as a {@link LogService} whose producers use HTTP. */
 public final class BrokerService implements LogService {
     private final LocalCluster cluster;
     private int producers;
@@ -17,10 +18,13 @@ public final class BrokerService implements LogService {
         this.cluster = cluster;
     }
 
-    /** Starts the brokers with their data in {@code folder}, and creates the topic. */
     public static BrokerService start(BrokerProgram program, Path folder) {
-        BrokerProgram withHeap = program.withJvmOptions("-Xmx" + HEAP_MEGABYTES + "m");
-        return new BrokerService(Clusters.start(withHeap, folder, Clusters.freePorts(List.of())));
+        return new BrokerService(startCluster(program, folder, Clusters.freePorts(List.of())));
+    }
+
+    /** Starts the brokers with their data in {@code folder}, and creates the topic. */
+    public static LocalCluster startCluster(BrokerProgram program, Path folder, List<Ports> ports) {
+        return Clusters.start(program.withJvmOptions("-Xmx" + HEAP_MEGABYTES + "m"), folder, ports);
     }
 
     /** Like Kafka's producer, this one sends straight to the leader, and repeats a batch that fails. */

@@ -16,11 +16,11 @@ import java.util.Objects;
 final class Clusters {
     private Clusters() {}
 
-    /** Returns free ports for three brokers, none of them among those {@code taken}. */
+    /** Returns free ports for three brokers that serve only HTTP, none of them among those {@code taken}. */
     static List<Ports> freePorts(List<Ports> taken) {
         var all = new ArrayList<>(taken);
         while (all.size() < taken.size() + LogService.BROKERS) {
-            all.add(Ports.free(all));
+            all.add(Ports.free(all).withKafka(Ports.OFF));
         }
         return all.subList(taken.size(), all.size());
     }

@@ -15,8 +15,9 @@ public final class Comparison {
     /** What is measured. */
     public enum Contender {
         OURS("Stage 7"),
+        OURS_OVER_HTTP("Stage 7, HTTP"),
         /** Stage 7 at another commit. */
-        BASELINE("Baseline"),
+        BASELINE("Baseline, HTTP"),
         /** With an fsync for each write, which is the like-for-like comparison. */
         KAFKA("Kafka"),
         /** With Kafka's default, which leaves flushing to the operating system. */
@@ -83,17 +84,20 @@ public final class Comparison {
         int shortest = load.warmUps().indexOf(Collections.min(load.warmUps()));
         int longest = load.warmUps().indexOf(Collections.max(load.warmUps()));
         var figures = new HashMap<String, String>();
-        figures.put("throughput-percent", percentOf(Contender.KAFKA, longest));
-        figures.put("throughput-percent-early", percentOf(Contender.KAFKA, shortest));
-        figures.put("throughput-percent-no-fsync", percentOf(Contender.KAFKA_WITHOUT_FSYNC, longest));
+        figures.put("throughput-percent", percent(Contender.OURS, Contender.KAFKA, longest));
+        figures.put("throughput-percent-early", percent(Contender.OURS, Contender.KAFKA, shortest));
+        if (runs.containsKey(Contender.KAFKA_WITHOUT_FSYNC)) {
+            figures.put("throughput-percent-no-fsync", percent(Contender.OURS, Contender.KAFKA_WITHOUT_FSYNC, longest));
+        }
         if (runs.containsKey(Contender.BASELINE)) {
-            figures.put("throughput-percent-of-baseline", percentOf(Contender.BASELINE, longest));
+            figures.put(
+                    "throughput-percent-of-baseline", percent(Contender.OURS_OVER_HTTP, Contender.BASELINE, longest));
         }
         return figures;
     }
 
-    private String percentOf(Contender other, int warmUp) {
-        return Report.format("%.0f", 100 * ratio(Contender.OURS, other, warmUp));
+    private String percent(Contender contender, Contender other, int warmUp) {
+        return Report.format("%.0f", 100 * ratio(contender, other, warmUp));
     }
 
     private double ratio(Contender contender, Contender other, int warmUp) {

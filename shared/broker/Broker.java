@@ -7,6 +7,7 @@ import broker.api.FatalException;
 import broker.core.Export;
 import broker.core.RaftBroker;
 import broker.http.HttpServer;
+import broker.kafka.KafkaServer;
 import broker.membership.Membership;
 import broker.testhook.TestHook;
 import java.io.BufferedWriter;
@@ -23,14 +24,15 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 import org.slf4j.LoggerFactory;
 
 /**
- * Starts and stops a broker's three parts: the {@link BrokerCore} stores and replicates records, the {@link Membership}
- * knows which brokers are alive, and the {@link HttpServer} serves clients.
+ * Starts and stops a broker's parts: the {@link BrokerCore} stores and replicates records, the {@link Membership}
+ * knows which brokers are alive, and the {@link HttpServer} and the {@link KafkaServer} serve clients.
  */
 public final class Broker {
     private static final int EXIT_FAILED = 1;
@@ -43,7 +45,7 @@ public final class Broker {
         run(args, UnaryOperator.identity());
     }
 
-    /** Returns once the broker is ready. Tests use {@code decorate} to plant a bug between HTTP and the core. */
+    /** Returns once the broker is ready. Tests use {@code decorate} to plant a bug in front of the core. */
     public static void run(String[] args, UnaryOperator<BrokerCore> decorate) {
         Options options = Options.parseOrExit(args);
         Logging.configure(options.verbose);
@@ -82,10 +84,11 @@ public final class Broker {
 
     private static void start(Options options, UnaryOperator<BrokerCore> decorate) throws IOException {
         // Bind first, so that a port in use leaves the data directory untouched.
-        ServerSocketChannel httpSocket = bindHttp(options);
+        ServerSocketChannel httpSocket = bindTcp(options, options.port, "HTTP", "--port");
+        Optional<ServerSocketChannel> kafkaSocket = bindKafka(options);
         DatagramSocket gossipSocket = bindGossip(options);
 
-        var membership = new Membership(gossipSocket, options.url(), options.profile);
+        var membership = new Membership(gossipSocket, options.url(), options.kafkaPort(), options.profile);
         BrokerCore core = decorate.apply(RaftBroker.start(options.coreConfig(), membership, Broker::fail));
         membership.join(seeds(options, core), () -> core.status().self());
         if (!options.otherSeeds().isEmpty() && core.knownRaftAddresses().isEmpty()) {
@@ -95,8 +98,10 @@ public final class Broker {
                             options.otherSeeds());
         }
         var http = new HttpServer(httpSocket, core, membership);
+        Optional<KafkaServer> kafka =
+                kafkaSocket.map(socket -> new KafkaServer(socket, core, membership, http::countAcknowledged));
 
-        Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(http, membership, core), "shutdown"));
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(http, kafka, membership, core), "shutdown"));
     }
 
     /** A restarted broker also contacts the brokers that it remembers. The first of a cluster has no other seeds. */
@@ -109,12 +114,19 @@ public final class Broker {
         return seeds;
     }
 
-    private static ServerSocketChannel bindHttp(Options options) throws IOException {
-        var address = new InetSocketAddress(options.address, options.port);
+    private static Optional<ServerSocketChannel> bindKafka(Options options) throws IOException {
+        if (options.kafkaPort().isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(bindTcp(options, options.kafkaPort().getAsInt(), "Kafka clients", "--kafka-port"));
+    }
+
+    private static ServerSocketChannel bindTcp(Options options, int port, String what, String flag) throws IOException {
+        var address = new InetSocketAddress(options.address, port);
         try {
             return ServerSocketChannel.open().bind(address, CONNECTION_BACKLOG);
         } catch (BindException e) {
-            throw cannotListen("HTTP", address, "--port", e);
+            throw cannotListen(what, address, flag, e);
         }
     }
 
@@ -133,10 +145,11 @@ public final class Broker {
                         .formatted(what, address.getHostString(), address.getPort(), e.getMessage(), flag));
     }
 
-    private static void stop(HttpServer http, Membership membership, BrokerCore core) {
+    private static void stop(HttpServer http, Optional<KafkaServer> kafka, Membership membership, BrokerCore core) {
         // Everything acknowledged is already on disk, so it is safe to cut a slow shutdown short.
         CompletableFuture.delayedExecutor(SHUTDOWN_TIMEOUT.toSeconds(), TimeUnit.SECONDS)
                 .execute(() -> Runtime.getRuntime().halt(EXIT_FAILED));
+        kafka.ifPresent(KafkaServer::close);
         http.close();
         core.close();
         membership.close();

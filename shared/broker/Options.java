@@ -1,13 +1,14 @@
 package broker;
 
 import broker.api.BrokerConfig;
-import broker.http.Limits;
+import broker.api.Names;
 import broker.membership.Profile;
 import java.net.Inet4Address;
 import java.net.NetworkInterface;
 import java.net.SocketException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import picocli.CommandLine;
@@ -19,7 +20,7 @@ import picocli.CommandLine.TypeConversionException;
 /** The broker's command line. */
 @Command(
         name = "./jbang 7",
-        description = "Runs a broker: a replicated log that is served over HTTP.",
+        description = "Runs a broker: a replicated log that is served over HTTP and Kafka's protocol.",
         sortOptions = false,
         abbreviateSynopsis = true)
 final class Options {
@@ -36,12 +37,18 @@ final class Options {
     int port = 8080;
 
     @Option(
+            names = "--kafka-port",
+            paramLabel = "N",
+            description = "Also serve Kafka clients, on this port. Default: off.")
+    private Integer kafkaPort;
+
+    @Option(
             names = "--cluster-port",
             paramLabel = "N",
             description = "The gossip port (UDP). Raft listens on this port + 1000. Default: 7946.")
     int clusterPort = 7946;
 
-    @Option(names = "--address", paramLabel = "IP", description = "The address of all three ports. Default: 127.0.0.1.")
+    @Option(names = "--address", paramLabel = "IP", description = "The address of all ports. Default: 127.0.0.1.")
     Inet4Address address = Inet4Address.ofLiteral("127.0.0.1");
 
     @Option(names = "--data-dir", paramLabel = "DIR", description = "Where to keep the logs. Default: data/NAME.")
@@ -101,6 +108,10 @@ final class Options {
         return options;
     }
 
+    OptionalInt kafkaPort() {
+        return kafkaPort == null ? OptionalInt.empty() : OptionalInt.of(kafkaPort);
+    }
+
     String url() {
         return "http://" + address.getHostAddress() + ":" + port;
     }
@@ -125,7 +136,7 @@ final class Options {
     }
 
     private void validate() throws SocketException {
-        require(Limits.isName(nodeId), "--node-id must be " + Limits.NAME_RULE + ".");
+        require(Names.isValid(nodeId), "--node-id must be " + Names.RULE + ".");
         require(isPort(port), "--port must be between 1 and 65535.");
         require(
                 isPort(clusterPort) && isPort(clusterPort + RAFT_PORT_OFFSET),
@@ -133,6 +144,12 @@ final class Options {
         require(
                 port != clusterPort + RAFT_PORT_OFFSET,
                 "--port " + port + " is Raft's port (--cluster-port + 1000). Choose another.");
+        if (kafkaPort != null) {
+            require(isPort(kafkaPort), "--kafka-port must be between 1 and 65535.");
+            require(
+                    kafkaPort != port && kafkaPort != clusterPort + RAFT_PORT_OFFSET,
+                    "--kafka-port " + kafkaPort + " is already the port of HTTP or Raft. Choose another.");
+        }
         for (String seed : seeds) {
             Matcher parts = HOST_AND_PORT.matcher(seed);
             require(

@@ -20,6 +20,7 @@
 //DEPS org.junit.jupiter:junit-jupiter-api:6.1.3
 //DEPS org.junit.platform:junit-platform-launcher:6.1.3
 //DEPS org.slf4j:slf4j-nop:2.0.18
+//DEPS org.apache.kafka:kafka-clients:4.4.0
 //DEPS org.webjars.npm:uplot:1.6.30
 //DEPS tools.jackson.core:jackson-databind:3.3.0
 //DEPS tools.jackson.dataformat:jackson-dataformat-toml:3.3.0

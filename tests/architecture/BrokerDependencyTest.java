@@ -20,9 +20,9 @@ import org.junit.jupiter.params.provider.EnumSource;
 class BrokerDependencyTest {
     /** A package of the broker, and what it may use beyond {@link #COMMON}. */
     enum Part {
-        API("broker.api"),
+        API("broker.api", "org.apache.kafka.common.."),
         TEST_HOOK("broker.testhook", "org.apache.ratis.."),
-        STORAGE("broker.storage", "org.apache.ratis.."),
+        STORAGE("broker.storage", "org.apache.kafka.common.record..", "org.apache.ratis.."),
         METADATA("broker.metadata", "broker.storage"),
         RAFT("broker.raft", "broker.storage", "broker.metadata", "org.apache.ratis.."),
         CORE("broker.core", "broker.raft", "broker.storage", "broker.metadata", "org.apache.ratis.."),
@@ -34,7 +34,8 @@ class BrokerDependencyTest {
                 "org.eclipse.jetty..",
                 "jakarta.servlet..",
                 "io.micrometer.."),
-        MAIN("broker", "broker.core", "broker.membership", "broker.http", "picocli");
+        KAFKA("broker.kafka", "broker.membership", "org.apache.kafka.common.."),
+        MAIN("broker", "broker.kafka", "broker.core", "broker.membership", "broker.http", "picocli");
 
         private final String name;
         private final List<String> mayUse;
@@ -96,7 +97,7 @@ class BrokerDependencyTest {
                 .resideInAPackage("bench..")
                 .should()
                 .dependOnClassesThat()
-                .resideInAPackage("broker..")
+                .resideInAnyPackage("broker..", "kafkaclient", "org.apache.kafka..")
                 .check(SHARED);
     }
 }

@@ -80,7 +80,8 @@ class LoadTest {
         var comparison = new Comparison(LOAD, "4");
         for (int ours : List.of(1900, 1400, 1500)) {
             comparison.add(Contender.OURS, run(500, ours));
-            comparison.add(Contender.BASELINE, run(600, 1875));
+            comparison.add(Contender.OURS_OVER_HTTP, run(400, 800));
+            comparison.add(Contender.BASELINE, run(600, 1000));
             comparison.add(Contender.KAFKA, run(1000, 2000));
             comparison.add(Contender.KAFKA_WITHOUT_FSYNC, run(5000, 6000));
         }

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 class WalkThroughTest {
     private static final Pattern LISTING = Pattern.compile(
             "^\\[source\\.walk-through,console]\n----\n(.*?)^----$", Pattern.MULTILINE | Pattern.DOTALL);
-    private static final Pattern PORT = Pattern.compile("\\b(808[0-2]|794[6-8])\\b");
+    private static final Pattern PORT = Pattern.compile("\\b(808[0-2]|794[6-8]|909[2-4])\\b");
     private static final String PROMPT = "$ ";
     private static final String SEPARATOR = "--- end of command ---";
 
@@ -61,6 +61,7 @@ class WalkThroughTest {
             taken.add(ports);
             replacements.put(String.valueOf(8080 + broker), String.valueOf(ports.http()));
             replacements.put(String.valueOf(7946 + broker), String.valueOf(ports.cluster()));
+            replacements.put(String.valueOf(9092 + broker), String.valueOf(ports.kafka()));
         }
         return PORT.matcher(page).replaceAll(port -> replacements.get(port.group()));
     }

@@ -1,5 +1,6 @@
 package broker;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -148,7 +149,7 @@ final class CoreCluster implements AutoCloseable {
             if (records.isEmpty()) {
                 return values;
             }
-            records.forEach(record -> values.add(record.value()));
+            records.forEach(record -> values.add(UTF_8.decode(record.value()).toString()));
         }
     }
 

@@ -55,9 +55,9 @@ class DataDirectoryTest {
 
     @Test
     void aNewerFormatIsRefusedAndLeftAlone() throws IOException {
-        Path identity = Files.writeString(root.resolve("broker.json"), "{\"format\":2}");
-        assertRefused("has format version 2, but this broker reads only version 1", "n0", ADDRESS);
-        assertEquals("{\"format\":2}", Files.readString(identity));
+        Path identity = Files.writeString(root.resolve("broker.json"), "{\"format\":3}");
+        assertRefused("has format version 3, but this broker reads only versions 1 to 2", "n0", ADDRESS);
+        assertEquals("{\"format\":3}", Files.readString(identity));
     }
 
     @Test

@@ -3,10 +3,13 @@ package broker;
 import broker.api.BrokerCore;
 import broker.api.BrokerException;
 import broker.api.BrokerStatus;
-import broker.api.LogRecord;
+import broker.api.FetchResult;
+import broker.api.GroupStore;
+import broker.api.KafkaBatch;
 import broker.api.PartitionId;
 import broker.api.ProducerSequence;
 import broker.api.ReadResult;
+import broker.api.TimedOffset;
 import broker.api.TopicSettings;
 import java.time.Duration;
 import java.util.HashMap;
@@ -37,17 +40,15 @@ public final class EarlyAcknowledgement implements BrokerCore {
     }
 
     @Override
-    public long append(PartitionId partition, List<LogRecord> records, Optional<ProducerSequence> sequence)
+    public long append(PartitionId partition, KafkaBatch batch, Optional<ProducerSequence> sequence)
             throws BrokerException {
         // The read fails unless this broker leads the partition.
         long endOffset = core.read(partition, Long.MAX_VALUE, 1, Duration.ZERO).endOffset();
         synchronized (this) {
             long offset = Math.max(endOffset, promisedEndOffsets.getOrDefault(partition, 0L));
-            promisedEndOffsets.put(partition, offset + records.size());
+            promisedEndOffsets.put(partition, offset + batch.count());
             replicator.schedule(
-                    () -> core.append(partition, records, sequence),
-                    REPLICATION_DELAY.toMillis(),
-                    TimeUnit.MILLISECONDS);
+                    () -> core.append(partition, batch, sequence), REPLICATION_DELAY.toMillis(), TimeUnit.MILLISECONDS);
             return offset;
         }
     }
@@ -65,6 +66,26 @@ public final class EarlyAcknowledgement implements BrokerCore {
     @Override
     public ReadResult read(PartitionId partition, long offset, int maxRecords, Duration wait) throws BrokerException {
         return core.read(partition, offset, maxRecords, wait);
+    }
+
+    @Override
+    public FetchResult fetch(PartitionId partition, long offset, int maxBytes) throws BrokerException {
+        return core.fetch(partition, offset, maxBytes);
+    }
+
+    @Override
+    public void awaitRecords(Map<PartitionId, Long> offsets, Duration wait) {
+        core.awaitRecords(offsets, wait);
+    }
+
+    @Override
+    public Optional<TimedOffset> firstSince(PartitionId partition, long timestamp) throws BrokerException {
+        return core.firstSince(partition, timestamp);
+    }
+
+    @Override
+    public GroupStore groups() {
+        return core.groups();
     }
 
     @Override

@@ -4,21 +4,25 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import broker.api.Batch;
 import broker.api.BrokerException;
 import broker.api.BrokerStatus;
 import broker.api.CoreLimits;
 import broker.api.FatalException;
+import broker.api.KafkaBatch;
 import broker.api.LogRecord;
-import broker.storage.Batch;
+import broker.api.TimedOffset;
 import broker.storage.Disk;
 import broker.storage.PartitionLog;
 import broker.storage.PartitionLog.Segment;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -43,7 +47,7 @@ class PartitionLogTest {
                     String key = random.nextBoolean() ? null : "ключ" + i;
                     records.add(new LogRecord(key, "é".repeat(random.nextInt(400))));
                 }
-                assertEquals(expected.size(), log.append(Batch.of(records)));
+                assertEquals(expected.size(), log.append(KafkaBatch.of(records, 0)));
                 expected.addAll(records);
                 if (i % 20 == 0) {
                     seal(log, KEEP_ALL);
@@ -69,6 +73,35 @@ class PartitionLogTest {
     }
 
     @Test
+    void aSearchByTimeFindsTheFirstLateEnoughRecordThatRetentionHasKept() throws Exception {
+        try (var log = open()) {
+            for (long timestamp : List.of(90L, 30L, 10L, 50L)) {
+                log.append(KafkaBatch.of(List.of(record("x".repeat(914))), timestamp));
+                seal(log, 3000);
+            }
+            assertEquals(Optional.of(new TimedOffset(1, 30)), log.firstSince(10));
+        }
+        try (var log = open()) {
+            assertEquals(Optional.of(new TimedOffset(3, 50)), log.firstSince(31));
+            assertEquals(Optional.empty(), log.firstSince(51));
+        }
+    }
+
+    @Test
+    void aFetchReturnsWholeBatchesAndAtLeastOne() throws Exception {
+        try (var log = open()) {
+            KafkaBatch pair = KafkaBatch.of(List.of(record("a"), record("b")), 0);
+            for (int i = 0; i < 4; i++) {
+                log.append(pair);
+                seal(log, KEEP_ALL);
+            }
+            assertEquals(ByteBuffer.wrap(pair.startingAt(2)), log.fetch(3, 1).batches());
+            assertEquals(
+                    2 * pair.size(), log.fetch(0, 3 * pair.size() - 1).batches().remaining());
+        }
+    }
+
+    @Test
     void aReadStopsAtTheSizeLimit() throws Exception {
         try (var log = open()) {
             for (int i = 0; i < 3; i++) {
@@ -82,7 +115,7 @@ class PartitionLogTest {
     void retentionDeletesWholeSegmentsButKeepsAtLeastItsSize() throws Exception {
         try (var log = open()) {
             for (int i = 0; i < 5; i++) {
-                log.append(batch("x".repeat(972))); // 1000 bytes with the frame
+                log.append(batch("x".repeat(914))); // 1000 bytes with the frame
                 seal(log, 2500);
             }
             assertEquals(new BrokerStatus.Replica(2, 5, 3000), log.status());
@@ -175,7 +208,7 @@ class PartitionLogTest {
     }
 
     private static Batch batch(String value) {
-        return Batch.of(List.of(record(value)));
+        return KafkaBatch.of(List.of(record(value)), 0);
     }
 
     private static LogRecord record(String value) {

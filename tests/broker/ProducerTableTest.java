@@ -2,25 +2,27 @@ package broker;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import broker.api.Batch;
 import broker.api.CoreLimits;
+import broker.api.KafkaBatch;
 import broker.api.LogRecord;
 import broker.api.ProducerSequence;
-import broker.storage.Batch;
 import broker.storage.ProducerTable;
+import java.io.IOException;
 import java.util.List;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 
 /** How a partition tells a retry from a new append. */
 class ProducerTableTest {
-    private static final Batch BATCH = Batch.of(List.of(new LogRecord("k", "v")));
+    private static final Batch BATCH = KafkaBatch.of(List.of(new LogRecord("k", "v")), 0);
     private static final OptionalLong NEW = OptionalLong.empty();
     private static final OptionalLong CONFLICT = OptionalLong.of(ProducerTable.CONFLICT);
 
     private ProducerTable table = new ProducerTable(List.of());
 
     @Test
-    void aRetryGetsItsOriginalOffsetAndSequenceNumbersMaySkip() {
+    void aRetryGetsItsOriginalOffsetAndSequenceNumbersMaySkip() throws IOException {
         remember("p", 3, 40);
         assertEquals(OptionalLong.of(40), lookUp("p", 3));
         assertEquals(NEW, lookUp("p", 9));
@@ -29,14 +31,14 @@ class ProducerTableTest {
     }
 
     @Test
-    void aSequenceNumberReusedForOtherRecordsIsAConflict() {
+    void aSequenceNumberReusedForOtherRecordsIsAConflict() throws IOException {
         remember("p", 1, 0);
-        Batch other = Batch.of(List.of(new LogRecord("k", "w")));
+        Batch other = KafkaBatch.of(List.of(new LogRecord("k", "w")), 0);
         assertEquals(CONFLICT, table.lookUp(new ProducerSequence("p", 1), other));
     }
 
     @Test
-    void aRetryOfAForgottenAppendIsRefusedInsteadOfAppendedAgain() {
+    void aRetryOfAForgottenAppendIsRefusedInsteadOfAppendedAgain() throws IOException {
         for (int sequence = 0; sequence <= CoreLimits.REMEMBERED_APPENDS; sequence++) {
             remember("p", sequence, 10 * sequence);
         }
@@ -45,7 +47,7 @@ class ProducerTableTest {
     }
 
     @Test
-    void theLongestIdleProducerIsForgottenAlsoAfterACheckpoint() {
+    void theLongestIdleProducerIsForgottenAlsoAfterACheckpoint() throws IOException {
         for (int i = 0; i < CoreLimits.MAX_PRODUCERS; i++) {
             remember("p" + i, 1, i);
         }
@@ -58,11 +60,11 @@ class ProducerTableTest {
         assertEquals(NEW, lookUp("p1", 1));
     }
 
-    private void remember(String producer, long sequence, long offset) {
+    private void remember(String producer, long sequence, long offset) throws IOException {
         table.remember(new ProducerSequence(producer, sequence), BATCH, offset);
     }
 
-    private OptionalLong lookUp(String producer, long sequence) {
+    private OptionalLong lookUp(String producer, long sequence) throws IOException {
         return table.lookUp(new ProducerSequence(producer, sequence), BATCH);
     }
 }

@@ -4,6 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import bench.broker.Api;
+import bench.broker.LocalCluster;
+import bench.broker.Ports;
+import broker.api.BrokerStatus;
 import broker.api.FatalException;
 import broker.api.PartitionId;
 import broker.core.Export;
@@ -15,11 +19,16 @@ import java.io.Writer;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -66,7 +75,70 @@ class ReleasedDirectoryTest {
             assertEquals(4, cluster.append(ORDERS, "p", 4, VALUES.get(4)), "a retry");
             assertEquals(8, cluster.append(ORDERS, "p", 8, "new"));
             assertEquals(4, Disk.list(root.resolve("n0/marks")).size(), "each group has gained a mark");
+
+            // This seals a segment with batches of both versions. Then a new n2 has to copy everything.
+            cluster.append(ORDERS, "p", 9, VALUES.getFirst());
+            cluster.stop("n2");
+            Disk.deleteRecursively(root.resolve("n2"));
+            cluster.start("n2");
+            cluster.await(
+                    "n2 has caught up",
+                    () -> cluster.statusOf(ORDERS, "n2")
+                            .flatMap(BrokerStatus.Partition::local)
+                            .filter(replica -> replica.endOffset() == 10)
+                            .isPresent());
+            cluster.stop("n2");
+            var export = new StringWriter();
+            Export.write(root.resolve("n2"), export);
+            VALUES.forEach(value -> assertTrue(export.toString().contains(value)));
         }
+    }
+
+    /** The upgrade writes one file and renames it, so a crash leaves one of the three states that this test sets up. */
+    @Test
+    @Tag("long")
+    void bothApisReadItAfterACrashAtAnyStepOfTheUpgrade() throws Exception {
+        Files.writeString(root.resolve("n0/broker.json.tmp"), "{\"form");
+        Files.writeString(root.resolve("n1/broker.json.tmp"), upgradedIdentity("n1"));
+        Files.writeString(root.resolve("n2/broker.json"), upgradedIdentity("n2"));
+        var ports = new ArrayList<Ports>();
+        for (Ports free : Ports.forCluster(3)) {
+            ports.add(new Ports(free.http(), FIRST_RAFT_PORT - Ports.RAFT_OFFSET + ports.size(), free.kafka()));
+        }
+        try (var cluster = LocalCluster.start(KafkaFixture.PROGRAM, root, ports);
+                var kafka = new KafkaFixture(cluster.bootstrapServers())) {
+            Api.Page page = cluster.retry(
+                    "orders can be read", () -> cluster.broker(0).client().read("orders", 0, 0, 100));
+            assertEquals(
+                    VALUES, page.records().stream().map(Api.StoredRecord::value).toList());
+
+            var orders = new TopicPartition("orders", 0);
+            assertEquals(
+                    VALUES,
+                    kafka.readAll(orders).stream().map(ConsumerRecord::value).toList());
+            assertEquals(
+                    "clé",
+                    kafka.readAll(new TopicPartition("orders", 1)).getFirst().key());
+            assertEquals(
+                    5,
+                    kafka.consumer("group.id=billing")
+                            .committed(Set.of(orders))
+                            .get(orders)
+                            .offset());
+            assertEquals(
+                    8,
+                    kafka.producer()
+                            .send(new ProducerRecord<>("orders", 0, null, "new"))
+                            .get()
+                            .offset());
+        }
+        for (String broker : List.of("n0", "n1", "n2")) {
+            assertTrue(Files.readString(root.resolve(broker, "broker.json")).contains("\"format\":2"));
+        }
+    }
+
+    private String upgradedIdentity(String broker) throws IOException {
+        return Files.readString(root.resolve(broker, "broker.json")).replace("\"format\":1", "\"format\":2");
     }
 
     @Test

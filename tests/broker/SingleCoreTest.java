@@ -11,6 +11,7 @@ import broker.api.BrokerException;
 import broker.api.BrokerException.Kind;
 import broker.api.CoreLimits;
 import broker.api.FatalException;
+import broker.api.KafkaBatch;
 import broker.api.LogRecord;
 import broker.api.PartitionId;
 import broker.api.TopicSettings;
@@ -76,7 +77,7 @@ class SingleCoreTest {
             assertKind(Kind.NOT_FOUND, () -> broker.commitOffsets("g", Map.of(new PartitionId(EVENTS.topic(), 1), 0L)));
             assertKind(Kind.INVALID, () -> broker.append(EVENTS, List.of(), Optional.empty()));
             assertKind(Kind.INVALID, () -> cluster.append(EVENTS, "p", 1, "x".repeat(CoreLimits.MAX_APPEND_BYTES)));
-            assertEquals(0, cluster.append(EVENTS, "p", 1, "x".repeat(CoreLimits.MAX_APPEND_BYTES - 29)));
+            assertEquals(0, cluster.append(EVENTS, "p", 1, "x".repeat(CoreLimits.MAX_APPEND_BYTES - 91)));
             assertKind(Kind.SEQUENCE_CONFLICT, () -> cluster.append(EVENTS, "p", 1, "other"));
         }
     }
@@ -113,11 +114,11 @@ class SingleCoreTest {
             cluster.stop("n0");
 
             String checkpoint = read(files(".*\\.checkpoint").getFirst());
-            String formatVersion1 = """
-                {"segments":[{"startOffset":0,"endOffset":1,"bytes":20028}],\
+            String expected = """
+                {"segments":[{"startOffset":0,"endOffset":1,"bytes":20088}],\
                 "producers":[{"id":"p","receipts":[{"sequence":1,"checksum":N,"offset":0}]}]}}\
                 """;
-            assertTrue(checkpoint.replaceAll("(?<=sum\":)-?\\d+", "N").endsWith(formatVersion1), checkpoint);
+            assertTrue(checkpoint.replaceAll("(?<=sum\":)-?\\d+", "N").endsWith(expected), checkpoint);
             Path segment = files("0+\\.segment").getFirst();
             String intact = read(segment);
             Files.writeString(segment, intact.replaceFirst("ssss", "sxss"), ISO_8859_1);
@@ -131,6 +132,22 @@ class SingleCoreTest {
             Files.writeString(segment, intact, ISO_8859_1);
             cluster.start("n0");
             assertEquals(List.of(sealed, "acknowledged", "next"), cluster.valuesFrom(EVENTS, 0));
+        }
+    }
+
+    @Test
+    void aKafkaProducersRetryIsRecognizedFromTheCheckpointAndFromTheRaftLog() throws Exception {
+        try (var cluster = new CoreCluster(root)) {
+            startWithTopic(cluster, new TopicSettings(1, 1, CoreLimits.MIN_RETENTION_BYTES));
+            var sealed = new KafkaBatch(KafkaWire.batch(0, 0, 20_000).buffer());
+            var unsealed = new KafkaBatch(KafkaWire.batch(0, 1, 1).buffer());
+            CoreCluster.Request<List<Long>> appendBoth = broker -> List.of(
+                    broker.append(EVENTS, sealed, Optional.empty()), broker.append(EVENTS, unsealed, Optional.empty()));
+            assertEquals(List.of(0L, 1L), cluster.retry(appendBoth));
+            cluster.stop("n0");
+            cluster.start("n0");
+            assertEquals(List.of(0L, 1L), cluster.retry(appendBoth));
+            assertEquals(2, cluster.valuesFrom(EVENTS, 0).size());
         }
     }
 

@@ -3,7 +3,10 @@ package broker;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import broker.api.Batch;
 import broker.api.FatalException;
+import broker.api.GroupStore;
+import broker.api.KafkaBatch;
 import broker.api.LogRecord;
 import broker.api.PartitionId;
 import broker.api.ProducerSequence;
@@ -12,7 +15,6 @@ import broker.metadata.ClusterMetadata;
 import broker.metadata.Command;
 import broker.storage.AppendEntry;
 import broker.storage.AppendEntry.Append;
-import broker.storage.Batch;
 import broker.storage.Checkpoint;
 import broker.storage.Disk;
 import broker.storage.HighWaterMark;
@@ -29,10 +31,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The bytes of format version 1. If one of these tests fails, existing data directories can no longer be read. */
+/** The bytes of format versions 1 and 2. If a test here fails, existing data directories can no longer be read. */
 class StoredFormatTest {
-    private static final Batch BATCH = Batch.of(List.of(new LogRecord("k", "é"), new LogRecord(null, "")));
-    private static final String BATCH_HEX = "00000002" + "000000016b" + "00000002c3a9" + "ffffffff" + "00000000";
+    private static final List<LogRecord> RECORDS = List.of(new LogRecord("k", "é"), new LogRecord(null, ""));
+    private static final Batch BATCH = KafkaBatch.of(RECORDS, 5);
+    private static final String BATCH_HEX = "0000000000000000" + "00000042" + "ffffffff" + "02" + "28a5f97f" + "0000"
+            + "00000001" + "0000000000000005".repeat(2) + "ff".repeat(14) + "00000002" + "12000000026b04c3a900"
+            + "0c000002010000";
+    private static final String VERSION_1_HEX = "00000002" + "000000016b" + "00000002c3a9" + "ffffffff" + "00000000";
 
     @TempDir
     Path directory;
@@ -44,9 +50,9 @@ class StoredFormatTest {
                 List.of(
                         new Append(Optional.of(new ProducerSequence("p", 7)), BATCH),
                         new Append(Optional.empty(), BATCH)));
-        String stored = "0000000000010000"
-                + ("0000000170" + "0000000000000007" + "00000017" + BATCH_HEX)
-                + ("ffffffff" + "0000000000000000" + "00000017" + BATCH_HEX);
+        String stored = "0000000000010000" + "fffffffe"
+                + ("0000000170" + "0000000000000007" + "0000004e" + BATCH_HEX)
+                + ("ffffffff" + "0000000000000000" + "0000004e" + BATCH_HEX);
         assertEquals(stored, HexFormat.of().formatHex(entry.encode()));
         assertEquals(entry, AppendEntry.decode(ByteBuffer.wrap(HexFormat.of().parseHex(stored))));
     }
@@ -58,8 +64,48 @@ class StoredFormatTest {
         }
         byte[] stored = Files.readAllBytes(directory.resolve("00000000000000000000.segment"));
         assertEquals(
-                "0000001f" + "019e3eb6" + "0000000000000000" + BATCH_HEX,
+                "00000056" + "4abd7730" + "0000000000000000" + BATCH_HEX,
                 HexFormat.of().formatHex(stored));
+    }
+
+    @Test
+    void aRaftEntryOfVersion1StillGivesTheSameSegmentAndNewBatchesCanFollow() throws Exception {
+        String stored = "0000000000010000" + "0000000170" + "0000000000000007" + "00000017" + VERSION_1_HEX;
+        Append append = AppendEntry.decode(ByteBuffer.wrap(HexFormat.of().parseHex(stored)))
+                .appends()
+                .getFirst();
+        assertEquals(Optional.of(new ProducerSequence("p", 7)), append.sequence());
+        try (var log = new PartitionLog(directory, List.of())) {
+            log.append(append.batch());
+            byte[] segment = Files.readAllBytes(directory.resolve("00000000000000000000.segment"));
+            assertEquals(
+                    "0000001f" + "019e3eb6" + "0000000000000000" + VERSION_1_HEX,
+                    HexFormat.of().formatHex(segment));
+            log.append(BATCH);
+            assertEquals(RECORDS.reversed(), log.read(1, 2).records());
+        }
+    }
+
+    @Test
+    void aGroupsGenerationSurvivesACheckpointAndFencesOlderCommits() throws IOException {
+        String begin = """
+            {"type":"beginGeneration","group":"g","generation":2}
+            """;
+        String commit = """
+            {"type":"setOffsets","group":"g","generation":%d,"positions":{"t/0":{"offset":%d,"note":"n"}}}
+            """;
+        var json = new JsonMapper();
+        var before = new ClusterMetadata(ClusterMetadata.State.EMPTY);
+        before.apply(json.readValue(begin, Command.class));
+        before.apply(json.readValue(commit.formatted(2, 5), Command.class));
+        new Checkpoint<>(1, 2, before.state()).write(directory);
+
+        var after = new ClusterMetadata(Checkpoint.readLatest(directory, ClusterMetadata.State.class)
+                .orElseThrow()
+                .state());
+        assertEquals(Command.Outcome.CONFLICT, after.apply(json.readValue(begin, Command.class)));
+        assertEquals(Command.Outcome.CONFLICT, after.apply(json.readValue(commit.formatted(1, 9), Command.class)));
+        assertEquals(Map.of(new PartitionId("t", 0), new GroupStore.Position(5, "n")), after.positions("g"));
     }
 
     @Test

@@ -67,6 +67,17 @@ final class BrokerCheckTest {
                 .forEach(fault -> assertTrue(check.out().matches("(?s).* [1-9] " + fault + ".*"), check::toString));
     }
 
+    /** Uses the launcher, whose judge does not have Kafka's library on its class path. */
+    @Test
+    void theBrokerPassesWithKafkasJavaClient() throws IOException, InterruptedException {
+        var command = new ProcessBuilder(
+                "./jbang", "check", "7", "--client=kafka", "--strict", "--time-limit=15", "--rate=50");
+        var check = Children.start(command.redirectErrorStream(true));
+        var output = check.inputReader().readAllAsString();
+        assertEquals(ExitCodes.PASS, check.waitFor(), output);
+        assertTrue(output.matches("(?s).*\n7 +pass .* during [1-9][0-9]* kill.*"), output);
+    }
+
     @Test
     void aBrokerThatAcknowledgesBeforeReplicatingFails() throws IOException {
         var command = List.of(

@@ -27,6 +27,8 @@ final class BrokerCommandLineTest {
         check 7 -w echo                         | --workload does not apply to stage 7
         check 7 --search                        | --search does not apply to stage 7
         check 7 --processes                     | --processes does not apply to stage 7
+        check 7 --client grpc                   | it must be http or kafka
+        check 5c --client kafka                 | --client applies only to stage 7
         check 5c 7                              | Check it alone
         check 7 --time-limit 0                  | --time-limit is 0.0
         check 7 --seeds 2 --history h.edn       | --history writes a single run

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 @DisabledOnOs(OS.WINDOWS)
 final class ClusterVerbTest {
     private static final Pattern PID = Pattern.compile("pid ([0-9]+)");
-    private static final Pattern CURL = Pattern.compile("curl (.|(?<=\\\\)\n)+");
+    private static final Pattern COMMAND = Pattern.compile("(curl|kcat) (.|(?<=\\\\)\n)+");
 
     @TempDir
     private Path folder;
@@ -40,7 +40,8 @@ final class ClusterVerbTest {
     private final List<Process> started = new ArrayList<>();
 
     /** A running {@code cluster} command, and what it has announced. */
-    private record Session(Process process, BufferedReader output, List<ProcessHandle> brokers, List<String> curls) {}
+    private record Session(
+            Process process, BufferedReader output, List<ProcessHandle> brokers, List<String> commands) {}
 
     @AfterEach
     void killLeftovers() {
@@ -52,16 +53,17 @@ final class ClusterVerbTest {
     void theDataOutlivesTheClusterAndNoBrokerDoes() throws IOException, InterruptedException {
         int port = sixFreePorts();
         var first = start(port);
-        assertTrue(shell(first.curls().getFirst()).contains("\"offset\":0"));
+        assertTrue(shell(first.commands().getFirst()).contains("\"offset\":0"));
 
         shell("kill -STOP " + first.brokers().getFirst().pid());
         first.process().toHandle().destroyForcibly();
         first.brokers().forEach(broker -> broker.onExit().join());
 
         var second = start(port);
-        var read = second.curls().getLast().replace("curl", "curl --fail --retry 10");
+        var read = second.commands().get(1).replace("curl", "curl --fail --retry 10");
         assertTrue(shell(read).contains("\"value\":\"hello\""));
 
+        assertTrue(shell(second.commands().getLast()).contains("hello"));
         second.brokers().getLast().destroyForcibly();
         var report = readUntil(second.output(), "--node-id=n2");
         assertTrue(report.contains("n2 was stopped by signal 9"), report);
@@ -105,9 +107,11 @@ final class ClusterVerbTest {
                 .map(match -> ProcessHandle.of(Long.parseLong(match.group(1))).orElseThrow())
                 .toList();
         assertEquals(3, brokers.size(), announcement);
-        var curls =
-                CURL.matcher(announcement).results().map(match -> match.group()).toList();
-        return new Session(process, output, brokers, curls);
+        var commands = COMMAND.matcher(announcement)
+                .results()
+                .map(match -> match.group())
+                .toList();
+        return new Session(process, output, brokers, commands);
     }
 
     private static String readUntil(BufferedReader output, String marker) throws IOException {

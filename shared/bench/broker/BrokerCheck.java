@@ -17,6 +17,7 @@ import java.util.function.Supplier;
 /** Stage 7 as a target of {@code check}. */
 public final class BrokerCheck {
     public static final String STAGE = "7";
+    public static final String CLIENT = "--client";
 
     private static final String RUN = "-w kafka --node-count 3 --concurrency 4n --key-count 4";
     private static final String PLAIN_TIMING = " --time-limit 40 --rate 200 --nemesis-interval 3";
@@ -35,6 +36,7 @@ public final class BrokerCheck {
             "--concurrency",
             "--nemesis-interval",
             FAULTS,
+            CLIENT,
             "--strict",
             "--verbose",
             "--no-story",
@@ -85,9 +87,12 @@ public final class BrokerCheck {
     public static NodeCheck of(Supplier<BrokerProgram> program, List<String> given, boolean isStrict) {
         var faults = EnumSet.noneOf(BrokerFault.class);
         var workloadOptions = new ArrayList<String>();
+        boolean usesKafka = false;
         for (int name = 0; name < given.size(); name += 2) {
             if (given.get(name).equals(FAULTS)) {
                 faults.addAll(BrokerFault.parse(given.get(name + 1)));
+            } else if (given.get(name).equals(CLIENT)) {
+                usesKafka = isKafka(given.get(name + 1));
             } else {
                 workloadOptions.addAll(given.subList(name, name + 2));
             }
@@ -99,10 +104,19 @@ public final class BrokerCheck {
         var target = target(run + " --max-writes-per-key " + writesPerKey);
         Trial official = target.trials(workloadOptions).getFirst();
         var built = program.get().withJvmOptions(FAST_COMPILER_ONLY);
+        Clients.Factory clients = usesKafka ? new KafkaClientLoader() : Clients::http;
         return NodeCheck.realTime(
                 target,
                 List.of(isStrict ? official.strict() : official),
-                (workload, trial, seed, _) -> new BrokerRun(built, faults, workload, trial, seed).run());
+                (workload, trial, seed, _) -> new BrokerRun(built, clients, faults, workload, trial, seed).run());
+    }
+
+    private static boolean isKafka(String client) {
+        return switch (client) {
+            case "kafka" -> true;
+            case "http" -> false;
+            default -> throw new UserError(CLIENT + " is " + client + "; it must be http or kafka");
+        };
     }
 
     /** Returns the remarks that the table leaves out. It shows those of one seed, but each seed has other faults. */

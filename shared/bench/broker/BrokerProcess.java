@@ -96,6 +96,9 @@ public final class BrokerProcess {
         flags.add("--node-id=" + id);
         flags.add("--port=" + ports.http());
         flags.add("--cluster-port=" + ports.cluster());
+        if (ports.kafka() != Ports.OFF) {
+            flags.add("--kafka-port=" + ports.kafka());
+        }
         flags.add("--data-dir=" + dataDirectory);
         if (!seeds.isEmpty()) {
             var addresses = seeds.stream().map(seed -> Ports.LOOPBACK + ":" + seed.cluster());

@@ -23,6 +23,7 @@ final class BrokerRun {
     static final String NO_FAULT = "the run ended before any fault was injected; raise --time-limit";
 
     private final BrokerProgram program;
+    private final Clients.Factory clientFactory;
     private final Workload<?> workload;
     private final Trial trial;
     private final long seed;
@@ -30,8 +31,15 @@ final class BrokerRun {
     private final FaultLog faultLog = new FaultLog();
 
     /** @param faults those of {@code --faults}, and empty without that option */
-    BrokerRun(BrokerProgram program, Set<BrokerFault> faults, Workload<?> workload, Trial trial, long seed) {
+    BrokerRun(
+            BrokerProgram program,
+            Clients.Factory clientFactory,
+            Set<BrokerFault> faults,
+            Workload<?> workload,
+            Trial trial,
+            long seed) {
         this.program = program;
+        this.clientFactory = clientFactory;
         this.workload = workload;
         this.trial = trial;
         this.seed = seed;
@@ -56,11 +64,12 @@ final class BrokerRun {
 
     private Outcome runIn(Path folder) {
         try (var testbed = new Testbed(folder.resolve("hook"));
-                var cluster = startCluster(folder, testbed)) {
+                var cluster = startCluster(folder, testbed);
+                var clients = clientFactory.connect(cluster)) {
             var replies = new Replies();
             var settings = new Nemesis.Settings(faults, trial.options().nemesisInterval(), seed);
             var nemesis = new Nemesis(cluster, testbed, replies, faultLog, settings);
-            var brokers = new BrokersUnderTest(cluster, nemesis, replies);
+            var brokers = new BrokersUnderTest(cluster, clients, nemesis, replies);
             brokers.warmUp();
             if (!faults.isEmpty()) {
                 testbed.requireTraffic();

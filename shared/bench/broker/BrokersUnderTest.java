@@ -1,12 +1,10 @@
 package bench.broker;
 
-import bench.broker.Api.Append;
-import bench.broker.Api.CommittedOffset;
-import bench.broker.Api.NewRecord;
 import bench.run.ExternalRun;
 import bench.run.ExternalRun.BlockingCalls;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import node.Node;
 
@@ -15,13 +13,15 @@ final class BrokersUnderTest implements ExternalRun.Servers {
     private static final String WARM_UP = "warm-up";
 
     private final LocalCluster cluster;
+    private final Map<String, LogClient> clients;
     private final Nemesis nemesis;
     private final Replies replies;
     private volatile String failure;
     private volatile Thread nemesisThread;
 
-    BrokersUnderTest(LocalCluster cluster, Nemesis nemesis, Replies replies) {
+    BrokersUnderTest(LocalCluster cluster, Clients clients, Nemesis nemesis, Replies replies) {
         this.cluster = cluster;
+        this.clients = clients.byBroker();
         this.nemesis = nemesis;
         this.replies = replies;
     }
@@ -31,22 +31,20 @@ final class BrokersUnderTest implements ExternalRun.Servers {
      * requests, and on a busy machine that would use up a short run.
      */
     void warmUp() {
-        var append = new Append(List.of(NewRecord.to(0, "")), null, null);
-        var offsets = List.of(new CommittedOffset(WARM_UP, 0, 0));
         for (var broker : cluster.brokers()) {
-            var client = broker.client();
+            var client = clients.get(broker.id());
             cluster.retry(broker.id() + " serves requests", () -> {
-                client.append(WARM_UP, append);
-                client.commit(WARM_UP, offsets);
-                client.committedOffsets(WARM_UP);
-                return client.read(WARM_UP, 0, 0, 1);
+                client.append(WARM_UP, "");
+                client.commit(Map.of(WARM_UP, 0L));
+                client.committed(List.of(WARM_UP));
+                return client.read(WARM_UP, 0);
             });
         }
     }
 
     @Override
     public Node adapter(String id, BlockingCalls calls) {
-        return new KafkaAdapter(cluster.broker(id).orElseThrow(), calls, replies);
+        return new KafkaAdapter(id, clients.get(id), calls, replies);
     }
 
     @Override
@@ -77,6 +75,9 @@ final class BrokersUnderTest implements ExternalRun.Servers {
         try {
             for (var broker : cluster.brokers()) {
                 replies.topics().forEach(topic -> awaitReadable(broker, topic));
+                cluster.retry(
+                        broker.id() + " lists offsets",
+                        () -> clients.get(broker.id()).committed(List.of(WARM_UP)));
             }
         } catch (ClusterException e) {
             failure = e.getMessage();
@@ -86,6 +87,7 @@ final class BrokersUnderTest implements ExternalRun.Servers {
     private void awaitReadable(BrokerProcess broker, String topic) {
         cluster.await(broker.id() + " can read topic " + topic, () -> {
             broker.client().read(topic, 0, 0, 1);
+            clients.get(broker.id()).read(topic, 0);
             return true;
         });
     }

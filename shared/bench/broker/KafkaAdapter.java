@@ -1,12 +1,8 @@
 package bench.broker;
 
-import bench.broker.Api.Append;
-import bench.broker.Api.CommittedOffset;
-import bench.broker.Api.NewRecord;
 import bench.broker.Api.StoredRecord;
 import bench.checker.kafka.KafkaAction.Entry;
 import bench.run.ExternalRun.BlockingCalls;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -18,18 +14,8 @@ import node.Request;
 import node.RpcError;
 import tools.jackson.core.JacksonException;
 
-/**
- * Translates the four requests of stage 5 into HTTP requests to one broker. Each key is a topic with one partition. The
- * adapter never retries and remembers nothing, so the history shows exactly what the broker replied.
- */
+/** Translates the four requests of stage 5 into calls of a {@link LogClient}. Each key is a topic. */
 final class KafkaAdapter extends Node {
-    /** The workload's clients wait for 5 s. */
-    private static final Duration TIMEOUT = Duration.ofMillis(4500);
-
-    private static final String GROUP = "check";
-    private static final int PARTITION = 0;
-    private static final int NOT_FOUND = 404;
-
     private record Send(String key, long msg) implements Request<SendOk> {}
 
     private record SendOk(long offset) {}
@@ -46,26 +32,26 @@ final class KafkaAdapter extends Node {
 
     private record ListCommittedOffsetsOk(Map<String, Long> offsets) {}
 
-    private final BrokerClient broker;
+    private final LogClient client;
     private final BlockingCalls calls;
     private final Replies replies;
 
-    KafkaAdapter(BrokerProcess broker, BlockingCalls calls, Replies replies) {
-        this.broker = broker.client().withTimeout(TIMEOUT);
+    KafkaAdapter(String id, LogClient client, BlockingCalls calls, Replies replies) {
+        this.client = client;
         this.calls = calls;
         this.replies = replies;
         on(Send.class, this::append);
         on(Poll.class, this::poll);
         on(CommitOffsets.class, this::commit);
         on(ListCommittedOffsets.class, this::listCommitted);
-        initialise(broker.id(), List.of(broker.id()));
+        initialise(id, List.of(id));
     }
 
     private SendOk append(Send send) {
-        var append = new Append(List.of(NewRecord.to(PARTITION, Long.toString(send.msg()))), null, null);
-        var position = start(() -> broker.append(send.key(), append).getFirst()).get();
+        long offset = start(() -> client.append(send.key(), Long.toString(send.msg())))
+                .get();
         replies.acknowledged(send.key());
-        return new SendOk(position.offset());
+        return new SendOk(offset);
     }
 
     private PollOk poll(Poll poll) {
@@ -78,16 +64,7 @@ final class KafkaAdapter extends Node {
     }
 
     private List<Entry> read(String topic, long offset) {
-        try {
-            return broker.read(topic, PARTITION, offset, Api.MAX_RECORDS).records().stream()
-                    .map(KafkaAdapter::entry)
-                    .toList();
-        } catch (RequestException e) {
-            if (e.status() == NOT_FOUND) {
-                return List.of(); // nothing has been sent to this key yet
-            }
-            throw e;
-        }
+        return client.read(topic, offset).stream().map(KafkaAdapter::entry).toList();
     }
 
     /** A damaged value stays a string, and the checker reports it as a message that no client sent. */
@@ -100,12 +77,9 @@ final class KafkaAdapter extends Node {
     }
 
     private CommitOffsetsOk commit(CommitOffsets commit) {
-        var offsets = commit.offsets().entrySet().stream()
-                .map(entry -> new CommittedOffset(entry.getKey(), PARTITION, entry.getValue()))
-                .toList();
         try {
             return start(() -> {
-                        broker.commit(GROUP, offsets);
+                        client.commit(commit.offsets());
                         return new CommitOffsetsOk();
                     })
                     .get();
@@ -117,13 +91,8 @@ final class KafkaAdapter extends Node {
     }
 
     private ListCommittedOffsetsOk listCommitted(ListCommittedOffsets list) {
-        var offsets = new TreeMap<String, Long>();
-        for (var committed : start(() -> broker.committedOffsets(GROUP)).get()) {
-            if (list.keys().contains(committed.topic())) {
-                offsets.put(committed.topic(), committed.offset());
-            }
-        }
-        return new ListCommittedOffsetsOk(offsets);
+        return new ListCommittedOffsetsOk(
+                start(() -> client.committed(list.keys())).get());
     }
 
     /** An error is definite only if the broker said so. The checker then fails the run if the write shows up. */

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /** Brokers n0, n1, ... as processes on this machine. Closing the cluster kills them, and keeps their files. */
 public final class LocalCluster implements AutoCloseable {
@@ -82,6 +83,13 @@ public final class LocalCluster implements AutoCloseable {
 
     public Optional<BrokerProcess> broker(String id) {
         return brokers.stream().filter(broker -> broker.id().equals(id)).findFirst();
+    }
+
+    /** Returns the value for a Kafka client's {@code bootstrap.servers}. */
+    public String bootstrapServers() {
+        return brokers.stream()
+                .map(broker -> Ports.LOOPBACK + ":" + broker.ports().kafka())
+                .collect(Collectors.joining(","));
     }
 
     static String idOf(int index) {

@@ -10,8 +10,9 @@ import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 
-/** The loopback ports of one broker. */
-public record Ports(int http, int cluster) {
+/** The loopback ports of one broker. The Kafka port can be {@link #OFF}. */
+public record Ports(int http, int cluster, int kafka) {
+    public static final int OFF = 0;
     public static final String LOOPBACK = "127.0.0.1";
 
     /** Raft listens this far above the cluster port. */
@@ -26,12 +27,20 @@ public record Ports(int http, int cluster) {
     private static final int HIGHEST = 30_000;
     private static final int ATTEMPTS = 100;
 
+    public Ports(int http, int cluster) {
+        this(http, cluster, OFF);
+    }
+
+    public Ports withKafka(int port) {
+        return new Ports(http, cluster, port);
+    }
+
     /** Returns ports on which nothing listens now, and that are not among those {@code taken}. */
     public static Ports free(Collection<Ports> taken) {
         var reserved = taken.stream().flatMap(ports -> ports.all().stream()).toList();
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
             int http = ThreadLocalRandom.current().nextInt(LOWEST, HIGHEST);
-            var ports = new Ports(http, http + 1);
+            var ports = new Ports(http, http + 1, http + 2);
             if (Collections.disjoint(ports.all(), reserved) && ports.inUse().isEmpty()) {
                 return ports;
             }
@@ -40,7 +49,7 @@ public record Ports(int http, int cluster) {
     }
 
     /** Returns free ports for {@code size} brokers. */
-    static List<Ports> forCluster(int size) {
+    public static List<Ports> forCluster(int size) {
         var ports = new ArrayList<Ports>();
         while (ports.size() < size) {
             ports.add(free(ports));
@@ -53,7 +62,7 @@ public record Ports(int http, int cluster) {
     }
 
     public List<Integer> all() {
-        return List.of(http, cluster, raft());
+        return kafka == OFF ? List.of(http, cluster, raft()) : List.of(http, cluster, raft(), kafka);
     }
 
     /** Returns those of the ports that cannot be bound. Gossip uses UDP, and the rest TCP. */

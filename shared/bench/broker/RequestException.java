@@ -10,7 +10,7 @@ public final class RequestException extends RuntimeException {
     private final int status;
     private final boolean mayHaveHappened;
 
-    RequestException(String message, int status, boolean mayHaveHappened) {
+    public RequestException(String message, int status, boolean mayHaveHappened) {
         super(message);
         this.status = status;
         this.mayHaveHappened = mayHaveHappened;

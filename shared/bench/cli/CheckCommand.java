@@ -157,6 +157,12 @@ final class CheckCommand implements Callable<Integer> {
             description = "Also list the seeds that ran, and which other consistency models the runs rule out.")
     private boolean verbose;
 
+    @Option(
+            names = BrokerCheck.CLIENT,
+            paramLabel = "NAME",
+            description = "For stage 7: http, or kafka for Apache Kafka's Java client. Default: http.")
+    private String brokerClient;
+
     @Mixin
     private Searching searching;
 
@@ -177,6 +183,13 @@ final class CheckCommand implements Callable<Integer> {
             var options = spec.commandLine().getParseResult().matchedOptions();
             BrokerCheck.requireApplicable(
                     words, options.stream().map(OptionSpec::longestName).toList());
+        }
+        if (brokerClient != null) {
+            if (!isBroker()) {
+                throw new UserError("--client applies only to stage 7. Remove it, or run: check 7 --client kafka");
+            }
+            given = new ArrayList<>(given);
+            given.addAll(List.of(BrokerCheck.CLIENT, brokerClient));
         }
         processes.read(words);
         searching.require(processes.isOn(), seedCount != null || testCount != null, seed != null, history != null);

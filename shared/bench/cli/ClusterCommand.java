@@ -39,6 +39,7 @@ import picocli.CommandLine.Spec;
 final class ClusterCommand implements Callable<Integer> {
     private static final int BROKERS = 3;
     private static final int MAX_PORT = 65_535;
+    private static final int USUAL_KAFKA_PORT = 9092;
     private static final List<String> PROFILES = List.of("chatty", "calm");
     private static final Duration WATCH_INTERVAL = Duration.ofMillis(250);
 
@@ -59,6 +60,13 @@ final class ClusterCommand implements Callable<Integer> {
     private int clusterPort = 7946;
 
     @Option(
+            names = "--kafka-port",
+            paramLabel = "N",
+            description = "The Kafka port of n0. The other brokers take the next two. Default: 9092, with a free port"
+                    + " in place of one that is in use.")
+    private Integer kafkaPort;
+
+    @Option(
             names = "--data-dir",
             paramLabel = "DIR",
             description = "Where the brokers keep their data and logs. Default: ${DEFAULT-VALUE}.")
@@ -75,7 +83,7 @@ final class ClusterCommand implements Callable<Integer> {
         if (!PROFILES.contains(profile)) {
             throw new UserError("--profile is " + profile + "; it must be " + String.join(" or ", PROFILES));
         }
-        var ports = ports();
+        var ports = withKafka(ports());
         var program = BrokerProgram.build().withFlags("--profile=" + profile);
         var out = spec.commandLine().getOut();
         out.println("Starting " + BROKERS + " brokers. Their data and logs are in " + directory + ".");
@@ -113,6 +121,26 @@ final class ClusterCommand implements Callable<Integer> {
         return ports;
     }
 
+    private List<Ports> withKafka(List<Ports> others) {
+        int first = kafkaPort == null ? USUAL_KAFKA_PORT : kafkaPort;
+        UserError.unlessBetween("--kafka-port", first, 1, MAX_PORT - (BROKERS - 1));
+        var ports = new ArrayList<>(others);
+        for (int index = 0; index < BROKERS; index++) {
+            Ports wanted = ports.get(index).withKafka(first + index);
+            boolean isFree = wanted.inUse().isEmpty()
+                    && ports.stream().noneMatch(each -> each.all().contains(wanted.kafka()));
+            if (!isFree && kafkaPort != null) {
+                throw new UserError(
+                        "port " + wanted.kafka() + " on " + Ports.LOOPBACK
+                                + " is not available. Choose other ports with --kafka-port.",
+                        ExitCodes.UNAVAILABLE);
+            }
+            ports.set(
+                    index, isFree ? wanted : wanted.withKafka(Ports.free(ports).kafka()));
+        }
+        return ports;
+    }
+
     private static void introduce(LocalCluster cluster, PrintWriter out) {
         out.println();
         for (var broker : cluster.brokers()) {
@@ -127,9 +155,13 @@ final class ClusterCommand implements Callable<Integer> {
                     -H 'Content-Type: application/json' -d '{"records":[{"value":"hello"}]}'
                   curl %s/topics/demo/partitions/0/records
 
+                Or read with a Kafka client:
+
+                  kcat -b %s -C -t demo -e
+
                 Ctrl-C stops the brokers, and keeps their data.
                 """,
-                cluster.broker(0).client().url(), cluster.broker(1).client().url());
+                cluster.broker(0).client().url(), cluster.broker(1).client().url(), cluster.bootstrapServers());
         out.flush();
     }
 

@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Everything behind the HTTP layer. All methods are thread-safe, and block for at most a few seconds.
+ * Everything behind the HTTP and Kafka APIs. All methods are thread-safe, and block for at most a few seconds.
  *
  * <p>Any broker serves topics and committed offsets. Only the leader of a partition serves {@link #append} and {@link
  * #read}: the other brokers throw a {@link BrokerException} that names the broker to try.
@@ -21,15 +21,38 @@ public interface BrokerCore extends AutoCloseable {
     /**
      * Appends records at consecutive offsets, all or none, and returns the first offset once a majority of the replicas
      * has them on disk. A retry with the same {@code sequence} appends nothing and returns the original offset.
+     * The batch of a Kafka producer carries its own sequence numbers instead.
      */
-    long append(PartitionId partition, List<LogRecord> records, Optional<ProducerSequence> sequence)
-            throws BrokerException;
+    long append(PartitionId partition, KafkaBatch batch, Optional<ProducerSequence> sequence) throws BrokerException;
+
+    /** Appends the records as one batch, with the current time as their timestamp. */
+    default long append(PartitionId partition, List<LogRecord> records, Optional<ProducerSequence> sequence)
+            throws BrokerException {
+        if (records.isEmpty()) {
+            throw new BrokerException(BrokerException.Kind.INVALID, "An append needs at least one record.");
+        }
+        return append(partition, KafkaBatch.of(records, System.currentTimeMillis()), sequence);
+    }
 
     /**
      * Reads up to {@code maxRecords} records from {@code offset}, waiting up to {@code wait} for the first one. The
      * read sees every append that was acknowledged before the call.
      */
     ReadResult read(PartitionId partition, long offset, int maxRecords, Duration wait) throws BrokerException;
+
+    /**
+     * Like {@link #read}, but returns whole batches, and waits neither for records nor for an election. The first
+     * batch may exceed {@code maxBytes}. If that is 0, the result has only the partition's start and end.
+     */
+    FetchResult fetch(PartitionId partition, long offset, int maxBytes) throws BrokerException;
+
+    /** Waits until a {@link #fetch} at one of these offsets has something to report, but at most for {@code wait}. */
+    void awaitRecords(Map<PartitionId, Long> offsets, Duration wait);
+
+    /** Finds the first record whose timestamp is at least {@code timestamp}. Only the leader serves this. */
+    Optional<TimedOffset> firstSince(PartitionId partition, long timestamp) throws BrokerException;
+
+    GroupStore groups();
 
     /** Commits a consumer group's offsets, all or none. A committed offset never moves backwards. */
     void commitOffsets(String group, Map<PartitionId, Long> offsets) throws BrokerException;

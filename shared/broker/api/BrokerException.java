@@ -18,8 +18,12 @@ public final class BrokerException extends Exception {
         NOT_FOUND,
         /** The topic exists with other settings. */
         TOPIC_CONFLICT,
-        /** The sequence number is too old to retry, or was used for other records. */
+        /** The sequence number is out of order, too old to retry, or was used for other records. */
         SEQUENCE_CONFLICT,
+        /** The producer has since used a higher epoch. */
+        STALE_EPOCH,
+        /** The consumer group has since begun another generation. */
+        STALE_GENERATION,
         /** Retention has deleted the offset. */
         OFFSET_OUT_OF_RANGE,
         /** A value is out of range, or the request would exceed one of the {@link CoreLimits}. */

@@ -1,6 +1,6 @@
 package broker.api;
 
-/** The limits that keep a broker's memory bounded. The core enforces them, whatever the HTTP layer lets through. */
+/** The limits that keep a broker's memory bounded. The core enforces them, whatever an API lets through. */
 public final class CoreLimits {
     /** Partitions of all topics together. Each is a Raft group, with its own threads, buffers and heartbeats. */
     public static final int MAX_PARTITIONS = 64;
@@ -11,7 +11,7 @@ public final class CoreLimits {
     /** Consumer groups in a cluster. */
     public static final int MAX_GROUPS = 1000;
 
-    /** The encoded size of one append: keys and values in UTF-8, plus 8 bytes per record. */
+    /** The encoded size of one append. */
     public static final int MAX_APPEND_BYTES = 2 << 20;
 
     /** A read stops at the first record that takes it past this encoded size. */

@@ -129,6 +129,17 @@ final class Cluster {
         throw noMajority();
     }
 
+    /** Commits a command if this broker is the controller. It never retries, so no late copy can undo a newer one. */
+    Outcome submitOnce(Command command) throws BrokerException {
+        Group group = metadataGroup()
+                .filter(Group::isLeader)
+                .orElseThrow(() -> new BrokerException(Kind.UNAVAILABLE, "This broker is not the controller."));
+        return success(group.propose(MetadataStateMachine.encode(command)), Deadline.after(REQUEST_TIMEOUT))
+                .map(Cluster::outcomeOf)
+                .orElseThrow(() -> new BrokerException(
+                        Kind.OUTCOME_UNKNOWN, "A majority of the brokers did not confirm the change."));
+    }
+
     /** Sends a command to a broker of a cluster that this broker has not joined. Only the leader gives an outcome. */
     Optional<Outcome> submitAt(String raftAddress, UUID clusterId, Command command) {
         var reply = raft.proposeAt(raftAddress, clusterId, MetadataStateMachine.encode(command));

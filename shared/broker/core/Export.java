@@ -1,20 +1,20 @@
 package broker.core;
 
+import broker.api.Batch;
 import broker.api.FatalException;
-import broker.api.LogRecord;
+import broker.api.JsonRecord;
 import broker.api.PartitionId;
 import broker.metadata.ClusterMetadata;
 import broker.metadata.Command;
 import broker.storage.AppendEntry;
-import broker.storage.Batch;
 import broker.storage.Checkpoint;
 import broker.storage.DamageException;
 import broker.storage.DataDirectory;
 import broker.storage.PartitionLog;
-import broker.storage.ProducerTable;
+import broker.storage.Producers;
 import broker.storage.RaftLogFile;
 import broker.storage.StoredLog;
-import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import java.io.IOException;
 import java.io.Writer;
 import java.nio.file.Path;
@@ -38,8 +38,8 @@ import tools.jackson.databind.json.JsonMapper;
 public final class Export {
     private static final JsonMapper JSON = new JsonMapper();
 
-    @JsonInclude(JsonInclude.Include.NON_NULL)
-    private record Line(String topic, int partition, long offset, String key, String value) {}
+    private record Line(
+            String topic, int partition, @JsonUnwrapped JsonRecord record) {}
 
     private final DataDirectory directory;
     private final Writer output;
@@ -127,16 +127,12 @@ public final class Export {
             nextOffset = segment.endOffset();
         }
         endOfSealed = nextOffset;
-        var producers = new ProducerTable(state.producers());
+        var producers = Producers.of(state.producers(), state.kafkaProducers());
         replayCommands(group, (_, entry) -> {
             for (AppendEntry.Append append : AppendEntry.decode(entry).appends()) {
-                Batch batch = append.batch();
-                boolean isRetry = append.sequence()
-                        .filter(sequence -> producers.lookUp(sequence, batch).isPresent())
-                        .isPresent();
-                if (!isRetry) {
-                    append.sequence().ifPresent(sequence -> producers.remember(sequence, batch, nextOffset));
-                    writeBatch(partition, batch);
+                if (producers.lookUp(append).isEmpty()) {
+                    producers.remember(append, nextOffset);
+                    writeBatch(partition, append.batch());
                 }
             }
         });
@@ -154,12 +150,13 @@ public final class Export {
     }
 
     private void writeBatch(PartitionId partition, Batch batch) throws IOException {
-        for (LogRecord record : batch.records()) {
-            var line = new Line(partition.topic(), partition.partition(), nextOffset, record.key(), record.value());
+        batch.forEach((_, record) -> {
+            var line = new Line(partition.topic(), partition.partition(), JsonRecord.of(nextOffset, record));
             output.write(JSON.writeValueAsString(line));
             output.write('\n');
             nextOffset++;
-        }
+            return true;
+        });
     }
 
     private void noteDamage(CheckedRunnable<IOException> step) throws IOException {

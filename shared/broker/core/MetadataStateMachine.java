@@ -52,7 +52,8 @@ final class MetadataStateMachine extends CheckpointedStateMachine<ClusterMetadat
             writeCheckpoint(metadata.state());
             entriesSinceCheckpoint = 0;
         }
-        if (outcome != Outcome.UNCHANGED && !(command instanceof Command.CommitOffsets)) {
+        boolean isCommit = command instanceof Command.CommitOffsets || command instanceof Command.SetOffsets;
+        if (outcome != Outcome.UNCHANGED && !isCommit) {
             listener().changed();
         }
         return outcome.name().getBytes(UTF_8);

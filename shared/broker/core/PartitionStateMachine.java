@@ -1,5 +1,7 @@
 package broker.core;
 
+import static java.util.Objects.requireNonNullElse;
+
 import broker.api.BrokerException;
 import broker.api.BrokerStatus;
 import broker.api.ReadResult;
@@ -7,14 +9,20 @@ import broker.raft.CheckpointedStateMachine;
 import broker.raft.Deadline;
 import broker.storage.AppendEntry;
 import broker.storage.AppendEntry.Append;
+import broker.storage.KafkaProducerTable;
 import broker.storage.PartitionLog;
 import broker.storage.ProducerTable;
+import broker.storage.Producers;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * One replica of a partition. Raft delivers the same entries in the same order to every replica, so each assigns the
@@ -27,12 +35,26 @@ final class PartitionStateMachine extends CheckpointedStateMachine<PartitionStat
     /** Ratis keeps an index entry in memory for each entry that is not purged, however small the entry is. */
     private static final int MAX_ENTRIES_PER_SEGMENT = 10_000;
 
-    record State(List<PartitionLog.Segment> segments, List<ProducerTable.Producer> producers) {
-        static final State EMPTY = new State(List.of(), List.of());
+    record State(
+            List<PartitionLog.Segment> segments,
+            List<ProducerTable.Producer> producers,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) List<KafkaProducerTable.Producer> kafkaProducers) {
+        static final State EMPTY = new State(List.of(), List.of(), List.of());
+
+        State {
+            kafkaProducers = requireNonNullElse(kafkaProducers, List.of());
+        }
     }
 
+    /** One of the ways to read the log. */
+    @FunctionalInterface
+    interface Query<T> {
+        T readFrom(PartitionLog log) throws IOException, BrokerException;
+    }
+
+    private final Set<CompletableFuture<Void>> watchers = ConcurrentHashMap.newKeySet();
     private volatile PartitionLog log;
-    private ProducerTable producers;
+    private Producers producers;
     private int entriesSinceCheckpoint;
 
     PartitionStateMachine(Listener listener) {
@@ -46,7 +68,7 @@ final class PartitionStateMachine extends CheckpointedStateMachine<PartitionStat
             log.close();
         }
         log = new PartitionLog(directory, state.segments());
-        producers = new ProducerTable(state.producers());
+        producers = Producers.of(state.producers(), state.kafkaProducers());
         entriesSinceCheckpoint = 0;
     }
 
@@ -61,25 +83,27 @@ final class PartitionStateMachine extends CheckpointedStateMachine<PartitionStat
         entriesSinceCheckpoint++;
         long segmentBytes = Math.min(MAX_SEGMENT_BYTES, entry.retentionBytes() / MIN_SEGMENTS_PER_RETENTION);
         if (log.activeBytes() >= segmentBytes || entriesSinceCheckpoint >= MAX_ENTRIES_PER_SEGMENT) {
-            log.seal(entry.retentionBytes(), segments -> writeCheckpoint(new State(segments, producers.producers())));
+            log.seal(entry.retentionBytes(), this::checkpoint);
             entriesSinceCheckpoint = 0;
         }
+        watchers.forEach(watcher -> watcher.complete(null));
         return offsets.array();
+    }
+
+    private void checkpoint(List<PartitionLog.Segment> segments) throws IOException {
+        writeCheckpoint(new State(
+                segments, producers.http().producers(), producers.kafka().producers()));
     }
 
     // tag::apply[]
     /** Returns the offset of the first record. A retry gets its original offset. */
     private long appendOnce(Append append) throws IOException {
-        if (append.sequence().isEmpty()) {
-            return log.append(append.batch());
-        }
-        var sequence = append.sequence().get();
-        OptionalLong earlier = producers.lookUp(sequence, append.batch());
+        OptionalLong earlier = producers.lookUp(append);
         if (earlier.isPresent()) {
             return earlier.getAsLong();
         }
         long offset = log.append(append.batch());
-        producers.remember(sequence, append.batch(), offset);
+        producers.remember(append, offset);
         return offset;
     }
     // end::apply[]
@@ -104,13 +128,30 @@ final class PartitionStateMachine extends CheckpointedStateMachine<PartitionStat
         if (!group().isLeader()) {
             return Optional.empty();
         }
+        return Optional.of(query(current -> current.read(offset, maxRecords)));
+    }
+
+    synchronized <T> T query(Query<T> query) throws BrokerException {
+        if (!group().isLeader()) {
+            // A follower's files can be replaced by a snapshot, or deleted, at any time.
+            throw new BrokerException(BrokerException.Kind.UNAVAILABLE, "The leader has just changed. Retry.");
+        }
         try {
-            return Optional.of(log.read(offset, maxRecords));
+            return query.readFrom(log);
         } catch (IOException e) {
             if (!Thread.currentThread().isInterrupted()) {
                 listener().failed(e);
             }
             throw new BrokerException(BrokerException.Kind.UNAVAILABLE, "The leader cannot read from its disk.");
+        }
+    }
+
+    /** Completes the watcher at the next append, or now if the log does not end at {@code offset}. */
+    void watch(long offset, CompletableFuture<Void> watcher) {
+        watchers.add(watcher);
+        watcher.whenComplete((_, _) -> watchers.remove(watcher));
+        if (log.endOffset() != offset) {
+            watcher.complete(null);
         }
     }
 

@@ -7,11 +7,14 @@ import broker.api.BrokerException.Kind;
 import broker.api.BrokerStatus;
 import broker.api.CoreLimits;
 import broker.api.FatalException;
+import broker.api.FetchResult;
+import broker.api.GroupStore;
+import broker.api.KafkaBatch;
 import broker.api.LiveMembers;
-import broker.api.LogRecord;
 import broker.api.PartitionId;
 import broker.api.ProducerSequence;
 import broker.api.ReadResult;
+import broker.api.TimedOffset;
 import broker.api.TopicSettings;
 import broker.metadata.Assignment;
 import broker.metadata.ClusterMetadata;
@@ -22,7 +25,7 @@ import broker.metadata.Placement;
 import broker.raft.Deadline;
 import broker.raft.Group;
 import broker.storage.AppendEntry.Append;
-import broker.storage.Batch;
+import broker.storage.KafkaProducerTable;
 import broker.storage.ProducerTable;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -32,6 +35,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
@@ -121,13 +126,12 @@ public final class RaftBroker implements BrokerCore {
     }
 
     @Override
-    public long append(PartitionId partition, List<LogRecord> records, Optional<ProducerSequence> sequence)
+    public long append(PartitionId partition, KafkaBatch batch, Optional<ProducerSequence> sequence)
             throws BrokerException {
         requireExists(partition);
         Deadline deadline = Deadline.after(Cluster.REQUEST_TIMEOUT);
         awaitLeadership(partition, deadline);
-        var append = new Append(sequence, Batch.of(records));
-        require(!records.isEmpty(), "An append needs at least one record.");
+        var append = new Append(sequence, batch);
         requireRange("size of an append", append.encodedSize(), 1, CoreLimits.MAX_APPEND_BYTES);
         if (lifecycle.isDiskFull()) {
             throw new BrokerException(
@@ -138,6 +142,14 @@ public final class RaftBroker implements BrokerCore {
         while (offset.isEmpty()) {
             awaitLeadership(partition, deadline);
             offset = cluster.appender(partition).append(append, deadline);
+        }
+        if (offset.getAsLong() == KafkaProducerTable.STALE_EPOCH) {
+            throw new BrokerException(
+                    Kind.STALE_EPOCH, "Partition " + partition + " has seen a later epoch of this producer.");
+        }
+        if (offset.getAsLong() == ProducerTable.CONFLICT && sequence.isEmpty()) {
+            throw new BrokerException(
+                    Kind.SEQUENCE_CONFLICT, "The batch does not follow this producer's last one in " + partition + ".");
         }
         if (offset.getAsLong() == ProducerTable.CONFLICT) {
             throw new BrokerException(
@@ -161,6 +173,46 @@ public final class RaftBroker implements BrokerCore {
             result = ((PartitionStateMachine) group.stateMachine()).read(offset, maxRecords, waitEnds);
         }
         return result.get();
+    }
+
+    @Override
+    public FetchResult fetch(PartitionId partition, long offset, int maxBytes) throws BrokerException {
+        return confirmedLeader(partition)
+                .query(log -> log.fetch(offset, Math.min(maxBytes, CoreLimits.MAX_READ_BYTES)));
+    }
+
+    @Override
+    public Optional<TimedOffset> firstSince(PartitionId partition, long timestamp) throws BrokerException {
+        return confirmedLeader(partition).query(log -> log.firstSince(timestamp));
+    }
+
+    @Override
+    public void awaitRecords(Map<PartitionId, Long> offsets, Duration wait) {
+        var watcher = new CompletableFuture<Void>();
+        offsets.forEach((partition, offset) -> {
+            Optional<Group> led = cluster.group(partition).filter(Group::isLeader);
+            if (led.isPresent() && led.get().stateMachine() instanceof PartitionStateMachine replica) {
+                replica.watch(offset, watcher);
+            } else {
+                watcher.complete(null);
+            }
+        });
+        watcher.completeOnTimeout(null, wait.toNanos(), TimeUnit.NANOSECONDS).join();
+    }
+
+    /** Does not wait for an election, which would hold up the other partitions of the same request. */
+    private PartitionStateMachine confirmedLeader(PartitionId partition) throws BrokerException {
+        if (cluster.metadata().assignment(partition).replicas().isEmpty()
+                || partition.equals(ClusterMetadata.METADATA)) {
+            throw new BrokerException(Kind.NOT_FOUND, "This broker knows no partition " + partition + ".");
+        }
+        Optional<Group> group = cluster.group(partition);
+        boolean isConfirmed =
+                group.isPresent() && group.get().confirmLeadership(Deadline.after(Cluster.REQUEST_TIMEOUT));
+        if (!isConfirmed) {
+            throw new BrokerException(Kind.UNAVAILABLE, "This broker does not lead partition " + partition + ".");
+        }
+        return (PartitionStateMachine) group.get().stateMachine();
     }
 
     /** A leader that has been replaced without knowing it would miss the appends that its successor acknowledged. */
@@ -220,6 +272,11 @@ public final class RaftBroker implements BrokerCore {
     @Override
     public Map<PartitionId, Long> committedOffsets(String group) throws BrokerException {
         return cluster.freshMetadata().committedOffsets(group);
+    }
+
+    @Override
+    public GroupStore groups() {
+        return new ReplicatedGroups(cluster);
     }
 
     @Override

@@ -32,11 +32,12 @@ public final class HttpServer implements AutoCloseable {
     private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(60);
 
     private final Javalin javalin;
+    private final Metrics metrics;
 
     /** Starts to serve on a socket that is already bound. */
     public HttpServer(ServerSocketChannel socket, BrokerCore core, Membership membership) {
         var guards = new Guards(socket.socket().getInetAddress());
-        var metrics = new Metrics(core, membership, guards);
+        metrics = new Metrics(core, membership, guards);
         var routes = new Routes(core, membership, metrics);
         javalin = Javalin.start(config -> {
             config.startup.showJavalinBanner = false;
@@ -52,6 +53,11 @@ public final class HttpServer implements AutoCloseable {
             routes.addTo(config.routes, guards);
             handleFailures(config.routes);
         });
+    }
+
+    /** Adds records that another API has acknowledged to {@code /metrics}. */
+    public void countAcknowledged(int records) {
+        metrics.countAcknowledged(records);
     }
 
     @Override

@@ -1,12 +1,9 @@
 package broker.http;
 
-import java.util.regex.Pattern;
+import broker.api.Names;
 
 /** The limits on requests, and the checks that enforce them. */
-public final class Limits {
-    public static final String NAME_RULE =
-            "1 to 100 ASCII letters, digits, '.', '_' and '-', starting with a letter or digit";
-
+final class Limits {
     static final int MAX_BODY_BYTES = 1 << 20;
     static final int MAX_RECORD_BYTES = 256 << 10;
     static final int MAX_RECORDS = 10_000;
@@ -15,17 +12,11 @@ public final class Limits {
     static final int MAX_LONG_POLLS = 256;
     static final int MAX_BODY_BYTES_IN_FLIGHT = 32 << 20;
 
-    private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,99}");
-
     private Limits() {}
 
-    public static boolean isName(String text) {
-        return text != null && NAME.matcher(text).matches();
-    }
-
     static String name(String what, String text) {
-        if (!isName(text)) {
-            throw Problem.badRequest("The name of a " + what + " must be " + NAME_RULE + ".");
+        if (!Names.isValid(text)) {
+            throw Problem.badRequest("The name of a " + what + " must be " + Names.RULE + ".");
         }
         return text;
     }

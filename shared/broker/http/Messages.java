@@ -1,5 +1,6 @@
 package broker.http;
 
+import broker.api.JsonRecord;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonInclude.Include;
 import java.util.List;
@@ -22,10 +23,7 @@ final class Messages {
 
     record Position(int partition, long offset) {}
 
-    record ReadReply(List<StoredRecord> records, long nextOffset, long endOffset) {}
-
-    @JsonInclude(Include.NON_NULL)
-    record StoredRecord(long offset, String key, String value) {}
+    record ReadReply(List<JsonRecord> records, long nextOffset, long endOffset) {}
 
     record Offsets(List<CommittedOffset> offsets) {}
 

@@ -56,7 +56,8 @@ final class Problem extends RuntimeException {
         return switch (failure.kind()) {
             case INVALID -> badRequest(detail);
             case NOT_FOUND -> notFound(detail);
-            case TOPIC_CONFLICT, SEQUENCE_CONFLICT -> new Problem(409, "conflict", detail);
+            case TOPIC_CONFLICT, SEQUENCE_CONFLICT, STALE_EPOCH, STALE_GENERATION ->
+                new Problem(409, "conflict", detail);
             case OFFSET_OUT_OF_RANGE -> new Problem(410, "offset-expired", detail);
             case NOT_LEADER, UNAVAILABLE -> unavailable(detail);
             case OUTCOME_UNKNOWN -> timeout(detail).thatMayHaveHappened();

@@ -6,6 +6,7 @@ import broker.api.BrokerCore;
 import broker.api.BrokerException;
 import broker.api.BrokerException.Kind;
 import broker.api.BrokerStatus;
+import broker.api.JsonRecord;
 import broker.api.LogRecord;
 import broker.api.PartitionId;
 import broker.api.ReadResult;
@@ -19,7 +20,6 @@ import broker.http.Messages.MemberStatus;
 import broker.http.Messages.Offsets;
 import broker.http.Messages.PartitionStatus;
 import broker.http.Messages.ReadReply;
-import broker.http.Messages.StoredRecord;
 import broker.http.Messages.TopicReply;
 import broker.http.Messages.TopicRequest;
 import broker.membership.Membership;
@@ -110,9 +110,9 @@ final class Routes {
     private ReadReply readOnce(Context context, PartitionId partition, long offset, int max, Duration wait) {
         try {
             ReadResult result = core.read(partition, offset, max, wait);
-            var records = new ArrayList<StoredRecord>();
+            var records = new ArrayList<JsonRecord>();
             for (LogRecord record : result.records()) {
-                records.add(new StoredRecord(offset + records.size(), record.key(), record.value()));
+                records.add(JsonRecord.of(offset + records.size(), record));
             }
             return new ReadReply(records, offset + records.size(), result.endOffset());
         } catch (BrokerException e) {

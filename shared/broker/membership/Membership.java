@@ -13,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -35,6 +36,7 @@ public final class Membership implements LiveMembers, AutoCloseable {
 
     private final UdpTransport transport;
     private final String url;
+    private final OptionalInt kafkaPort;
     private final Profile profile;
     private final ScheduledExecutorService timers = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().name("metadata-timer").daemon().factory());
@@ -43,15 +45,16 @@ public final class Membership implements LiveMembers, AutoCloseable {
     private final Map<String, Peer> alive = new LinkedHashMap<>();
 
     /** By node id. A broker that was wrongly declared dead may still lead a partition. */
-    private final Map<String, String> lastKnownUrls = new HashMap<>();
+    private final Map<String, Peer> lastKnown = new HashMap<>();
 
     private volatile Cluster cluster;
     private volatile Peer self;
     private volatile long reportedLoad;
 
-    public Membership(DatagramSocket socket, String url, Profile profile) {
+    public Membership(DatagramSocket socket, String url, OptionalInt kafkaPort, Profile profile) {
         this.transport = new UdpTransport(socket);
         this.url = url;
+        this.kafkaPort = kafkaPort;
         this.profile = profile;
     }
 
@@ -97,8 +100,13 @@ public final class Membership implements LiveMembers, AutoCloseable {
                 .toList();
     }
 
-    public synchronized Optional<String> urlOf(String nodeId) {
-        return Optional.ofNullable(lastKnownUrls.get(nodeId));
+    public Optional<String> urlOf(String nodeId) {
+        return lastKnown(nodeId).map(Peer::url);
+    }
+
+    /** Returns what a broker last published, even if it seems to be dead. */
+    public synchronized Optional<Peer> lastKnown(String nodeId) {
+        return nodeId.equals(self.nodeId()) ? Optional.of(self) : Optional.ofNullable(lastKnown.get(nodeId));
     }
 
     public Profile profile() {
@@ -139,7 +147,7 @@ public final class Membership implements LiveMembers, AutoCloseable {
     }
 
     private Peer describe(Member now) {
-        return new Peer(url, new Member(now.nodeId(), now.raftAddress(), now.clusterId(), reportedLoad));
+        return new Peer(url, kafkaPort, new Member(now.nodeId(), now.raftAddress(), now.clusterId(), reportedLoad));
     }
 
     private void measureLoad(Member now) {
@@ -164,7 +172,7 @@ public final class Membership implements LiveMembers, AutoCloseable {
             LOG.info("{} is alive at {}.", peer.nodeId(), peer.url());
         }
         alive.put(memberId, peer);
-        peers().forEach(live -> lastKnownUrls.put(live.nodeId(), live.url()));
+        peers().forEach(live -> lastKnown.put(live.nodeId(), live));
     }
 
     private synchronized void onGone(String memberId, String how) {

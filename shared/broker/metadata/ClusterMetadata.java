@@ -1,9 +1,13 @@
 package broker.metadata;
 
+import static java.util.Objects.requireNonNullElse;
+
 import broker.api.CoreLimits;
+import broker.api.GroupStore;
 import broker.api.PartitionId;
 import broker.api.TopicSettings;
 import broker.metadata.Command.Outcome;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -25,14 +29,24 @@ public final class ClusterMetadata {
             List<Peer> retired,
             Map<String, TopicSettings> topics,
             Map<PartitionId, Assignment> partitions,
-            Map<String, Map<PartitionId, Long>> offsets) {
-        public static final State EMPTY = new State(Assignment.of(List.of()), List.of(), Map.of(), Map.of(), Map.of());
+            Map<String, Map<PartitionId, Long>> offsets,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, Integer> generations,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, Map<PartitionId, String>> notes) {
+        public static final State EMPTY =
+                new State(Assignment.of(List.of()), List.of(), Map.of(), Map.of(), Map.of(), Map.of(), Map.of());
+
+        public State {
+            generations = requireNonNullElse(generations, Map.of());
+            notes = requireNonNullElse(notes, Map.of());
+        }
     }
 
     private final List<Peer> retired;
     private final SortedMap<String, TopicSettings> topics;
     private final SortedMap<PartitionId, Assignment> assignments;
     private final SortedMap<String, Map<PartitionId, Long>> offsets;
+    private final SortedMap<String, Integer> generations;
+    private final SortedMap<String, Map<PartitionId, String>> notes;
 
     public ClusterMetadata(State state) {
         retired = new ArrayList<>(state.retired());
@@ -40,6 +54,8 @@ public final class ClusterMetadata {
         assignments = new TreeMap<>(state.partitions());
         assignments.put(METADATA, state.brokers());
         offsets = new TreeMap<>(state.offsets());
+        generations = new TreeMap<>(state.generations());
+        notes = new TreeMap<>(state.notes());
     }
 
     public synchronized Outcome apply(Command command) {
@@ -62,6 +78,8 @@ public final class ClusterMetadata {
                 yield replaceIf(report.term() > current.leaderTerm(), report.partition(), updated);
             }
             case Command.CommitOffsets commit -> commitOffsets(commit);
+            case Command.BeginGeneration begin -> beginGeneration(begin);
+            case Command.SetOffsets commit -> setOffsets(commit);
             case Command.Barrier _ -> Outcome.UNCHANGED;
         };
     }
@@ -134,13 +152,65 @@ public final class ClusterMetadata {
     }
 
     private Outcome commitOffsets(Command.CommitOffsets commit) {
-        if (!offsets.containsKey(commit.group()) && offsets.size() >= CoreLimits.MAX_GROUPS) {
+        if (!hasRoomFor(commit.group())) {
             return Outcome.LIMIT_REACHED;
         }
         Map<PartitionId, Long> merged = committedOffsets(commit.group());
         commit.offsets().forEach((partition, offset) -> merged.merge(partition, offset, Math::max));
         offsets.put(commit.group(), merged);
         return Outcome.DONE;
+    }
+
+    private Outcome beginGeneration(Command.BeginGeneration begin) {
+        if (!hasRoomFor(begin.group())) {
+            return Outcome.LIMIT_REACHED;
+        }
+        if (begin.generation() <= generation(begin.group())) {
+            return Outcome.CONFLICT;
+        }
+        offsets.putIfAbsent(begin.group(), Map.of());
+        generations.put(begin.group(), begin.generation());
+        return Outcome.DONE;
+    }
+
+    private Outcome setOffsets(Command.SetOffsets commit) {
+        // tag::fence[]
+        boolean isMember = commit.generation() != GroupStore.NO_GENERATION;
+        if (isMember && commit.generation() != generation(commit.group())) {
+            return Outcome.CONFLICT;
+        }
+        // end::fence[]
+        if (!hasRoomFor(commit.group())) {
+            return Outcome.LIMIT_REACHED;
+        }
+        Map<PartitionId, Long> newOffsets = committedOffsets(commit.group());
+        var newNotes = new TreeMap<>(notes.getOrDefault(commit.group(), Map.of()));
+        commit.positions().forEach((partition, position) -> {
+            newOffsets.put(partition, position.offset());
+            newNotes.put(partition, position.note());
+        });
+        offsets.put(commit.group(), newOffsets);
+        notes.put(commit.group(), newNotes);
+        return Outcome.DONE;
+    }
+
+    private boolean hasRoomFor(String group) {
+        return offsets.containsKey(group) || offsets.size() < CoreLimits.MAX_GROUPS;
+    }
+
+    /** Returns a consumer group's latest generation, or 0 if it has had none. */
+    public synchronized int generation(String group) {
+        return generations.getOrDefault(group, 0);
+    }
+
+    public synchronized Map<PartitionId, GroupStore.Position> positions(String group) {
+        Map<PartitionId, String> groupNotes = notes.getOrDefault(group, Map.of());
+        var positions = new TreeMap<PartitionId, GroupStore.Position>();
+        for (Map.Entry<PartitionId, Long> offset : committedOffsets(group).entrySet()) {
+            String note = groupNotes.getOrDefault(offset.getKey(), "");
+            positions.put(offset.getKey(), new GroupStore.Position(offset.getValue(), note));
+        }
+        return positions;
     }
 
     public synchronized List<Peer> brokers() {
@@ -173,6 +243,8 @@ public final class ClusterMetadata {
                 List.copyOf(retired),
                 new TreeMap<>(topics),
                 partitions(),
-                new TreeMap<>(offsets));
+                new TreeMap<>(offsets),
+                new TreeMap<>(generations),
+                new TreeMap<>(notes));
     }
 }

@@ -1,5 +1,6 @@
 package broker.metadata;
 
+import broker.api.GroupStore;
 import broker.api.PartitionId;
 import broker.api.TopicSettings;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
@@ -8,7 +9,7 @@ import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import java.util.List;
 import java.util.Map;
 
-/** An entry in the metadata group's Raft log, stored as JSON. Every command is idempotent, so a retry is safe. */
+/** An entry in the metadata group's Raft log, stored as JSON. A retry is safe unless a command says otherwise. */
 @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "type")
 @JsonSubTypes({
     @Type(value = Command.Register.class, name = "register"),
@@ -17,6 +18,8 @@ import java.util.Map;
     @Type(value = Command.Settle.class, name = "settle"),
     @Type(value = Command.ReportLeader.class, name = "reportLeader"),
     @Type(value = Command.CommitOffsets.class, name = "commitOffsets"),
+    @Type(value = Command.BeginGeneration.class, name = "beginGeneration"),
+    @Type(value = Command.SetOffsets.class, name = "setOffsets"),
     @Type(value = Command.Barrier.class, name = "barrier")
 })
 public sealed interface Command {
@@ -36,6 +39,13 @@ public sealed interface Command {
     record ReportLeader(PartitionId partition, String nodeId, long term) implements Command {}
 
     record CommitOffsets(String group, Map<PartitionId, Long> offsets) implements Command {}
+
+    /** Fences the earlier generations of a consumer group. A retry is a conflict. */
+    record BeginGeneration(String group, int generation) implements Command {}
+
+    /** The commit of a Kafka client. It can move offsets backwards, so a late retry could undo a newer commit. */
+    record SetOffsets(String group, int generation, Map<PartitionId, GroupStore.Position> positions)
+            implements Command {}
 
     /** Changes nothing. A broker that has applied its own barrier has applied everything committed before it. */
     record Barrier() implements Command {}

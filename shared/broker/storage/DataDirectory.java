@@ -33,7 +33,8 @@ import tools.jackson.databind.json.JsonMapper;
  * </pre>
  */
 public final class DataDirectory implements Closeable {
-    private static final int FORMAT_VERSION = 1;
+    private static final int FORMAT_VERSION = 2;
+    private static final int OLDEST_FORMAT_VERSION = 1;
     private static final String IDENTITY_FILE = "broker.json";
     private static final String DELETED = ".deleted";
     private static final Pattern GROUP_NAME = Pattern.compile("[0-9a-f-]{36}");
@@ -141,6 +142,10 @@ public final class DataDirectory implements Closeable {
         for (Path group : storedGroups()) {
             CrashRecovery.recover(group);
         }
+        if (identity.format() < FORMAT_VERSION) {
+            // This is the whole upgrade: old batches stay readable, and the new number keeps old brokers out.
+            writeIdentity(clusterId);
+        }
     }
 
     /** Returns the directory of each group that this broker holds, even if the directory has been lost. */
@@ -168,9 +173,9 @@ public final class DataDirectory implements Closeable {
         try {
             JsonNode json = JSON.readTree(Files.readAllBytes(file));
             int format = json.required("format").asInt();
-            if (format != FORMAT_VERSION) {
+            if (format < OLDEST_FORMAT_VERSION || format > FORMAT_VERSION) {
                 throw new FatalException("The data directory " + root + " has format version " + format
-                        + ", but this broker reads only version " + FORMAT_VERSION
+                        + ", but this broker reads only versions " + OLDEST_FORMAT_VERSION + " to " + FORMAT_VERSION
                         + ". Use the release that wrote it, or another --data-dir.");
             }
             return JSON.treeToValue(json, Identity.class);
@@ -181,11 +186,15 @@ public final class DataDirectory implements Closeable {
 
     /** Completes the first start: from now on the directory belongs to this broker and this cluster. */
     public void bindTo(UUID cluster) throws IOException {
-        var identity = new Identity(FORMAT_VERSION, cluster, nodeId, directoryId, raftAddress);
         Disk.force(groups());
-        Disk.writeAtomically(identityFile(), (JSON.writeValueAsString(identity) + "\n").getBytes(UTF_8));
+        writeIdentity(cluster);
         Files.delete(joiningFile());
         clusterId = cluster;
+    }
+
+    private void writeIdentity(UUID cluster) throws IOException {
+        var identity = new Identity(FORMAT_VERSION, cluster, nodeId, directoryId, raftAddress);
+        Disk.writeAtomically(identityFile(), (JSON.writeValueAsString(identity) + "\n").getBytes(UTF_8));
     }
 
     /** Deletes a closed group. It is renamed first, so that a crash cannot leave half a replica behind. */

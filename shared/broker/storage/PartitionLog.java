@@ -1,20 +1,27 @@
 package broker.storage;
 
+import broker.api.Batch;
 import broker.api.BrokerException;
 import broker.api.BrokerStatus;
 import broker.api.CoreLimits;
+import broker.api.FetchResult;
+import broker.api.KafkaBatch;
 import broker.api.LogRecord;
 import broker.api.ReadResult;
+import broker.api.TimedOffset;
+import java.io.ByteArrayOutputStream;
 import java.io.Closeable;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.TreeMap;
 
@@ -53,6 +60,10 @@ public final class PartitionLog implements Closeable {
     private final Path directory;
     private final NavigableMap<Long, Segment> sealed = new TreeMap<>();
     private final SequencedMap<Segment, SparseIndex> recentIndexes = new LinkedHashMap<>();
+
+    /** The highest timestamp in each segment, by its start offset. A search by time reads only one segment. */
+    private final NavigableMap<Long, Long> maxTimestamps = new TreeMap<>();
+
     private Segment active;
     private SegmentFile activeFile;
     private SparseIndex activeIndex;
@@ -61,7 +72,7 @@ public final class PartitionLog implements Closeable {
     public PartitionLog(Path directory, List<Segment> segments) throws IOException {
         this.directory = directory;
         for (Segment segment : segments) {
-            scan(segment);
+            readSealed(directory, segment, (_, _, batch) -> noteTimestamp(segment, batch));
             sealed.put(segment.startOffset(), segment);
         }
         long endOffset = segments.isEmpty() ? 0 : segments.getLast().endOffset();
@@ -80,8 +91,13 @@ public final class PartitionLog implements Closeable {
         long offset = active.endOffset();
         long bytes = activeFile.append(offset, batch);
         activeIndex.add(offset, active.bytes());
+        noteTimestamp(active, batch);
         active = new Segment(active.startOffset(), offset + batch.count(), bytes);
         return offset;
+    }
+
+    private void noteTimestamp(Segment segment, Batch batch) {
+        maxTimestamps.merge(segment.startOffset(), batch.maxTimestamp(), Math::max);
     }
 
     /** Stores the list of sealed segments durably. */
@@ -104,7 +120,8 @@ public final class PartitionLog implements Closeable {
         }
         active = new Segment(active.endOffset(), active.endOffset(), 0);
         while (sealed.size() > 1 && bytes() - sealed.firstEntry().getValue().bytes() >= retentionBytes) {
-            sealed.pollFirstEntry();
+            long dropped = sealed.pollFirstEntry().getKey();
+            maxTimestamps.remove(dropped);
         }
         checkpoint.write(List.copyOf(sealed.values()));
         startNextSegment();
@@ -122,42 +139,105 @@ public final class PartitionLog implements Closeable {
 
     /** Reads records from {@code offset} on. At or beyond the end of the log, the result has no records. */
     public synchronized ReadResult read(long offset, int maxRecords) throws IOException, BrokerException {
+        var page = new Page(offset, maxRecords);
+        readFrom(offset, page);
+        return new ReadResult(page.records, startOffset(), active.endOffset());
+    }
+
+    /** Collects records until it has enough of them, or enough bytes. */
+    private static final class Page implements BatchReader {
+        private final List<LogRecord> records = new ArrayList<>();
+        private final long offset;
+        private final int maxRecords;
+        private long bytes;
+
+        Page(long offset, int maxRecords) {
+            this.offset = offset;
+            this.maxRecords = maxRecords;
+        }
+
+        @Override
+        public boolean accept(long firstOffset, Batch batch) throws IOException {
+            batch.forEach((index, record) -> {
+                if (firstOffset + index >= offset) {
+                    records.add(record);
+                    bytes += record.size();
+                }
+                return hasRoom();
+            });
+            return hasRoom();
+        }
+
+        private boolean hasRoom() {
+            return records.size() < maxRecords && bytes < CoreLimits.MAX_READ_BYTES;
+        }
+    }
+
+    /** Reads the batch that holds {@code offset}, and as many more as fit. If {@code maxBytes} is 0, it reads none. */
+    public synchronized FetchResult fetch(long offset, int maxBytes) throws IOException, BrokerException {
+        var output = new ByteArrayOutputStream();
+        if (maxBytes > 0) {
+            readFrom(offset, (firstOffset, stored) -> {
+                KafkaBatch batch = stored.toKafka();
+                boolean fits = output.size() == 0 || output.size() + batch.size() <= maxBytes;
+                if (fits) {
+                    output.writeBytes(batch.startingAt(firstOffset));
+                }
+                return fits;
+            });
+        }
+        return new FetchResult(ByteBuffer.wrap(output.toByteArray()), startOffset(), active.endOffset());
+    }
+
+    /** Finds the first record whose timestamp is at least {@code timestamp}. */
+    public synchronized Optional<TimedOffset> firstSince(long timestamp) throws IOException, BrokerException {
+        long segmentStart = maxTimestamps.entrySet().stream()
+                .filter(segment -> segment.getValue() >= timestamp)
+                .map(Map.Entry::getKey)
+                .findFirst()
+                .orElse(active.endOffset());
+        var found = new ArrayList<TimedOffset>();
+        readFrom(segmentStart, (firstOffset, batch) -> {
+            if (batch.maxTimestamp() >= timestamp) {
+                batch.toKafka().firstSince(timestamp, firstOffset).ifPresent(found::add);
+            }
+            return found.isEmpty();
+        });
+        return found.stream().findFirst();
+    }
+
+    /** Receives a batch, and returns whether it wants the next one. */
+    @FunctionalInterface
+    private interface BatchReader {
+        boolean accept(long firstOffset, Batch batch) throws IOException;
+    }
+
+    /** Gives the reader the batch that holds {@code offset}, and then the later ones. */
+    private void readFrom(long offset, BatchReader reader) throws IOException, BrokerException {
         if (offset < startOffset()) {
             throw new BrokerException(
                     BrokerException.Kind.OFFSET_OUT_OF_RANGE,
                     "Retention has deleted offset " + offset + ". The oldest offset is now " + startOffset() + ".");
         }
-        var records = new ArrayList<LogRecord>();
-        long endOffset = Math.min(active.endOffset(), offset + Math.min(maxRecords, Long.MAX_VALUE - offset));
         long next = offset;
-        long bytesRead = 0;
-        while (next < endOffset && bytesRead < CoreLimits.MAX_READ_BYTES) {
+        boolean wantsMore = true;
+        while (wantsMore && next < active.endOffset()) {
             Segment segment = next >= active.startOffset()
                     ? active
                     : sealed.floorEntry(next).getValue();
             long position = indexOf(segment).positionAtOrBefore(next);
             try (var file = SegmentFile.openForReading(pathOf(segment))) {
-                while (next < Math.min(endOffset, segment.endOffset()) && bytesRead < CoreLimits.MAX_READ_BYTES) {
+                while (wantsMore && next < segment.endOffset()) {
                     SegmentFile.Frame frame = file.read(position, segment.bytes());
-                    long from = next - frame.firstOffset();
-                    long to = Math.min(frame.batch().count(), endOffset - frame.firstOffset());
-                    if (from < to) {
-                        Iterator<LogRecord> unread = frame.batch()
-                                .records()
-                                .subList((int) from, (int) to)
-                                .iterator();
-                        while (unread.hasNext() && bytesRead < CoreLimits.MAX_READ_BYTES) {
-                            LogRecord record = unread.next();
-                            records.add(record);
-                            next++;
-                            bytesRead += Batch.sizeOf(record);
-                        }
+                    long endOfBatch = frame.firstOffset() + frame.batch().count();
+                    if (endOfBatch > next) {
+                        wantsMore = reader.accept(frame.firstOffset(), frame.batch());
+                        next = endOfBatch;
                     }
                     position = frame.nextPosition();
                 }
             }
         }
-        return new ReadResult(records, startOffset(), active.endOffset());
     }
 
     private SparseIndex indexOf(Segment segment) throws IOException {

@@ -1,7 +1,9 @@
 package broker.storage;
 
+import broker.api.Batch;
 import broker.api.CoreLimits;
 import broker.api.ProducerSequence;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -9,7 +11,7 @@ import java.util.OptionalLong;
 import java.util.SequencedMap;
 
 /**
- * The latest appends of each producer to one partition, which is how a retry is recognized. The table is part of the
+ * The latest appends of each HTTP producer to one partition, by which it recognizes a retry. The table is part of the
  * replicated state: every replica builds the same one, so it survives leader changes and restarts.
  */
 public final class ProducerTable {
@@ -30,22 +32,22 @@ public final class ProducerTable {
     }
 
     /** Returns the original offset for a retry, {@link #CONFLICT}, or nothing for a new append. */
-    public OptionalLong lookUp(ProducerSequence sequence, Batch batch) {
+    public OptionalLong lookUp(ProducerSequence sequence, Batch batch) throws IOException {
         List<Receipt> receipts = receiptsOf(sequence.producerId());
         if (receipts.isEmpty() || sequence.sequence() > receipts.getLast().sequence()) {
             return OptionalLong.empty();
         }
         for (Receipt receipt : receipts) {
-            if (receipt.sequence() == sequence.sequence() && receipt.checksum() == Disk.checksum(batch.bytes())) {
+            if (receipt.sequence() == sequence.sequence() && receipt.checksum() == Encoding.contentChecksum(batch)) {
                 return OptionalLong.of(receipt.offset());
             }
         }
         return OptionalLong.of(CONFLICT);
     }
 
-    public void remember(ProducerSequence sequence, Batch batch, long offset) {
+    public void remember(ProducerSequence sequence, Batch batch, long offset) throws IOException {
         var receipts = new ArrayList<>(receiptsOf(sequence.producerId()));
-        receipts.add(new Receipt(sequence.sequence(), Disk.checksum(batch.bytes()), offset));
+        receipts.add(new Receipt(sequence.sequence(), Encoding.contentChecksum(batch), offset));
         if (receipts.size() > CoreLimits.REMEMBERED_APPENDS) {
             receipts.removeFirst();
         }

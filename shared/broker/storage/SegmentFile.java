@@ -1,5 +1,6 @@
 package broker.storage;
 
+import broker.api.Batch;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -61,7 +62,7 @@ final class SegmentFile implements Closeable {
             throw new DamageException(path, "has a wrong checksum at byte " + position);
         }
         long firstOffset = body.getLong();
-        return new Frame(firstOffset, new Batch(body.slice()), nextPosition);
+        return new Frame(firstOffset, Encoding.batchOf(body.slice()), nextPosition);
     }
 
     private ByteBuffer readFully(long position, int length) throws IOException {

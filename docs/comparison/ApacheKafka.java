@@ -1,7 +1,12 @@
 package comparison;
 
+import static benchmark.LogService.BROKERS;
+import static benchmark.LogService.HEAP_MEGABYTES;
+import static benchmark.LogService.PARTITIONS;
+import static benchmark.LogService.PATIENCE;
+import static benchmark.LogService.TOPIC;
+
 import bench.process.Children;
-import benchmark.LogService;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -15,7 +20,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Properties;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
@@ -24,16 +28,10 @@ import java.util.stream.IntStream;
 import kafka.tools.StorageTool;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
-import org.apache.kafka.clients.admin.OffsetSpec;
-import org.apache.kafka.clients.producer.KafkaProducer;
-import org.apache.kafka.clients.producer.ProducerRecord;
-import org.apache.kafka.clients.producer.RecordMetadata;
-import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
-import org.apache.kafka.common.serialization.StringSerializer;
 
 /** Three Apache Kafka processes on the loopback interface. Each is both a broker and a KRaft controller. */
-final class KafkaService implements LogService {
+final class ApacheKafka implements AutoCloseable {
     private static final String HOST = "127.0.0.1";
     private static final int LINES_IN_ERROR = 10;
 
@@ -55,13 +53,11 @@ final class KafkaService implements LogService {
 
     private final List<Server> servers;
     private final List<Process> processes = new ArrayList<>();
-    private final List<KafkaProducer<String, String>> producers = new ArrayList<>();
     private final Admin admin;
 
-    private KafkaService(List<Server> servers) {
+    private ApacheKafka(List<Server> servers) {
         this.servers = servers;
-        this.admin = Admin.create(
-                Map.of("bootstrap.servers", bootstrapServers(), "default.api.timeout.ms", (int) PATIENCE.toMillis()));
+        this.admin = KafkaClients.admin(bootstrapServers());
     }
 
     static String version() throws IOException {
@@ -73,20 +69,20 @@ final class KafkaService implements LogService {
     }
 
     /** Starts the servers with their data in {@code folder}, and creates the topic. */
-    static KafkaService start(Path folder, Flush flush) throws IOException, InterruptedException {
-        var service = new KafkaService(plan(folder));
+    static ApacheKafka start(Path folder, Flush flush) throws IOException, InterruptedException {
+        var cluster = new ApacheKafka(plan(folder));
         try {
             String clusterId = Uuid.randomUuid().toString();
-            for (Server server : service.servers) {
-                service.format(server, clusterId);
+            for (Server server : cluster.servers) {
+                cluster.format(server, clusterId);
             }
-            for (Server server : service.servers) {
-                service.launch(server);
+            for (Server server : cluster.servers) {
+                cluster.launch(server);
             }
-            service.createTopic(flush);
-            return service;
+            cluster.createTopic(flush);
+            return cluster;
         } catch (IOException | InterruptedException | RuntimeException e) {
-            service.close();
+            cluster.close();
             throw e;
         }
     }
@@ -112,7 +108,7 @@ final class KafkaService implements LogService {
         }
     }
 
-    private String bootstrapServers() {
+    String bootstrapServers() {
         return servers.stream().map(server -> HOST + ":" + server.port()).collect(Collectors.joining(","));
     }
 
@@ -186,41 +182,6 @@ final class KafkaService implements LogService {
         await(admin.createTopics(List.of(topic)).all());
     }
 
-    /** The producer never sends by itself, so {@code flush} puts exactly one batch into one request. */
-    @Override
-    public Producer producer(int partition) {
-        var settings = new Properties();
-        settings.setProperty("bootstrap.servers", bootstrapServers());
-        settings.setProperty("acks", "all");
-        settings.setProperty("enable.idempotence", "true");
-        settings.setProperty("linger.ms", "10000");
-        settings.setProperty("delivery.timeout.ms", String.valueOf(PATIENCE.toMillis()));
-        var producer = new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer());
-        producers.add(producer);
-        producer.partitionsFor(TOPIC);
-        return values -> {
-            var results = new ArrayList<Future<RecordMetadata>>();
-            for (String value : values) {
-                results.add(producer.send(new ProducerRecord<>(TOPIC, partition, null, value)));
-            }
-            producer.flush();
-            for (Future<RecordMetadata> result : results) {
-                await(result);
-            }
-        };
-    }
-
-    @Override
-    public long storedRecords() throws IOException, InterruptedException {
-        long records = 0;
-        for (int partition = 0; partition < PARTITIONS; partition++) {
-            var key = new TopicPartition(TOPIC, partition);
-            records += await(admin.listOffsets(Map.of(key, OffsetSpec.latest())).partitionResult(key))
-                    .offset();
-        }
-        return records;
-    }
-
     private <T> T await(Future<T> result) throws IOException, InterruptedException {
         try {
             return result.get();
@@ -242,7 +203,6 @@ final class KafkaService implements LogService {
 
     @Override
     public void close() {
-        producers.forEach(producer -> producer.close(Duration.ZERO));
         admin.close(Duration.ZERO);
         Children.kill(processes);
     }

@@ -1,0 +1,105 @@
+package broker.kafka;
+
+import java.io.BufferedInputStream;
+import java.io.BufferedOutputStream;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.net.ProtocolException;
+import java.net.Socket;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.Semaphore;
+import org.apache.kafka.common.utils.Utils;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * One client's connection. Each request and each reply is a <i>frame</i>: a length of four bytes, and then that many
+ * bytes. A client may send several requests ahead, but we serve one at a time, as Kafka does, which keeps their order.
+ */
+final class Connection {
+    private static final Logger LOG = LoggerFactory.getLogger(Connection.class);
+
+    private final Socket socket;
+    private final Dispatcher dispatcher;
+    private final Semaphore freeBytes;
+
+    /** When the client's time is up. Empty while it is the broker's turn. */
+    private volatile OptionalLong deadlineNanos = OptionalLong.empty();
+
+    Connection(Socket socket, Dispatcher dispatcher, Semaphore freeBytes) {
+        this.socket = socket;
+        this.dispatcher = dispatcher;
+        this.freeBytes = freeBytes;
+    }
+
+    /** Returns when the connection has ended. */
+    void serve() {
+        try {
+            socket.setTcpNoDelay(true);
+            var input = new DataInputStream(new BufferedInputStream(socket.getInputStream()));
+            var output = new DataOutputStream(new BufferedOutputStream(socket.getOutputStream()));
+            while (!socket.isClosed()) {
+                try (var memory = new Reservation(freeBytes)) {
+                    Optional<ByteBuffer> reply = dispatcher.serve(receive(input, memory), memory);
+                    if (reply.isPresent()) {
+                        send(reply.get(), output);
+                    }
+                }
+            }
+        } catch (ProtocolException e) {
+            refuse(e.getMessage());
+        } catch (IOException | InterruptedException e) {
+            LOG.debug("The Kafka client at {} has gone: {}", socket.getRemoteSocketAddress(), e.toString());
+        } catch (RuntimeException e) {
+            LOG.error("A request of the Kafka client at {} failed.", socket.getRemoteSocketAddress(), e);
+        }
+    }
+
+    private ByteBuffer receive(DataInputStream input, Reservation memory) throws IOException, InterruptedException {
+        allow(Limits.IDLE_TIMEOUT);
+        int length = input.readInt();
+        if (length <= 0 || length > Limits.MAX_FRAME_BYTES) {
+            throw new ProtocolException("It announced a frame of " + length + " bytes, and the limit is "
+                    + Limits.MAX_FRAME_BYTES + ". This port serves neither HTTP nor TLS.");
+        }
+        allow(Limits.TRANSFER_TIMEOUT);
+        memory.add(length);
+        byte[] frame = new byte[length];
+        input.readFully(frame);
+        deadlineNanos = OptionalLong.empty();
+        return ByteBuffer.wrap(frame);
+    }
+
+    private void send(ByteBuffer reply, DataOutputStream output) throws IOException {
+        allow(Limits.TRANSFER_TIMEOUT);
+        output.writeInt(reply.remaining());
+        Utils.writeTo(output, reply, reply.remaining());
+        output.flush();
+    }
+
+    private void allow(Duration time) {
+        deadlineNanos = OptionalLong.of(System.nanoTime() + time.toNanos());
+    }
+
+    /** A socket's own timeout covers neither writes, nor a client that sends a byte now and then. */
+    void closeIfOverdue() {
+        OptionalLong deadline = deadlineNanos;
+        if (deadline.isPresent() && System.nanoTime() - deadline.getAsLong() > 0) {
+            close();
+        }
+    }
+
+    /** The protocol has no reply to a request that cannot be read, so only the log can give the reason. */
+    void refuse(String reason) {
+        LOG.warn("Disconnected the Kafka client at {}. {}", socket.getRemoteSocketAddress(), reason);
+        close();
+    }
+
+    void close() {
+        Utils.closeQuietly(socket, "a Kafka connection");
+    }
+}

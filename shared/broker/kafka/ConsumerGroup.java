@@ -1,0 +1,236 @@
+package broker.kafka;
+
+import broker.api.BrokerException;
+import broker.api.BrokerException.Kind;
+import broker.api.GroupStore;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+import org.apache.kafka.common.message.JoinGroupRequestData;
+import org.apache.kafka.common.message.JoinGroupRequestData.JoinGroupRequestProtocol;
+import org.apache.kafka.common.message.JoinGroupResponseData;
+import org.apache.kafka.common.message.JoinGroupResponseData.JoinGroupResponseMember;
+import org.apache.kafka.common.protocol.Errors;
+
+/**
+ * The members of one consumer group. When one comes or goes, the group <i>rebalances</i> in two phases:
+ *
+ * <ol>
+ *   <li>Every member learns of it from the reply to its next heartbeat, and joins again. Then a new generation begins.
+ *   <li>The oldest member, the group's leader, divides the partitions, and every member asks for its share.
+ * </ol>
+ *
+ * <p>The broker passes subscriptions and assignments on without reading them. This class is not thread-safe.
+ */
+final class ConsumerGroup {
+    /** The sender of a request. The instance id is null unless the consumer has a {@code group.instance.id}. */
+    record Caller(String memberId, String instanceId, int generation) {}
+
+    /** Makes the next generation durable, and returns its number. */
+    @FunctionalInterface
+    interface Generations {
+        int begin() throws BrokerException;
+    }
+
+    private enum Phase {
+        JOINING,
+        ASSIGNING,
+        STABLE
+    }
+
+    private final Generations generations;
+    private final LongSupplier nanoClock;
+    private final SequencedMap<String, GroupMember> members = new LinkedHashMap<>();
+
+    /** The ids of consumers that have yet to join, and when each expires. */
+    private final Map<String, Long> invitations = new HashMap<>();
+
+    private Phase phase = Phase.STABLE;
+    private long phaseStartNanos;
+    private int generation;
+
+    ConsumerGroup(Generations generations, LongSupplier nanoClock) {
+        this.generations = generations;
+        this.nanoClock = nanoClock;
+    }
+
+    int size() {
+        return members.size() + invitations.size();
+    }
+
+    /** Returns the id with which a new consumer can join. */
+    String invite(JoinGroupRequestData request) {
+        requireCompatible(request);
+        String id = UUID.randomUUID().toString();
+        invitations.put(id, nanoClock.getAsLong() + TimeUnit.MILLISECONDS.toNanos(request.sessionTimeoutMs()));
+        return id;
+    }
+
+    CompletableFuture<JoinGroupResponseData> join(String memberId, JoinGroupRequestData request) {
+        requireCompatible(request);
+        if (invitations.containsKey(memberId)) {
+            invitations.remove(memberId);
+            removeIf(member -> member.hasInstanceId(request.groupInstanceId()), Errors.FENCED_INSTANCE_ID);
+        } else {
+            find(memberId, request.groupInstanceId()).refuse(Errors.REBALANCE_IN_PROGRESS);
+        }
+        startRebalance();
+        var member = new GroupMember(memberId, request);
+        members.put(memberId, member);
+        advance();
+        return member.joined;
+    }
+
+    /** Returns the caller's share. Only the leader's {@code assignments} count. */
+    CompletableFuture<byte[]> sync(Caller caller, Map<String, byte[]> assignments) {
+        GroupMember member = accept(caller, Phase.JOINING);
+        if (phase == Phase.ASSIGNING && member == leader()) {
+            enter(Phase.STABLE);
+            members.forEach((id, each) -> each.assignment.complete(assignments.getOrDefault(id, new byte[0])));
+        }
+        return member.askForAssignment();
+    }
+
+    void heartbeat(Caller caller) {
+        accept(caller, Phase.JOINING);
+    }
+
+    /** A member may commit until the next generation begins. An outsider may commit only while the group is empty. */
+    void checkCommit(Caller caller) {
+        if (caller.generation() != GroupStore.NO_GENERATION || !members.isEmpty()) {
+            accept(caller, Phase.ASSIGNING);
+        }
+    }
+
+    void leave(String memberId) {
+        if (invitations.containsKey(memberId)) {
+            invitations.remove(memberId);
+            return;
+        }
+        removeIf(find(memberId, null)::equals, Errors.UNKNOWN_MEMBER_ID);
+        advance();
+    }
+
+    void dissolve(Errors reason) {
+        removeIf(_ -> true, reason);
+    }
+
+    /** Removes the members whose time is up, and begins the next generation if all others have joined. */
+    void advance() {
+        long now = nanoClock.getAsLong();
+        invitations.values().removeIf(expiry -> now - expiry > 0);
+        removeIf(member -> member.hasExpiredAt(now), Errors.UNKNOWN_MEMBER_ID);
+        long timeoutMillis = members.values().stream()
+                .mapToLong(GroupMember::rebalanceTimeoutMillis)
+                .max()
+                .orElse(0);
+        if (phase != Phase.STABLE && now - phaseStartNanos > TimeUnit.MILLISECONDS.toNanos(timeoutMillis)) {
+            removeIf(member -> !member.isWaiting(), Errors.UNKNOWN_MEMBER_ID);
+        }
+        if (phase == Phase.JOINING
+                && !members.isEmpty()
+                && members.values().stream().allMatch(GroupMember::isWaiting)) {
+            beginGeneration();
+        }
+    }
+
+    private void beginGeneration() {
+        try {
+            generation = generations.begin();
+        } catch (BrokerException e) {
+            dissolve(e.kind() == Kind.STALE_GENERATION ? Errors.UNKNOWN_MEMBER_ID : ErrorCodes.ofGroup(e));
+            return;
+        }
+        enter(Phase.ASSIGNING);
+        String assignor = commonAssignor(leader().request).orElseThrow();
+        for (GroupMember member : members.values()) {
+            member.joined.complete(new JoinGroupResponseData()
+                    .setGenerationId(generation)
+                    .setProtocolName(assignor)
+                    .setLeader(leader().id)
+                    .setMemberId(member.id)
+                    .setMembers(member == leader() ? subscriptions(assignor) : List.of()));
+        }
+    }
+
+    private List<JoinGroupResponseMember> subscriptions(String assignor) {
+        return members.values().stream()
+                .map(member -> new JoinGroupResponseMember()
+                        .setMemberId(member.id)
+                        .setGroupInstanceId(member.request.groupInstanceId())
+                        .setMetadata(member.request.protocols().find(assignor).metadata()))
+                .toList();
+    }
+
+    private void requireCompatible(JoinGroupRequestData request) {
+        boolean hasSameType =
+                members.isEmpty() || leader().request.protocolType().equals(request.protocolType());
+        if (!hasSameType || commonAssignor(request).isEmpty()) {
+            throw Errors.INCONSISTENT_GROUP_PROTOCOL.exception();
+        }
+    }
+
+    /** Returns the first of the request's ways to divide partitions, such as "range", that every member knows. */
+    private Optional<String> commonAssignor(JoinGroupRequestData request) {
+        return request.protocols().stream()
+                .map(JoinGroupRequestProtocol::name)
+                .filter(name -> members.values().stream()
+                        .allMatch(member -> member.request.protocols().find(name) != null))
+                .findFirst();
+    }
+
+    /** Returns the caller's member and renews its session. Throws if the caller has to join again. */
+    private GroupMember accept(Caller caller, Phase forbidden) {
+        GroupMember member = find(caller.memberId(), caller.instanceId());
+        if (caller.generation() != generation) {
+            throw Errors.ILLEGAL_GENERATION.exception();
+        }
+        member.seenAt(nanoClock.getAsLong());
+        if (phase == forbidden) {
+            throw Errors.REBALANCE_IN_PROGRESS.exception();
+        }
+        return member;
+    }
+
+    private GroupMember find(String memberId, String instanceId) {
+        if (members.containsKey(memberId)) {
+            return members.get(memberId);
+        }
+        boolean isReplaced = members.values().stream().anyMatch(member -> member.hasInstanceId(instanceId));
+        throw (isReplaced ? Errors.FENCED_INSTANCE_ID : Errors.UNKNOWN_MEMBER_ID).exception();
+    }
+
+    private GroupMember leader() {
+        return members.firstEntry().getValue();
+    }
+
+    private void removeIf(Predicate<GroupMember> condition, Errors reason) {
+        for (GroupMember member : members.values().stream().filter(condition).toList()) {
+            members.remove(member.id);
+            member.refuse(reason);
+            startRebalance();
+        }
+    }
+
+    private void startRebalance() {
+        if (phase != Phase.JOINING) {
+            enter(Phase.JOINING);
+            members.values().forEach(member -> member.refuse(Errors.REBALANCE_IN_PROGRESS));
+        }
+    }
+
+    /** A new phase ends every wait, so the sessions of the waiting members start again. */
+    private void enter(Phase next) {
+        phase = next;
+        phaseStartNanos = nanoClock.getAsLong();
+        members.values().stream().filter(GroupMember::isWaiting).forEach(member -> member.seenAt(phaseStartNanos));
+    }
+}

@@ -1,0 +1,41 @@
+package broker.kafka;
+
+import broker.api.BrokerException;
+import org.apache.kafka.common.protocol.Errors;
+
+/** Translates the core's failures. The code decides whether a client retries, looks for another broker or gives up. */
+final class ErrorCodes {
+    /** Clients give up at once on this code. They retry most others until their timeout. */
+    static final Errors NO_TRANSACTIONS = Errors.TRANSACTIONAL_ID_AUTHORIZATION_FAILED;
+
+    private ErrorCodes() {}
+
+    static Errors ofPartition(BrokerException failure) {
+        return switch (failure.kind()) {
+            case NOT_LEADER, UNAVAILABLE -> Errors.NOT_LEADER_OR_FOLLOWER;
+            case OUTCOME_UNKNOWN -> Errors.REQUEST_TIMED_OUT;
+            case NOT_FOUND -> Errors.UNKNOWN_TOPIC_OR_PARTITION;
+            case SEQUENCE_CONFLICT -> Errors.OUT_OF_ORDER_SEQUENCE_NUMBER;
+            case STALE_EPOCH -> Errors.INVALID_PRODUCER_EPOCH;
+            case OFFSET_OUT_OF_RANGE -> Errors.OFFSET_OUT_OF_RANGE;
+            case DISK_FULL -> Errors.KAFKA_STORAGE_ERROR;
+            case INVALID, TOPIC_CONFLICT, STALE_GENERATION -> Errors.INVALID_REQUEST;
+        };
+    }
+
+    static Errors ofGroup(BrokerException failure) {
+        return switch (failure.kind()) {
+            case STALE_GENERATION -> Errors.ILLEGAL_GENERATION;
+            case INVALID -> Errors.POLICY_VIOLATION;
+            default -> Errors.NOT_COORDINATOR;
+        };
+    }
+
+    static Errors ofNewTopic(BrokerException failure) {
+        return switch (failure.kind()) {
+            case TOPIC_CONFLICT -> Errors.TOPIC_ALREADY_EXISTS;
+            case INVALID -> Errors.POLICY_VIOLATION;
+            default -> Errors.REQUEST_TIMED_OUT;
+        };
+    }
+}

@@ -1,0 +1,36 @@
+package broker.kafka;
+
+import java.net.ProtocolException;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+
+/** The share of {@link Limits#MAX_BYTES_IN_FLIGHT} that one request holds until its reply has been sent. */
+final class Reservation implements AutoCloseable {
+    /** Heartbeats and commits must get through while large requests wait. */
+    private static final int EXEMPT_BYTES = 32 << 10;
+
+    private static final int WAIT_SECONDS = 5;
+
+    private final Semaphore freeBytes;
+    private int held;
+
+    Reservation(Semaphore freeBytes) {
+        this.freeBytes = freeBytes;
+    }
+
+    void add(int bytes) throws ProtocolException, InterruptedException {
+        if (bytes <= EXEMPT_BYTES) {
+            return;
+        }
+        boolean isGranted = freeBytes.tryAcquire(bytes, WAIT_SECONDS, TimeUnit.SECONDS);
+        if (!isGranted) {
+            throw new ProtocolException("Too many large requests and replies are in flight.");
+        }
+        held += bytes;
+    }
+
+    @Override
+    public void close() {
+        freeBytes.release(held);
+    }
+}

@@ -1,0 +1,78 @@
+package broker.storage;
+
+import broker.api.CoreLimits;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.SequencedMap;
+import org.apache.kafka.common.record.internal.DefaultRecordBatch;
+import org.apache.kafka.common.record.internal.RecordBatch;
+
+/**
+ * The {@link ProducerTable} for Kafka's producers. They number their records without gaps, so they can have several
+ * batches in flight: if one is lost, the partition refuses those after it, and the order is kept.
+ */
+public final class KafkaProducerTable {
+    /** Stands in for an offset when the producer has since used a higher epoch. */
+    public static final long STALE_EPOCH = -2;
+
+    /** One batch that was appended. */
+    public record Receipt(int firstSequence, int lastSequence, long offset) {}
+
+    /** A producer's latest batches, oldest first. It raises its epoch to start again from sequence number 0. */
+    public record Producer(long id, short epoch, List<Receipt> receipts) {}
+
+    /** Ordered by last append, so that every replica forgets the same producer. */
+    private final SequencedMap<Long, Producer> producers = new LinkedHashMap<>();
+
+    KafkaProducerTable(List<Producer> checkpointed) {
+        checkpointed.forEach(producer -> producers.put(producer.id(), producer));
+    }
+
+    /** Returns a retry's original offset, {@link ProducerTable#CONFLICT}, {@link #STALE_EPOCH}, or nothing if new. */
+    OptionalLong lookUp(RecordBatch batch) {
+        Producer producer = producers.get(batch.producerId());
+        if (producer == null) {
+            boolean mayBeForgotten = producers.size() == CoreLimits.MAX_PRODUCERS;
+            return newIf(batch.baseSequence() == 0 || mayBeForgotten);
+        }
+        if (batch.producerEpoch() < producer.epoch()) {
+            return OptionalLong.of(STALE_EPOCH);
+        }
+        if (batch.producerEpoch() > producer.epoch()) {
+            return newIf(batch.baseSequence() == 0);
+        }
+        for (Receipt receipt : producer.receipts()) {
+            if (receipt.firstSequence() == batch.baseSequence() && receipt.lastSequence() == batch.lastSequence()) {
+                return OptionalLong.of(receipt.offset());
+            }
+        }
+        int last = producer.receipts().getLast().lastSequence();
+        return newIf(batch.baseSequence() == DefaultRecordBatch.incrementSequence(last, 1));
+    }
+
+    private static OptionalLong newIf(boolean isInOrder) {
+        return isInOrder ? OptionalLong.empty() : OptionalLong.of(ProducerTable.CONFLICT);
+    }
+
+    void remember(RecordBatch batch, long offset) {
+        var receipts = new ArrayList<Receipt>();
+        Producer known = producers.get(batch.producerId());
+        if (known != null && known.epoch() == batch.producerEpoch()) {
+            receipts.addAll(known.receipts());
+        }
+        receipts.add(new Receipt(batch.baseSequence(), batch.lastSequence(), offset));
+        if (receipts.size() > CoreLimits.REMEMBERED_APPENDS) {
+            receipts.removeFirst();
+        }
+        producers.putLast(batch.producerId(), new Producer(batch.producerId(), batch.producerEpoch(), receipts));
+        if (producers.size() > CoreLimits.MAX_PRODUCERS) {
+            producers.pollFirstEntry();
+        }
+    }
+
+    public List<Producer> producers() {
+        return List.copyOf(producers.values());
+    }
+}

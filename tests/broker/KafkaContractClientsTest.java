@@ -1,0 +1,199 @@
+package broker;
+
+import static broker.KafkaFixture.assertFails;
+import static broker.KafkaFixture.await;
+import static broker.KafkaFixture.awaitSharing;
+import static broker.KafkaFixture.newName;
+import static broker.KafkaFixture.take;
+import static broker.KafkaWire.fetchRequest;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.apache.kafka.clients.admin.CreateTopicsOptions;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.CooperativeStickyAssignor;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.clients.consumer.RangeAssignor;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.protocol.Errors;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What the Java client and kcat can do with three brokers. Apache Kafka passes the same tests. */
+@Tag("long")
+@Isolated
+class KafkaContractClientsTest {
+    private static KafkaFixture kafka;
+
+    @BeforeAll
+    static void start(@TempDir Path folder) {
+        kafka = KafkaFixture.forContract(folder);
+    }
+
+    @AfterAll
+    static void stop() {
+        kafka.close();
+    }
+
+    @Test
+    void bothClientsListBrokersAndTopics() throws Exception {
+        String topic = kafka.newTopic(2);
+        assertEquals(3, kafka.admin.describeCluster().nodes().get().size());
+        await("the topic", () -> kafka.admin.listTopics().names().get().contains(topic));
+        List<String> listing = kafka.kcat("", "-L -t " + topic);
+        assertTrue(
+                listing.containsAll(List.of(" 3 brokers:", "  topic \"" + topic + "\" with 2 partitions:")),
+                listing::toString);
+    }
+
+    @Test
+    void aDefaultProducerCreatesItsTopicAndKeepsTheOrderOfManyBatches() throws Exception {
+        String topic = newName();
+        List<String> values =
+                IntStream.range(0, 2000).mapToObj(i -> i + "x".repeat(600)).toList();
+        try (var producer = kafka.producer()) {
+            producer.send(new ProducerRecord<>(topic, values.getFirst())).get();
+            values.stream().skip(1).forEach(value -> producer.send(new ProducerRecord<>(topic, value)));
+        }
+        assertEquals(
+                values,
+                kafka.readAll(new TopicPartition(topic, 0)).stream()
+                        .map(ConsumerRecord::value)
+                        .toList());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"none", "gzip", "snappy", "lz4", "zstd"})
+    void eachClientReadsWhatTheOtherHasCompressed(String codec) throws Exception {
+        String topic = kafka.newTopic(1);
+        String value = "tea".repeat(100);
+        kafka.kcat("k:" + value + "\n", "-P -K: -H from=kcat -X enable.idempotence=true -z " + codec + " -t " + topic);
+        var producer = kafka.producer("compression.type=" + codec);
+        long now = System.currentTimeMillis();
+        var record = new ProducerRecord<String, String>(topic, 0, now, null, null);
+        record.headers().add("from", "java".getBytes(UTF_8));
+        producer.send(record).get();
+
+        var first = kafka.readAll(new TopicPartition(topic, 0)).getFirst();
+        assertEquals(List.of("k", value), List.of(first.key(), first.value()));
+        assertArrayEquals(
+                "kcat".getBytes(UTF_8), first.headers().lastHeader("from").value());
+        assertEquals(
+                List.of("1,-1,-1,from=java," + now),
+                kafka.kcat("", "-C -o 1 -c 1 -X check.crcs=true -f %o,%K,%S,%h,%T -t " + topic));
+        try (var leader = KafkaWire.to(producer.partitionsFor(topic).getFirst().leader())) {
+            leader.send(fetchRequest(topic, 0), 11);
+            assertEquals(codec, leader.receiveBatch().compressionType().name);
+        }
+    }
+
+    @Test
+    void aConsumerFindsOffsetsByTime() throws Exception {
+        var partition = new TopicPartition(kafka.newTopic(1), 0);
+        long now = System.currentTimeMillis();
+        try (var producer = kafka.producer()) {
+            for (long age : List.of(30L, 10L, 20L)) {
+                producer.send(new ProducerRecord<>(partition.topic(), 0, now - age, null, "v"));
+            }
+        }
+        var consumer = kafka.consumer();
+        assertEquals(
+                1,
+                consumer.offsetsForTimes(Map.of(partition, now - 20))
+                        .get(partition)
+                        .offset());
+        assertNull(consumer.offsetsForTimes(Map.of(partition, now)).get(partition));
+        assertEquals(Map.of(partition, 0L), consumer.beginningOffsets(List.of(partition)));
+        assertEquals(Map.of(partition, 3L), consumer.endOffsets(List.of(partition)));
+    }
+
+    @ParameterizedTest
+    @ValueSource(classes = {RangeAssignor.class, CooperativeStickyAssignor.class})
+    void aGroupSharesPartitionsAndTakesOverFromAMemberThatLeaves(Class<?> assignor) throws Exception {
+        String topic = kafka.newTopic(2);
+        String[] settings = {
+            "group.id=" + newName(),
+            "auto.offset.reset=earliest",
+            "heartbeat.interval.ms=300",
+            "partition.assignment.strategy=" + assignor.getName()
+        };
+        var one = kafka.consumer(settings);
+        var other = kafka.consumer(settings);
+        one.subscribe(List.of(topic));
+        other.subscribe(List.of(topic));
+        awaitSharing(one, other, 0);
+
+        int partition = other.assignment().iterator().next().partition();
+        var producer = kafka.producer();
+        producer.send(new ProducerRecord<>(topic, partition, null, "before")).get();
+        assertEquals("before", take(other, 1).getFirst().value());
+        other.close();
+        producer.send(new ProducerRecord<>(topic, partition, null, "after")).get();
+        assertEquals("after", take(one, 1).getFirst().value());
+    }
+
+    @Test
+    void kcatResumesAtTheGroupsOffsetWhichCanBeRewound() throws Exception {
+        var partition = new TopicPartition(kafka.newTopic(1), 0);
+        String group = newName();
+        String consume = "-e -X auto.offset.reset=earliest -G " + group + " " + partition.topic();
+        kafka.kcat("a\nb\n", "-P -t " + partition.topic());
+        assertEquals(List.of("a", "b"), kafka.kcat("", consume));
+        assertEquals(
+                2,
+                kafka.consumer("group.id=" + group)
+                        .committed(Set.of(partition))
+                        .get(partition)
+                        .offset());
+
+        var rewound = Map.of(partition, new OffsetAndMetadata(1, "again"));
+        kafka.admin.alterConsumerGroupOffsets(group, rewound).all().get();
+        assertEquals(
+                rewound,
+                kafka.admin
+                        .listConsumerGroupOffsets(group)
+                        .partitionsToOffsetAndMetadata()
+                        .get());
+        assertEquals(List.of("b"), kafka.kcat("", consume));
+    }
+
+    @Test
+    void badTopicsAreRefused() throws Exception {
+        assertRefused(Errors.TOPIC_ALREADY_EXISTS, new NewTopic(kafka.newTopic(1), 1, (short) 3));
+        assertRefused(Errors.INVALID_TOPIC_EXCEPTION, new NewTopic("a/b", 1, (short) 3));
+        assertRefused(Errors.INVALID_PARTITIONS, new NewTopic(newName(), 0, (short) 3));
+        assertRefused(Errors.INVALID_REPLICATION_FACTOR, new NewTopic(newName(), 1, (short) 4));
+        assertRefused(
+                Errors.INVALID_CONFIG,
+                new NewTopic(newName(), 1, (short) 3).configs(Map.of("retention.bytes", "many")));
+
+        var dryRun = new NewTopic(newName(), 1, (short) 3);
+        kafka.admin
+                .createTopics(List.of(dryRun), new CreateTopicsOptions().validateOnly(true))
+                .all()
+                .get();
+        assertFails(
+                Errors.UNKNOWN_TOPIC_OR_PARTITION,
+                kafka.admin.describeTopics(List.of(dryRun.name())).allTopicNames());
+    }
+
+    private static void assertRefused(Errors expected, NewTopic topic) {
+        assertFails(expected, kafka.admin.createTopics(List.of(topic)).all());
+    }
+}
