@@ -66,7 +66,7 @@ final class ReadmePictures {
     /** Raft's old leader is cut off, and its log has diverged from the new leader's. */
     private void takePlay(Page page) {
         page.setViewportSize(1400, HEIGHT);
-        try (var play = new PlayPage(root, page, "8b")) {
+        try (var play = new PlayPage(root, page, "8c")) {
             play.press("Pause", "Start over", "Skip 1 s");
             String oldLeader = play.leader();
             page.getByLabel("Operation").selectOption("write");

@@ -114,6 +114,31 @@ class SessionTest {
     }
 
     @Test
+    void removingAFaultRemovesItsEnd() {
+        open("3c", STARTER);
+        broadcastAcrossCut("n1");
+
+        List<PageState.Row> left = at(0, new Command.Remove(0)).actions();
+
+        assertEquals(
+                List.of("broadcast 7 at n0"),
+                left.stream().map(PageState.Row::text).toList());
+    }
+
+    @Test
+    void theExamplesAndTheLoadWriteDifferentValues() {
+        open("6c", Target.named("6c").file());
+        PageState state = at(100, new Command.Load(true));
+        for (int i = 0; i < 10; i++) {
+            state = at(
+                    200,
+                    new Command.Request("n0", "txn", state.examples().getFirst().value()));
+        }
+
+        assertEquals("pass", at(5_000, new Command.Judge()).verdict());
+    }
+
+    @Test
     void aMessageCanBeDelayedDeliveredDuplicatedAndDropped() {
         open("3c", STARTER);
         PageState sent = at(100, BROADCAST);

@@ -31,6 +31,10 @@ final class PlayCommand implements Callable<Integer> {
     /** This leaves the user time to act while a message is on its way. */
     private static final int DEFAULT_LATENCY_MILLIS = 10;
 
+    /** A node's second client is free while its first waits, and the suggested requests all meet on one key. */
+    private static final List<String> CLIENT_OPTIONS =
+            List.of("--concurrency", "2n", "--key-count", "1", "--max-writes-per-key", "10000");
+
     private static final int MAX_PORT = 65_535;
 
     @Spec
@@ -74,7 +78,7 @@ final class PlayCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         UserError.unlessBetween("--port", port, 0, MAX_PORT);
-        var given = new ArrayList<>(List.of("--concurrency", "2n"));
+        var given = new ArrayList<>(CLIENT_OPTIONS);
         if (workload != null) {
             given.addAll(List.of("--workload", workload));
         }

@@ -3,7 +3,6 @@ package bench.play;
 import bench.history.Operation;
 import bench.support.UserError;
 import bench.workload.Options;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -105,9 +104,7 @@ record Editor(Plan plan, Replay latest, Operations<?> operations, Options option
         if (position < 0 || position >= plan.actions().size()) {
             throw new UserError("That action no longer exists. Reload the page.");
         }
-        var rest = new ArrayList<>(plan.actions());
-        rest.remove(position);
-        return new Plan(rest);
+        return plan.removing(plan.actions().get(position));
     }
 
     /** Ends a delay now. The message then takes the network's usual time. */

@@ -15,9 +15,7 @@ import node.Json;
 /** The clients' operations: those that the user types, examples for the form, and the background load. */
 final class Operations<A> {
     private static final long LOAD_INTERVAL_NANOS = 100_000_000;
-
-    /** The values of the examples begin at 701, and those of the load must stay below them. */
-    private static final int MAX_LOAD = 700;
+    private static final int MAX_LOAD = 2_000;
 
     /** Enough to meet a workload's rare operations. */
     private static final int SAMPLES = 600;
@@ -30,14 +28,21 @@ final class Operations<A> {
 
     private final Workload<A> workload;
     private final Options options;
-    private final long seed;
-    private final List<A> samples;
+    private final List<A> samples = new ArrayList<>();
+
+    /** These come from the same generator as the samples, so their values differ. */
+    private final List<A> background = new ArrayList<>();
 
     Operations(Workload<A> workload, Options options, long seed) {
         this.workload = workload;
         this.options = options;
-        this.seed = seed;
-        this.samples = Script.draw(workload, options, seed, SAMPLES).actions(workload);
+        Generator<A> generator = workload.generator(options, new SplittableRandom(seed));
+        for (int i = 0; i < SAMPLES; i++) {
+            samples.add(generator.next(i % options.concurrency(), BEFORE_THE_RUN_NANOS));
+        }
+        for (int i = 0; i < MAX_LOAD; i++) {
+            background.add(generator.next(i % options.concurrency(), BEFORE_THE_RUN_NANOS));
+        }
     }
 
     /** Returns an example of each operation. Checkers tell writes apart by their values, so it prefers unused ones. */
@@ -80,7 +85,7 @@ final class Operations<A> {
         }
     }
 
-    /** Returns, for example, {@code broadcast 701 at n0}. */
+    /** Returns, for example, {@code broadcast 7 at n0}. */
     String describe(Action.Request request) {
         A operation = workload.notation().actions().cast(request.operation());
         String call = nameOf(operation) + " " + JsonActions.write(workload.notation(), operation);
@@ -103,15 +108,13 @@ final class Operations<A> {
 
     private List<Script.Cue> load(Plan plan, long untilNanos) {
         var cues = new ArrayList<Script.Cue>();
-        var random = new SplittableRandom(seed);
-        Generator<A> generator = workload.generator(options, random.split());
         List<Action.Load> switches = plan.all(Action.Load.class);
         for (int i = 0; i < switches.size(); i++) {
             long endNanos = i + 1 < switches.size() ? switches.get(i + 1).timeNanos() : untilNanos;
             long timeNanos = switches.get(i).timeNanos();
             while (switches.get(i).isOn() && timeNanos < endNanos && cues.size() < MAX_LOAD) {
-                int thread = random.nextInt(options.concurrency());
-                cues.add(new Script.Cue(timeNanos, thread, generator.next(thread, BEFORE_THE_RUN_NANOS)));
+                int thread = cues.size() % options.concurrency();
+                cues.add(new Script.Cue(timeNanos, thread, background.get(cues.size())));
                 timeNanos += LOAD_INTERVAL_NANOS;
             }
         }

@@ -16,7 +16,11 @@ record Plan(List<Action> actions) {
     static final int MAX_ACTIONS = 1_000;
     static final Plan EMPTY = new Plan(List.of());
 
-    private record Period(Action.BeginFault begin, long endNanos) {}
+    private record Period(Action.BeginFault begin, long endNanos) {
+        Action end() {
+            return new Action.EndFault(endNanos, begin.kind(), begin.effect());
+        }
+    }
 
     Plan {
         if (actions.size() > MAX_ACTIONS) {
@@ -55,13 +59,25 @@ record Plan(List<Action> actions) {
         return new Plan(actions.stream().filter(which.negate()).toList());
     }
 
+    /** Returns this plan without one action. The end of a fault goes with its beginning. */
+    Plan removing(Action action) {
+        var rest = new ArrayList<>(actions);
+        rest.remove(action);
+        periods().stream()
+                .filter(period -> period.begin().equals(action))
+                .findFirst()
+                .map(Period::end)
+                .ifPresent(rest::remove);
+        return new Plan(rest);
+    }
+
     /** Returns this plan, in which some of the faults that are active at a time end there. */
     Plan ending(long timeNanos, Predicate<Effect> which) {
         var changed = new ArrayList<>(actions);
         for (Period period : periods()) {
             Action.BeginFault fault = period.begin();
             if (fault.timeNanos() <= timeNanos && timeNanos < period.endNanos() && which.test(fault.effect())) {
-                changed.remove(new Action.EndFault(period.endNanos(), fault.kind(), fault.effect()));
+                changed.remove(period.end());
                 changed.add(new Action.EndFault(timeNanos, fault.kind(), fault.effect()));
             }
         }

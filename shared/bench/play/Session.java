@@ -22,6 +22,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import sim.event.Event;
+import sim.fault.Fault;
 
 /** A node, a seed, and what the user has done so far. A command that is refused changes nothing. */
 public final class Session {
@@ -190,7 +192,14 @@ public final class Session {
             notes.add("The run stops here, at its limit of " + Replay.MAX_EVENTS + " events. Go back, or start over.");
         }
         if (latest.outcome().verdict() == Verdict.VACUOUS) {
-            notes.add("This run proves nothing: " + latest.outcome().opinion().vacuous() + ". Send more requests.");
+            notes.add("This run proves nothing: " + latest.outcome().opinion().vacuous() + ".");
+        }
+        boolean hasCrash =
+                position.plan().all(Action.BeginFault.class).stream().anyMatch(fault -> fault.kind() == Fault.CRASH);
+        if (hasCrash && latest.trace().events().stream().noneMatch(Event.Synced.class::isInstance)) {
+            notes.add(
+                    "These nodes have saved nothing on disk, so a crashed one forgets all that it knew. Most solutions"
+                            + " before stage 8c are not meant to survive that.");
         }
         return notes;
     }

@@ -32,9 +32,5 @@ function setUpActions(session) {
  */
 function goTo(session, time) {
   session.player.pause();
-  if (time > session.player.until) {
-    session.enqueue(() => session.send({ type: "Advance" }, time));
-  } else {
-    session.player.seekTime(time);
-  }
+  session.enqueue(() => session.seek(time));
 }

@@ -29,11 +29,13 @@ function showState(session) {
 
   const headline = { "": "", pass: "This run passes.", fail: "This run fails.", inconclusive: "Inconclusive." }[verdict];
   const end = linkButton(`Go to its end, at ${formatTime(until)}`, () => goTo(session, session.player.until));
+  const exception = session.run?.events.findIndex((_, index) => session.run?.isException(index)) ?? NONE;
   byId("verdict").className = `notice ${verdict}`;
   setChildren(byId("verdict"),
     headline !== "" && element("p", {}, element("b", {}, headline), " ", !session.state.canAdvance && end),
     (run?.anomalies ?? []).map(({ type, text, fails }) =>
       element("p", {}, element("b", {}, fails ? type : `warning: ${type}`), ": ", longText(text))),
+    session.run && exception !== NONE && verdict !== "fail" && element("p", {}, describeEvent(session.run, exception)),
     notes.map(note => element("p", {}, note)));
 }
 
@@ -60,7 +62,7 @@ function pick(session, event) {
 async function showPage() {
   const session = new Session();
   const { player } = session;
-  const skip = () => session.send({ type: "Advance" }, Math.floor(player.time) + MICROS_PER_SECOND);
+  const skip = () => session.seek(Math.floor(player.time) + MICROS_PER_SECOND);
   byId("view").append(session.view.element);
   byId("view").addEventListener("pointerdown", event => pick(session, event));
   byId("verbs").append(
@@ -76,6 +78,9 @@ async function showPage() {
   session.addEventListener("state", () => showState(session));
 
   await session.start();
+  if (session.run && session.state?.verdict === "") {
+    player.seekTime(session.state.actions.at(-1)?.time ?? 0);
+  }
   if (session.run && session.state?.actions.length === 0 && !matchMedia("(prefers-reduced-motion: reduce)").matches) {
     player.play();
   }

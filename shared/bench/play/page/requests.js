@@ -47,7 +47,7 @@ function setUpReplies(session) {
     for (let index = session.player.index; index >= 0 && rows.length < MAX_REPLIES_SHOWN; index--) {
       const text = describeResult(run, index);
       if (text) {
-        rows.push(element("li", { class: run.events[index].kind === "THROW" ? "thrown" : "" },
+        rows.push(element("li", { class: run.isException(index) ? "thrown" : "" },
           element("span", { class: "when" }, formatTime(run.time(index))),
           element("span", { class: "text" }, abbreviate(text, 2 * SUMMARY_LENGTH))));
       }
@@ -70,5 +70,5 @@ function describeResult(run, index) {
     return `${run.name(request?.to ?? endpoint)}: ${call}${describeOutcome(run, operation)}`;
   }
   const isOwnLog = kind === "LOG" && !/^(declares "|has synced its disk$)/.test(run.texts[subject]);
-  return kind === "THROW" || isOwnLog ? describeEvent(run, index) : "";
+  return run.isException(index) || isOwnLog ? describeEvent(run, index) : "";
 }

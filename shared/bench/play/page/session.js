@@ -99,6 +99,7 @@ class Session extends EventTarget {
   #countPending(change) {
     this.#pending += change;
     byId("board").setAttribute("aria-busy", String(this.#pending > 0));
+    this.#advanceAtEnd();
   }
 
   /**
@@ -119,6 +120,18 @@ class Session extends EventTarget {
       this.view.show(this.run, { from: state.from, until: Math.min(state.until, lastActive) });
     }
     this.dispatchEvent(new Event("state"));
+  }
+
+  /**
+   * Moves the cursor, and has the server continue the run if it ends before that time.
+   * @param {number} time
+   */
+  async seek(time) {
+    if (time > this.player.until) {
+      await this.send({ type: "Advance" }, time);
+    } else {
+      this.player.seekTime(time);
+    }
   }
 
   #advanceAtEnd() {

@@ -5,7 +5,7 @@ const MAX_MAP_ENTRIES = 6;
 const MAX_CELLS = 12;
 const MAX_CELLS_IN_CROWD = 6;
 const CELL_LENGTH = 11;
-const VALUE_LENGTH = 40;
+const VALUE_LENGTH = 70;
 const ENUM_CONSTANT = /^[A-Z][A-Z_]{2,15}$/;
 const BEATS_HIGHLIGHTED = 1;
 
@@ -143,8 +143,9 @@ class ClusterFields {
    */
   #scalar(field, player) {
     const value = this.run.texts[field.elements[0]];
+    const compact = value.replace(/"(\w+)":/g, "$1:");
     return element("span", { class: isFresh(field, player) ? "field fresh" : "field", title: value },
-      element("span", { class: "field-name" }, field.name), " ", abbreviate(valuesOf(value), VALUE_LENGTH));
+      element("span", { class: "field-name" }, field.name), " ", abbreviate(compact, VALUE_LENGTH));
   }
 
   /**

@@ -5,9 +5,9 @@ const MAX_LABELLED_MESSAGES = 12;
 const MESSAGE_LABEL_LENGTH = 24;
 const LABEL_PITCH = 14;
 const LABEL_CHARACTER_WIDTH = 6.6;
-/** Beyond this, a line for each cut link would hide everything else. The nodes' outlines then show the sides. */
-const MAX_DRAWN_CUTS = 60;
-/** For the roles after the first. Red is for faults. */
+/** More lines would hide everything else. The nodes' outlines still show the sides of a partition. */
+const MAX_DRAWN_LINKS = 60;
+/** A node has no colour in its initial role. Red is for faults. */
 const ROLE_HUES = [90, 150, 250, 310];
 
 class ClusterMap {
@@ -19,7 +19,10 @@ class ClusterMap {
   constructor(run) {
     this.run = run;
     this.layout = new ClusterLayout(run);
-    this.roles = run.texts.filter(text => ENUM_CONSTANT.test(text));
+    const constants = run.texts.filter(text => ENUM_CONSTANT.test(text));
+    const initial = run.initialFields.map(field => run.texts[field.elements[0]]);
+    this.roles = constants.filter(constant => !initial.includes(constant)).sort();
+    this.usedLinks = new Set(run.messages.map(({ from, to }) => this.#linkId(from, to)));
     this.element = svgElement("svg", {
       class: this.layout.isRoomy ? "cluster-map" : "cluster-map crowded",
       viewBox: this.layout.viewBox,
@@ -39,7 +42,8 @@ class ClusterMap {
     const isCut = (from, to) => faults.some(fault => cutsLink(fault, run.name(from), run.name(to)));
     const links = layout.nodes.flatMap((a, position) => servers.slice(position + 1).map(b => ({ a, b })));
     const cuts = links.filter(({ a, b }) => isCut(a, b) || isCut(b, a));
-    const drawn = layout.isRoomy ? links : cuts.length <= MAX_DRAWN_CUTS ? cuts : [];
+    const used = links.filter(({ a, b }) => this.usedLinks.has(this.#linkId(a, b)));
+    const drawn = [links, [...new Set([...used, ...cuts])], used, cuts].find(some => some.length <= MAX_DRAWN_LINKS) ?? [];
     /** @param {number} node */
     const isInMinority = node => 2 * layout.nodes.filter(other => isCut(other, node)).length >= layout.nodes.length;
 
@@ -48,6 +52,14 @@ class ClusterMap {
       layout.nodes.map(node => this.#clients(node)),
       layout.services.map(service => this.#service(service)),
       layout.nodes.map(node => this.#node(node, conditionOf(run.name(node), faults), roleOf(node), isInMinority(node))));
+  }
+
+  /**
+   * @param {number} a
+   * @param {number} b
+   */
+  #linkId(a, b) {
+    return Math.min(a, b) * this.run.endpoints.length + Math.max(a, b);
   }
 
   /** @param {number} node */
@@ -82,7 +94,7 @@ class ClusterMap {
     const status = condition || role.toLowerCase();
     const classes = ["server", condition && "troubled", condition === "down" && "down", isInMinority && "cut-off"];
     return svgElement("g", { class: classes.filter(Boolean).join(" "), "data-node": name },
-      rank > 0 ? withHue(circle, ROLE_HUES[(rank - 1) % ROLE_HUES.length]) : circle,
+      rank >= 0 ? withHue(circle, ROLE_HUES[rank % ROLE_HUES.length]) : circle,
       svgElement("text", { x, y, class: "server-name" }, abbreviate(name, 6)),
       this.layout.isRoomy && svgElement("text", { x, y: y + radius + 10, class: "haloed" }, status));
   }
@@ -96,7 +108,7 @@ class ClusterMap {
       const message = this.run.messages[id];
       const from = this.layout.spot(message.from, message.to);
       const to = this.layout.spot(message.to, message.from);
-      const point = pointBetween(from, to, this.#reducedMotion.matches ? PROGRESS_OF_DROPPED : progress);
+      const point = pointBetween(from, to, this.#reducedMotion.matches ? HALFWAY : progress);
       const place = `translate(${point.x} ${point.y})`;
       const text = describeMessage(this.run, message);
       const shape = isDropped

@@ -77,8 +77,10 @@ class ClusterView {
       const faults = run.faultsAt(index);
       map.drawNetwork(faults, node => fields.roleOf(node, index));
       setChildren(this.#rows, fields.rows(this.player, this.#chosenFields ?? mainFields));
-      announce(this.#faults, faults.map(fault => fault.description).join("; "));
-      announce(this.#latest, describeEvent(run, latestCause(run, index)));
+      const cause = latestCause(run, index);
+      const thrown = run.isException(cause) ? [describeEvent(run, cause)] : [];
+      announce(this.#faults, [...faults.map(fault => fault.description), ...thrown].join("; "));
+      announce(this.#latest, describeEvent(run, cause));
     }
   }
 }

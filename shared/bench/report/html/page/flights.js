@@ -1,8 +1,7 @@
 // Finds the messages that are on their way at a player's cursor.
 
 const BEATS_SHOWN_AFTER_DROP = 1.5;
-const PROGRESS_OF_DROPPED = 0.5;
-const PROGRESS_OF_WAITING = 0.75;
+const HALFWAY = 0.5;
 
 /**
  * One copy of a message.
@@ -23,14 +22,15 @@ function flightsAt(run, { index, beat, beats }) {
     const { sent, ends } = run.messages[id];
     const age = beat - beats[sent];
     if (ends.length === 0 && (age < 1 || canStillArrive(run, run.messages[id], index))) {
-      flights.push({ id, progress: Math.min(PROGRESS_OF_WAITING, age), isDropped: false });
+      flights.push({ id, progress: Math.min(HALFWAY, age), isDropped: false });
     }
     for (const end of ends) {
       if (end > index) {
-        const distance = run.events[end].kind === "DROP" ? PROGRESS_OF_DROPPED : 1;
-        flights.push({ id, progress: distance * age / (beats[end] - beats[sent]), isDropped: false });
+        const progress = age / (beats[end] - beats[sent]);
+        const waitsHalfway = run.messages[id].fault !== NONE; // It is delayed, or about to be dropped.
+        flights.push({ id, progress: waitsHalfway ? Math.min(HALFWAY, age) : progress, isDropped: false });
       } else if (beat - beats[end] < BEATS_SHOWN_AFTER_DROP && run.events[end].kind === "DROP") {
-        flights.push({ id, progress: PROGRESS_OF_DROPPED, isDropped: true });
+        flights.push({ id, progress: HALFWAY, isDropped: true });
       }
     }
   }

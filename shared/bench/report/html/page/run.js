@@ -159,6 +159,15 @@ class Run {
     return this.faults.filter(({ began, ended }) => began <= moment && (ended === NONE || ended > moment));
   }
 
+  /**
+   * Whether a node throws something other than an RpcError, which is only an error reply or a timeout.
+   * @param {number} index
+   */
+  isException(index) {
+    const { kind, subject } = this.events[index];
+    return kind === "THROW" && !this.texts[subject].startsWith("node.RpcError");
+  }
+
   /** @param {RunMessage} message */
   involvesClient({ from, to }) {
     return this.endpoints[from].role === "client" || this.endpoints[to].role === "client";

@@ -1,6 +1,7 @@
 // Describes events in one line.
 
 const SUMMARY_LENGTH = 160;
+const STOPPED_BY_SIMULATOR = "throws sim.runtime.NodeEnded: ";
 const PROTOCOL_FIELDS = new Set(['"type"', '"msg_id"', '"in_reply_to"']);
 
 /**
@@ -80,7 +81,7 @@ function describeInFull(run, index) {
     case "LOG":
       return `${actor} logs: ${run.texts[subject]}`;
     case "THROW":
-      return `${actor} throws ${run.texts[subject]}`;
+      return `${actor} throws ${run.texts[subject]}`.replace(STOPPED_BY_SIMULATOR, "");
     case "TIMER":
       return `${actor} starts a background task`;
     case "AWAIT":
