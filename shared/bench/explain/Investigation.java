@@ -32,6 +32,9 @@ import sim.event.Trace;
  * tests the result with further runs.
  */
 public final class Investigation {
+    /** A broken invariant ends its run, so the end of a long run deserves the most detail. */
+    private static final long DETAILED_END_NANOS = 500_000_000;
+
     /**
      * An explanation, and the run that it is about.
      *
@@ -170,6 +173,11 @@ public final class Investigation {
     private TracedRun trace(Failure failure, String type) throws SourceProblem {
         var full = new Trace();
         var probed = replays.runProbed(failure.trial(), failure.seed(), full);
+        if (!full.looksIntoNodes()
+                && Symptom.isBrokenInvariant(failure.outcome().gravest())) {
+            full = Trace.withLinesFrom(full.events().getLast().timeNanos() - DETAILED_END_NANOS);
+            probed = replays.runProbed(failure.trial(), failure.seed(), full);
+        }
         if (isAlike(failure.outcome(), probed, type)) {
             return new TracedRun(probed, full);
         }

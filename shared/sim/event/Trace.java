@@ -52,6 +52,7 @@ public final class Trace implements Recorder {
     private final List<Event.Changed> initialFields = new ArrayList<>();
     private final List<Timer> timers = new ArrayList<>();
     private LongSupplier clock;
+    private long linesFromNanos;
     private int tasks;
     private MemoryBudget wireBudget; // null in the simulator
     private boolean isComplete = true;
@@ -64,6 +65,16 @@ public final class Trace implements Recorder {
     public Trace(long mostLooked) {
         this.mostLooked = mostLooked;
         this.looksIntoNodes = mostLooked > 0;
+    }
+
+    /**
+     * Returns a trace that covers a longer run. Before this time it compares a node's state only when a task ends or
+     * awaits, so those changes have no source line.
+     */
+    public static Trace withLinesFrom(long nanos) {
+        var trace = new Trace();
+        trace.linesFromNanos = nanos;
+        return trace;
     }
 
     /** One that notes no change of a node's state, and costs little. */
@@ -268,7 +279,9 @@ public final class Trace implements Recorder {
 
         @Override
         public void stepped(String file, int line) {
-            look(task, new Place(file, line));
+            if (clock.getAsLong() >= linesFromNanos) {
+                look(task, new Place(file, line));
+            }
         }
 
         @Override
@@ -393,7 +406,7 @@ public final class Trace implements Recorder {
         var task = running.remove(Thread.currentThread());
         // What changed since its last line: a task may be a method of a collection, and have no line of the node's at
         // all.
-        look(task, lastPlaces.get(task.number));
+        look(task, clock.getAsLong() < linesFromNanos ? null : lastPlaces.get(task.number));
         Probes.forget();
         var place = Optional.ofNullable(lastPlaces.remove(task.number));
         add(new Event.Ended(clock.getAsLong(), task.number, task.node, place));
@@ -403,8 +416,8 @@ public final class Trace implements Recorder {
     @Override
     public void awaits() {
         task().ifPresent(task -> {
-            if (!linesRun.containsKey(task.number)) {
-                look(task, null); // Without probes, nothing has recorded the task's changes so far.
+            if (!linesRun.containsKey(task.number) || clock.getAsLong() < linesFromNanos) {
+                look(task, null); // No probe has recorded the task's changes so far.
             }
             awaits.merge(task.number, 1, Integer::sum);
             Optional<Place> place = here(task.node);

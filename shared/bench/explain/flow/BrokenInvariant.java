@@ -21,6 +21,7 @@ import sim.fault.Cut;
  */
 public final class BrokenInvariant {
     private static final int MAX_CRASHES = 2;
+    private static final int MAX_VALUE_LENGTH = 40;
 
     private final EventGraph graph;
 
@@ -97,7 +98,8 @@ public final class BrokenInvariant {
                 .flatMap(side -> side.task().message().stream())
                 .map(TracedMessage::sent)
                 .toList();
-        String statement = Stream.concat(summary().stream(), sides.stream().map(this::describe))
+        String statement = Stream.of(summary().stream(), sides.stream().map(this::describe), crashInBetween().stream())
+                .flatMap(sentences -> sentences)
                 .collect(Collectors.joining(" "));
         return new Finding(Optional.empty(), statement, events, triggers, suspectLines(changes));
     }
@@ -149,8 +151,19 @@ public final class BrokenInvariant {
         return Optional.of(Words.some(sides.stream().map(side -> side.task().node())) + " were both \"" + role + "\".");
     }
 
+    private Optional<String> crashInBetween() {
+        String node = sides.getFirst().task().node();
+        boolean hasCrashed = IntStream.range(
+                        sides.getFirst().event(), sides.getLast().event())
+                .anyMatch(id -> graph.event(id) instanceof Event.Began began
+                        && began.act().effect().crashes(node));
+        return hasCrashed ? Optional.of(node + " crashed in between.") : Optional.empty();
+    }
+
     private String describe(Inputs side) {
-        String action = failure.isStop() ? " made its declaration " : " failed the assertion ";
+        String action = failure.isStop()
+                ? " declared " + Words.oneLine(declaration(side.event()).value().toString(), MAX_VALUE_LENGTH) + " "
+                : " failed the assertion ";
         List<TracedMessage> messages = side.messages();
         String basis = messages.isEmpty()
                 ? " in a background task"
