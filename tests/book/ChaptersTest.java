@@ -37,7 +37,6 @@ class ChaptersTest {
     static List<Course.Entry> chaptersWithQuestions() {
         return Course.written(Path.of("")).stream()
                 .filter(Course.Entry::isChapter)
-                .filter(chapter -> !chapter.name().equals(Course.CAPSTONE))
                 .toList();
     }
 

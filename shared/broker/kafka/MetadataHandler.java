@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import org.apache.kafka.common.message.FindCoordinatorRequestData;
 import org.apache.kafka.common.message.FindCoordinatorResponseData;
@@ -29,14 +30,18 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.FindCoordinatorRequest;
 import org.apache.kafka.common.requests.MetadataRequest;
 import org.apache.kafka.common.utils.Utils;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Tells clients which broker to use. Unlike HTTP, Kafka's protocol forwards nothing: a client goes to the leader. */
 final class MetadataHandler {
+    private static final Logger LOG = LoggerFactory.getLogger(MetadataHandler.class);
     private static final Pattern NUMBERED_NAME = Pattern.compile("n(0|[1-9][0-9]{0,8})");
     private static final int NO_BROKER = -1;
 
     private final BrokerCore core;
     private final Membership membership;
+    private final Set<String> reportedWithoutPort = ConcurrentHashMap.newKeySet();
 
     MetadataHandler(BrokerCore core, Membership membership) {
         this.core = core;
@@ -157,10 +162,23 @@ final class MetadataHandler {
     private Optional<MetadataResponseBroker> addressOf(String nodeId) {
         Optional<Peer> serving =
                 membership.lastKnown(nodeId).filter(peer -> peer.kafkaPort().isPresent());
+        if (serving.isEmpty() && membership.lastKnown(nodeId).isPresent()) {
+            reportMissingPort(nodeId);
+        }
         return serving.map(peer -> new MetadataResponseBroker()
                 .setNodeId(idOf(nodeId))
                 .setHost(URI.create(peer.url()).getHost())
                 .setPort(peer.kafkaPort().getAsInt()));
+    }
+
+    private void reportMissingPort(String nodeId) {
+        boolean isFirstTime = reportedWithoutPort.add(nodeId);
+        if (isFirstTime) {
+            LOG.warn(
+                    "{} has no Kafka port, so Kafka clients wait in vain for what it leads. Restart it with"
+                            + " --kafka-port.",
+                    nodeId);
+        }
     }
 
     /** Kafka numbers its brokers. So n2 becomes 2, and any other kind of name becomes its hash. */
