@@ -42,17 +42,17 @@ record Replay(Trial trial, Preview run, Trace trace) {
     }
 
     private static Replay whole(Nodes nodes, Trial trial, long seed) {
-        return run(nodes, trial, seed, new Trace(MAX_STATE_VALUES), Duration.ofDays(1), _ -> false);
+        return run(nodes, trial, seed, Trace.withoutLines(MAX_STATE_VALUES), Duration.ofDays(1), _ -> false);
     }
 
     /** Runs until the nodes are set up. */
     static Replay setUp(Nodes nodes, Trial trial, long seed) {
-        return run(nodes, trial, seed, new Trace(MAX_STATE_VALUES), Duration.ZERO, _ -> true);
+        return run(nodes, trial, seed, Trace.withoutLines(MAX_STATE_VALUES), Duration.ZERO, _ -> true);
     }
 
     /** Runs a little beyond a time. */
     static Replay beyond(long cursorNanos, Nodes nodes, Trial trial, long seed) {
-        var trace = new Trace(MAX_STATE_VALUES);
+        var trace = Trace.withoutLines(MAX_STATE_VALUES);
         var lookAhead = new LookAhead(cursorNanos);
         trace.subscribe(lookAhead::observe);
         return run(nodes, trial, seed, trace, LOOK_AHEAD.plusNanos(cursorNanos), lookAhead::isDone);

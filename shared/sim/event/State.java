@@ -1,12 +1,8 @@
 package sim.event;
 
 import java.lang.reflect.Array;
-import java.lang.reflect.Field;
-import java.lang.reflect.Modifier;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collection;
-import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -16,11 +12,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
-import node.Json;
 import node.Node;
 import sim.runtime.NodeCode;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ValueNode;
 
 /** What a node under test knows: its fields, and those of its own objects in them, as words. */
 final class State {
@@ -41,7 +35,7 @@ final class State {
     };
 
     private final Node node;
-    private final Map<Record, String> words = new IdentityHashMap<>(); // of those that cannot change
+    private final RecordTexts records = new RecordTexts();
     private Map<String, Object> known;
     private long looked;
     private int nesting;
@@ -87,22 +81,11 @@ final class State {
 
     private void fields(Object owner, String prefix, int depth, Map<String, Object> read) {
         for (Class<?> type = owner.getClass(); isOfANode(type); type = type.getSuperclass())
-            for (var field : type.getDeclaredFields())
-                if (!Modifier.isStatic(field.getModifiers()) && !field.isSynthetic())
-                    add(prefix + field.getName(), value(field, owner), depth, read);
+            for (var field : Fields.of(type)) add(prefix + field.getName(), Fields.value(field, owner), depth, read);
     }
 
     private static boolean isOfANode(Class<?> type) {
         return NodeCode.contains(type);
-    }
-
-    private static Object value(Field field, Object owner) {
-        try {
-            field.setAccessible(true);
-            return field.get(owner);
-        } catch (IllegalAccessException e) {
-            throw new IllegalStateException(e);
-        }
     }
 
     private void add(String name, Object value, int depth, Map<String, Object> read) {
@@ -113,7 +96,7 @@ final class State {
                 map.forEach((key, entry) -> add(name + "[" + word(key) + "]", entry, depth + 1, read));
             case Collection<?> collection -> read.put(name, words(collection));
             case Object array when array.getClass().isArray() -> read.put(name, words(elements(array)));
-            case Record record -> read.put(name, word(record));
+            case Record record -> read.put(name, records.of(record));
             case Enum<?> constant -> read.put(name, constant.name());
             case Object own when isOfANode(own.getClass()) && !isCode(own) -> fields(own, name + ".", depth + 1, read);
             case null, default -> {
@@ -165,7 +148,7 @@ final class State {
                 map.forEach((key, entry) -> entries.put(word(key), word(entry)));
                 yield entries.toString();
             }
-            case Record record -> word(record);
+            case Record record -> records.of(record);
             case Object array when array.getClass().isArray() -> word(elements(array));
             case Object other when isPlain(other) -> other.toString();
             case Object own when isOfANode(own.getClass()) && !isCode(own) -> describe(own);
@@ -184,38 +167,5 @@ final class State {
         fields(own, "", 0, fields);
         nesting--;
         return name + fields;
-    }
-
-    private String word(Record record) {
-        var known = words.get(record);
-        if (known != null) return known;
-        var word = write(record);
-        if (isFixed(record)) words.put(record, word);
-        return word;
-    }
-
-    /** Whether nothing in it can change: then it is written once, for a log may have thousands of them. */
-    private static boolean isFixed(Object value) {
-        return switch (value) {
-            case null -> true;
-            case Record record ->
-                Arrays.stream(record.getClass().getDeclaredFields())
-                        .filter(field -> !Modifier.isStatic(field.getModifiers()))
-                        .allMatch(field -> isFixed(value(field, record)));
-            default ->
-                value instanceof String
-                        || value instanceof Number
-                        || value instanceof Boolean
-                        || value instanceof Enum
-                        || value instanceof ValueNode;
-        };
-    }
-
-    private static String write(Record record) {
-        try {
-            return Json.MAPPER.writeValueAsString(record);
-        } catch (RuntimeException e) {
-            return record.getClass().getSimpleName(); // it holds what is no value: a promise, a task
-        }
     }
 }

@@ -53,6 +53,7 @@ public final class Trace implements Recorder {
     private final List<Timer> timers = new ArrayList<>();
     private LongSupplier clock;
     private long linesFromNanos;
+    private boolean walksStacks = true;
     private int tasks;
     private MemoryBudget wireBudget; // null in the simulator
     private boolean isComplete = true;
@@ -74,6 +75,13 @@ public final class Trace implements Recorder {
     public static Trace withLinesFrom(long nanos) {
         var trace = new Trace();
         trace.linesFromNanos = nanos;
+        return trace;
+    }
+
+    /** Returns a trace that skips the slow search for the source lines of messages, awaits and timers. */
+    public static Trace withoutLines(long maxStateValues) {
+        var trace = new Trace(maxStateValues);
+        trace.walksStacks = false;
         return trace;
     }
 
@@ -126,7 +134,7 @@ public final class Trace implements Recorder {
 
     /** Only the lines of simulated servers are of interest, and only the stack can tell them. */
     private Optional<Place> here(String node) {
-        return servers.contains(node) ? Place.here() : Optional.empty();
+        return walksStacks && servers.contains(node) ? Place.here() : Optional.empty();
     }
 
     /** A message is delivered to a process. */
@@ -187,7 +195,7 @@ public final class Trace implements Recorder {
 
     @Override
     public void scheduled(String node, Duration delay) {
-        if (looksIntoNodes && servers.contains(node) && delay.isPositive() && !Place.isInRpc()) {
+        if (walksStacks && looksIntoNodes && servers.contains(node) && delay.isPositive() && !Place.isInRpc()) {
             long dueNanos = clock.getAsLong() + Math.min(TimeUnit.NANOSECONDS.convert(delay), Long.MAX_VALUE / 2);
             timers.add(new Timer(events.size(), node, runningTask(), delay, dueNanos, Place.here()));
         }
