@@ -197,11 +197,22 @@ public final class Shrinker {
         var outcome = runner.run(trial, seed, trace);
         runs++;
         messages += outcome.stats().allMessages() + MESSAGES_WORTH_OF_A_RUN;
-        boolean fails = hasSameAnomaly(outcome) && (trial.options().nodeCount() > 1 || failsThroughOneNode());
+        boolean fails = hasSameAnomaly(outcome)
+                && !breaksInvariantLater(outcome)
+                && (trial.options().nodeCount() > 1 || failsThroughOneNode());
         if (fails && needsUndisturbed) fails = failsUndisturbed(outcome, trace);
         if (fails) best = new Failure(trial, outcome);
         else refuted.add(run);
         return fails;
+    }
+
+    /** A broken invariant ends its run. With less in its plan, a run may fail later, and so be the larger one. */
+    private boolean breaksInvariantLater(Outcome outcome) {
+        return isOfInvariant() && steps(outcome) > steps(best.outcome());
+    }
+
+    private static long steps(Outcome outcome) {
+        return outcome.stats().invocations() + outcome.faults().entries().size();
     }
 
     private boolean isOfInvariant() {
