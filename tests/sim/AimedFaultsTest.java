@@ -11,8 +11,10 @@ import node.Disk;
 import node.Node;
 import node.Notice;
 import node.SimulatorHints;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import sim.fault.Act;
 import sim.fault.Aim;
 import sim.fault.Cut;
 import sim.fault.Effect;
@@ -62,8 +64,27 @@ class AimedFaultsTest {
         }
     }
 
+    @Test
+    void anAmbushHitsTheNodeThatAClientHasJustReached() {
+        try (var simulator = new Simulator(1)) {
+            Cluster<Member> cluster = simulator.cluster(3, Member::new);
+            cluster.inject(RandomFaults.of(Fault.PARTITION).aimedAt(Aim.AMBUSH), ofSeconds(60));
+            cluster.runFor(ofSeconds(5));
+            List<Act> before = cluster.engine().faults().active();
+
+            cluster.client("n2").sendNotice(new Vote());
+            cluster.runFor(ofMillis(50));
+
+            List<Effect> begun = cluster.engine().faults().active().stream()
+                    .filter(fault -> !before.contains(fault))
+                    .map(Act::effect)
+                    .toList();
+            assertEquals(List.of(Cut.off("n2", cluster.nodeIds())), begun);
+        }
+    }
+
     @ParameterizedTest
-    @EnumSource
+    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "AMBUSH")
     void hitsOnlyTheNodeOfTheMoment(Aim moment) {
         RandomFaults partitions = RandomFaults.of(Fault.PARTITION).withInterval(ofSeconds(2));
         List<FaultSchedule.Entry> random = faultsOfRun(partitions);
