@@ -48,6 +48,9 @@ final class Listings {
     private static void tables(Document page) {
         for (var text : page.select("table *").textNodes())
             text.text(text.getWholeText().replaceAll(UNBROKEN, "\u00a0"));
+        for (Element name : page.select("td code:not(:has(*)):matches(\\S{14})")) {
+            name.html(name.html().replaceAll("(?<=\\w[_./=])(?=[A-Za-z])", "<wbr>")); // so that it fits a phone
+        }
         for (var table : page.select("table")) table.wrap("<div class=\"scroll\" tabindex=\"0\"></div>");
         page.select("table:has(th:eq(4))").forEach(Listings::foldable);
         int explained = 0;
