@@ -79,6 +79,9 @@ public abstract class Loop {
     /** Called by a task that goes on after an await, on its thread. */
     protected void resumes() {}
 
+    /** Called by a task that is {@link Stopped} at an await, before its {@code finally} blocks run. */
+    protected void unwinds() {}
+
     /** Called by a task that ends the wait of the task that is parked on {@code waiter}. */
     protected void wakes(Thread waiter) {}
 
@@ -96,6 +99,11 @@ public abstract class Loop {
     public final boolean isRunBy(Thread thread) {
         var now = leader;
         return now != null && now.thread == thread;
+    }
+
+    /** Whether the loop takes no more tasks. Those that still run are being unwound. */
+    public final boolean isEnding() {
+        return ending;
     }
 
     /** Runs tasks until {@link #next()} gives null, then ends every task that still awaits. */
@@ -243,6 +251,7 @@ public abstract class Loop {
          */
         public T get() {
             if (!finished) park();
+            if (problem instanceof Stopped) unwinds();
             if (problem instanceof Error e) throw e;
             if (problem instanceof RuntimeException e) throw e;
             return value;

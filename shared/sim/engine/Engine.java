@@ -193,8 +193,11 @@ public final class Engine {
         supervisor = newSupervisor;
     }
 
-    void nodeFailed(String node, Throwable thrown) {
+    void supervise(Throwable thrown) {
         supervisor.accept(thrown);
+    }
+
+    void nodeFailed(String node, Throwable thrown) {
         incidents.fail(node, thrown);
         loop.close();
     }

@@ -56,6 +56,9 @@ abstract sealed class Host implements Driver, Endpoint permits NodeHost, ClientH
     @Override
     public void after(Duration delay, Runnable task) {
         requireOwnThread();
+        if (isDead()) {
+            return;
+        }
         recorder.scheduled(id, delay);
         Optional<Integer> setBy = recorder.runningTask();
         Runnable timerTask = recorder.isRecording() ? recorded(() -> recorder.woke(id, setBy), task) : task;
@@ -85,7 +88,7 @@ abstract sealed class Host implements Driver, Endpoint permits NodeHost, ClientH
     @Override
     public final void send(Message message) {
         requireOwnThread();
-        if (!isStopped) {
+        if (!isDead()) {
             sending(message);
             engine.send(Envelope.seal(message));
         }
@@ -99,6 +102,14 @@ abstract sealed class Host implements Driver, Endpoint permits NodeHost, ClientH
 
     final boolean isStopped() {
         return isStopped;
+    }
+
+    /**
+     * Whether the node has crashed or the run is over. A killed process runs no more code, but here the node's tasks
+     * must be unwound, which runs their {@code catch} and {@code finally} blocks. Nothing that those do may be seen.
+     */
+    final boolean isDead() {
+        return isStopped || loop().isEnding();
     }
 
     /** The seed cannot decide what another thread does, and the engine is not thread-safe. */
@@ -128,7 +139,9 @@ abstract sealed class Host implements Driver, Endpoint permits NodeHost, ClientH
     @Override
     public final void log(String line) {
         requireOwnThread();
-        logOutput(line);
+        if (!isDead()) {
+            logOutput(line);
+        }
     }
 
     final void logOutput(String line) {

@@ -16,7 +16,7 @@ import sim.runtime.NodeOutput;
 final class NodeHost extends Host {
     private final NodeCondition condition;
     private final Storage disk;
-    private final NodeOutput.Lines output = new NodeOutput.Lines(this::logOutput);
+    private final NodeOutput.Lines output = new NodeOutput.Lines(this::logOutput, this::isDead);
     private final WaitingHandlers waitingHandlers = new WaitingHandlers();
 
     /** The tasks that wait while the node is paused or slow, in the order of their arrival. */
@@ -65,7 +65,10 @@ final class NodeHost extends Host {
         } catch (Loop.Stopped e) {
             throw e;
         } catch (Throwable e) {
-            engine.nodeFailed(id, e);
+            engine.supervise(e);
+            if (!isDead()) {
+                engine.nodeFailed(id, e);
+            }
         }
     }
 
@@ -105,17 +108,17 @@ final class NodeHost extends Host {
         super.threw(exception);
     }
 
-    /** The tasks of a crashed node still run their finally blocks. Their writes must not reach the real disk. */
+    /** A dead node gets a scratch disk. */
     @Override
     public Storage storage() {
         requireOwnThread();
-        return isStopped() ? new SimulatedDisk(random(), this::after, DiskQuota.NONE) : disk;
+        return isDead() ? new SimulatedDisk(random(), this::after, DiskQuota.NONE) : disk;
     }
 
     @Override
     public void agree(String name, Object value) {
         requireOwnThread();
-        if (!isStopped()) {
+        if (!isDead()) {
             String json = Json.MAPPER.writeValueAsString(value);
             if (engine.recorder().isRecording()) {
                 engine.recorder().declared(id, name, Json.MAPPER.readTree(json));
@@ -127,7 +130,7 @@ final class NodeHost extends Host {
     @Override
     public void mark(String moment) {
         requireOwnThread();
-        if (!isStopped()) {
+        if (!isDead()) {
             engine.hints().moment(Aim.MARK, id);
         }
     }
@@ -135,7 +138,7 @@ final class NodeHost extends Host {
     @Override
     public int vary(String name, int usual, int[] others) {
         requireOwnThread();
-        return engine.hints().constant(id, name, usual, others);
+        return isDead() ? usual : engine.hints().constant(id, name, usual, others);
     }
 
     @Override

@@ -102,6 +102,11 @@ public final class VirtualTime extends Loop {
     }
 
     @Override
+    protected void unwinds() {
+        recorder.unwinds();
+    }
+
+    @Override
     protected void wakes(Thread waiter) {
         recorder.signals(waiter);
     }

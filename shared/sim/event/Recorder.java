@@ -66,6 +66,9 @@ public interface Recorder {
 
     default void resumes() {}
 
+    /** The calling thread's task was stopped at an await. It counts as ended, whatever code it still runs. */
+    default void unwinds() {}
+
     default void ended() {}
 
     /** Returns the number of the calling thread's task. */

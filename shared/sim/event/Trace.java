@@ -410,11 +410,24 @@ public final class Trace implements Recorder {
     }
 
     @Override
+    public void unwinds() {
+        task().ifPresent(this::end);
+    }
+
+    @Override
     public void ended() {
-        var task = running.remove(Thread.currentThread());
+        var task = running.get(Thread.currentThread());
+        if (task == null) {
+            return; // it was unwound
+        }
         // What changed since its last line: a task may be a method of a collection, and have no line of the node's at
         // all.
         look(task, clock.getAsLong() < linesFromNanos ? null : lastPlaces.get(task.number));
+        end(task);
+    }
+
+    private void end(Task task) {
+        running.remove(Thread.currentThread());
         Probes.forget();
         var place = Optional.ofNullable(lastPlaces.remove(task.number));
         add(new Event.Ended(clock.getAsLong(), task.number, task.node, place));

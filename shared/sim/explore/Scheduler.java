@@ -130,6 +130,11 @@ public final class Scheduler extends Loop implements Transport {
     }
 
     @Override
+    protected void unwinds() {
+        recorder.unwinds();
+    }
+
+    @Override
     protected void wakes(Thread waiter) {
         recorder.signals(waiter);
     }

@@ -6,6 +6,7 @@ import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /** Leads what nodes under test print into their logs, where it goes too when they are processes. */
@@ -18,16 +19,26 @@ public final class NodeOutput extends OutputStream {
     /** What one node prints, by the line. It may print half of one, await, and print the rest on another thread. */
     public static final class Lines {
         private final Consumer<String> log;
+        private final BooleanSupplier isMuted;
         private final ByteArrayOutputStream begun = new ByteArrayOutputStream();
         private boolean hasStdout;
         private Optional<StackTraceElement> stdoutBegunAt = Optional.empty();
 
         /** @param log told each line */
         public Lines(Consumer<String> log) {
+            this(log, () -> false);
+        }
+
+        /** Drops whatever is printed while {@code isMuted} holds. */
+        public Lines(Consumer<String> log, BooleanSupplier isMuted) {
             this.log = log;
+            this.isMuted = isMuted;
         }
 
         private void write(byte[] bytes, int offset, int length, boolean onStdout) {
+            if (isMuted.getAsBoolean()) {
+                return;
+            }
             if (onStdout && !hasStdout) {
                 hasStdout = true;
                 stdoutBegunAt = NodeCode.place(Thread.currentThread().getStackTrace());
