@@ -26,6 +26,7 @@ class SnapshotNode extends DurableNode {
     private static final int SNAPSHOT_INTERVAL = 50;
 
     private static final int MAX_UNCOMMITTED_ENTRIES = 50;
+    private static final int TERMS_PER_REWRITE = 50;
 
     // tag::messages[]
     /** The state after applying all entries up to and including {@code lastIncludedIndex}. */
@@ -66,7 +67,9 @@ class SnapshotNode extends DurableNode {
     /** Replaces the file atomically, so a crash cannot leave the short log without the snapshot. */
     private void rewriteFile() {
         var records = new ArrayList<Record>();
-        records.add(snapshot);
+        if (snapshot != null) {
+            records.add(snapshot);
+        }
         records.add(termAndVote());
         for (long index = log.firstIndex(); index <= log.lastIndex(); index++) {
             records.add(new LogEntry(index, log.get(index)));
@@ -124,6 +127,18 @@ class SnapshotNode extends DurableNode {
         return super.propose(command);
     }
     // end::limit[]
+
+    // tag::terms[]
+    /** A node that is cut off applies nothing, but each of its elections adds a record to the file. */
+    @Override
+    void setTermAndVote(long term, String candidate) {
+        boolean isRewriteDue = term / TERMS_PER_REWRITE > currentTerm / TERMS_PER_REWRITE;
+        super.setTermAndVote(term, candidate);
+        if (isRewriteDue) {
+            rewriteFile();
+        }
+    }
+    // end::terms[]
 
     @Override
     void main() {

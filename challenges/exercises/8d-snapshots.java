@@ -22,6 +22,7 @@ class Stage8d extends DurableNode {
     private static final int SNAPSHOT_INTERVAL = 50;
 
     private static final int MAX_UNCOMMITTED_ENTRIES = 50;
+    private static final int TERMS_PER_REWRITE = 50;
 
     /** The state after applying all entries up to and including {@code lastIncludedIndex}. */
     record Snapshot(
@@ -52,7 +53,12 @@ class Stage8d extends DurableNode {
     private void takeSnapshot() {
         snapshot = new Snapshot(lastApplied, log.termAt(lastApplied), store.snapshot(), sessions.snapshot());
         invariants.agree("snapshot at index " + lastApplied, snapshot);
-        // TODO: The log and its file still grow for ever. Discard what the snapshot covers.
+        // TODO: The log still grows for ever. Discard what the snapshot covers.
+        rewriteFile();
+    }
+
+    private void rewriteFile() {
+        // TODO: Replace the file with the records that a restart needs now. There may be no snapshot yet.
     }
 
     @Override
@@ -80,6 +86,16 @@ class Stage8d extends DurableNode {
             throw new RpcError(RpcError.TEMPORARILY_UNAVAILABLE, id() + " has too many uncommitted entries");
         }
         return super.propose(command);
+    }
+
+    /** A node that is cut off applies nothing, but each of its elections adds a record to the file. */
+    @Override
+    void setTermAndVote(long term, String candidate) {
+        boolean isRewriteDue = term / TERMS_PER_REWRITE > currentTerm / TERMS_PER_REWRITE;
+        super.setTermAndVote(term, candidate);
+        if (isRewriteDue) {
+            rewriteFile();
+        }
     }
 
     @Override
