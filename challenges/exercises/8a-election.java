@@ -97,14 +97,17 @@ class Stage8a extends Node {
     }
 
     void startElection() {
-        // TODO: This node asks nobody. Become a candidate, and send voteRequest() to each peer.
         setTermAndVote(currentTerm + 1, id());
-        becomeLeader();
+        RequestVote request = voteRequest();
+        // TODO: This node asks no other. Become a candidate, and send the request to each peer.
+        castVote(id(), request.term());
     }
 
+    /** Receives this node's own vote too. */
     void receiveVote(RequestVoteReply reply, String voter) {
         observeTerm(reply.term());
-        // TODO: Count the vote, and call becomeLeader() once this node has won.
+        // TODO: One vote is not enough. Count the votes, and become leader once this node has won.
+        becomeLeader();
     }
 
     /** Any two majorities have a node in common. */
@@ -119,13 +122,23 @@ class Stage8a extends Node {
     }
 
     void grantVote(String candidate) {
-        invariants.agree("vote of " + id() + " in term " + currentTerm, candidate);
-        setTermAndVote(currentTerm, candidate);
+        long term = currentTerm;
+        setTermAndVote(term, candidate);
         resetElectionTimer();
-        var vote = new RequestVoteReply(currentTerm, true);
         persist();
-        send(candidate, vote);
-        hints.mark("voted");
+        castVote(candidate, term);
+    }
+
+    /** Lets a vote count, also this node's vote for itself. That is a promise, so call {@link #persist} first. */
+    private void castVote(String candidate, long term) {
+        invariants.agree("vote of " + id() + " in term " + term, candidate);
+        var vote = new RequestVoteReply(term, true);
+        if (candidate.equals(id())) {
+            receiveVote(vote, id());
+        } else {
+            send(candidate, vote);
+            hints.mark("voted");
+        }
     }
 
     private void becomeLeader() {
