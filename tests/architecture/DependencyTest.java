@@ -61,6 +61,7 @@ class DependencyTest {
                 "bench.process",
                 "bench.workload",
                 "bench.checker",
+                "bench.checker.election",
                 "bench.history",
                 "node"),
         GALLERY("bench.gallery", "bench.run", "bench.source", "bench.workload", "bench.checker", "node"),
@@ -192,6 +193,7 @@ class DependencyTest {
         STORE("bench.store", "bench.backend", "bench.run", "sim.event", "bench.workload", "bench.edn", "bench.history"),
         CHECK(
                 "bench.check",
+                "class sim.nemesis.Minorities",
                 "bench.backend",
                 "bench.report.html",
                 "bench.store",
@@ -261,6 +263,15 @@ class DependencyTest {
                 "bench.run",
                 "bench.source",
                 "node"),
+        SOAK(
+                "bench.soak",
+                "bench.workshop",
+                "bench.workshop.exercise",
+                "bench.check",
+                "bench.run",
+                "bench.workload",
+                "sim.fault",
+                "sim.runtime"),
         WORKSHOP_JUDGE(
                 "bench.workshop.judge",
                 "sim.runtime",

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import bench.run.Failover;
 import bench.run.Limits;
 import bench.run.Liveness;
 import bench.run.Outcome;
@@ -157,6 +158,7 @@ final class ExerciseCatalogTest {
                 Limits.TOO_SLOW,
                 Liveness.UNRESPONSIVE,
                 Refusals.OUT_OF_SERVICE,
+                Failover.NO_FAILOVER,
                 Outcome.NODE_FAILURE,
                 Simulation.HAZARD,
                 Simulation.JBANG_FAILS,

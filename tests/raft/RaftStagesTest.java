@@ -5,10 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import bench.cli.Check;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -66,24 +64,36 @@ class RaftStagesTest {
     }
 
     @Test
+    void aNodeThatIsCutOffForMinutesStaysWithinItsQuota() {
+        assertPasses(check("8d --nemesis partition --nemesis-interval 400 --time-limit 900 --rate 0.5 --seed 1"));
+    }
+
+    @Test
     @Tag("long")
-    void allPassWithAnElectionTimeoutOfOneSecond(@TempDir Path folder) throws IOException {
-        Path challenges =
-                Files.createDirectories(folder.resolve("challenges/raft")).getParent();
-        Files.createSymbolicLink(folder.resolve("shared"), Path.of("shared").toAbsolutePath());
-        try (Stream<Path> parts = Files.list(Path.of("challenges/raft"))) {
-            for (Path part : parts.toList()) {
-                Files.copy(part, folder.resolve(part));
-            }
-        }
+    void allPassWithAnElectionTimeoutOfOneSecond(@TempDir Path workspace) throws IOException {
         for (String stage : STAGES) {
-            String source = Files.readString(Path.of("challenges", stage + ".java"));
-            assertEquals(stage.equals("8a"), source.contains("TIMEOUT = Duration.ofMillis(150)"), stage);
-            Path file = challenges.resolve(stage + ".java");
-            Files.writeString(
-                    file, source.replace("TIMEOUT = Duration.ofMillis(150)", "TIMEOUT = Duration.ofMillis(1000)"));
-            assertPasses(Check.run("check", file.toString(), "--seeds", "20"));
+            assertPasses(EditedSolution.of(stage).withElectionTimeout(1000).check(workspace, "--seeds", "20"));
         }
+    }
+
+    @Test
+    @Tag("long")
+    void withoutInvariantsAVoteOfAnEarlierTermIsCaught(@TempDir Path workspace) throws IOException {
+        var node = EditedSolution.of("8b")
+                .withoutInvariantsAndHints()
+                .replacing("reply.term() == currentTerm && reply.voteGranted()", "reply.voteGranted()");
+
+        assertFailsWith("cannot be linearized", node.check(workspace, "--no-story"));
+    }
+
+    @Test
+    @Tag("long")
+    void withoutInvariantsAFollowerThatCommitsItsWholeLogIsCaught(@TempDir Path workspace) throws IOException {
+        var node = EditedSolution.of("8b")
+                .withoutInvariantsAndHints()
+                .replacing("request.leaderCommit(), index)", "request.leaderCommit(), log.lastIndex())");
+
+        assertFailsWith("cannot be linearized", node.check(workspace, "--no-story"));
     }
 
     /** A power loss kills all processes at once, so no peer can make up for a write that the disks have lost. */

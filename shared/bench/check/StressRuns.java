@@ -64,6 +64,12 @@ public final class StressRuns implements VariedRuns {
     /** A stressed stage keeps some official runs, which have longer partitions and more operations than any other. */
     private static final int RUNS_PER_OFFICIAL_RUN = 25;
 
+    /**
+     * Five nodes have ten minorities, which makes a long run. The first failover run has three nodes and only
+     * partitions, because it is the one that a learner sees first and the only one that processes get.
+     */
+    private static final List<Integer> FAILOVER_SIZES = List.of(3, 3, 5);
+
     private static final double MIN_LATENCY_MILLIS = 1;
     private static final double MAX_LATENCY_MILLIS = 20;
 
@@ -72,7 +78,7 @@ public final class StressRuns implements VariedRuns {
     private final Backend backend;
     private final List<Fault> allowed;
     private final boolean requiresRecovery;
-    private final boolean includesOfficialRuns;
+    private final boolean isPlainConsensusCheck;
 
     /**
      * @param trials the runs that the target would get without stress
@@ -86,7 +92,7 @@ public final class StressRuns implements VariedRuns {
                 .filter(fault -> backend == Backend.SIMULATOR || ProcessFaults.isPossible(fault))
                 .toList();
         this.requiresRecovery = target.stage().filter(Stage::isStressed).isPresent();
-        this.includesOfficialRuns = requiresRecovery && given.isEmpty();
+        this.isPlainConsensusCheck = requiresRecovery && given.isEmpty();
     }
 
     /** Without a stage, nothing says that the nodes should survive a crash. */
@@ -120,12 +126,21 @@ public final class StressRuns implements VariedRuns {
 
     @Override
     public Trial trial(long seed) {
-        if (includesOfficialRuns && seed % RUNS_PER_OFFICIAL_RUN == 1) {
+        if (isPlainConsensusCheck && seed % RUNS_PER_OFFICIAL_RUN == 1) {
             return base;
         }
         RandomGenerator random = new Randomness(seed).stream("stress run");
+        StressStyle style = isPlainConsensusCheck ? StressStyle.ofConsensus(seed) : StressStyle.of(seed);
+        if (style == StressStyle.FAILOVER) {
+            return seed <= Backend.PROCESSES.runs
+                    ? ConsensusRuns.failover(base, seed, 3, 0, List.of(Fault.PARTITION))
+                    : ConsensusRuns.failover(
+                            base, seed, Chance.oneOf(FAILOVER_SIZES, random), drawLatencyMillis(random), allowed);
+        }
+        if (style == StressStyle.DIVERGENCE) {
+            return ConsensusRuns.divergence(base, seed);
+        }
         Options official = base.options();
-        StressStyle style = StressStyle.of(seed);
         boolean hasCalmPeriod = style == StressStyle.RECOVERY;
         Duration calm = hasCalmPeriod ? CALM_PERIOD : Duration.ZERO;
 

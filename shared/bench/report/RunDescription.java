@@ -38,7 +38,9 @@ public final class RunDescription {
             case PACED, RECOVERY -> "at a pace of " + stress.pace().toMillis() + " ms";
             case CHASE -> "as a chase";
             case CONGESTED_CHASE -> "as a congested chase";
+            case DIVERGENCE -> "as a congested chase on many keys";
             case AMBUSH -> "as an ambush";
+            case FAILOVER -> "in each minority in turn";
         };
     }
 

@@ -97,9 +97,9 @@ final class Crew<A> {
                 trial.stress().map(stress -> stress.style().timeoutFactor()).orElse(1);
         this.liveness = new Liveness(engine, options.latencyMillis(), timeoutFactor);
         RandomGenerator operations = engine.randomness().stream("generator");
-        this.generator = trial.stress().isPresent()
-                ? workload.stressGenerator(options, operations)
-                : workload.generator(options, operations);
+        this.generator = trial.stress()
+                .map(stress -> stress.style().generator(workload, options, operations))
+                .orElseGet(() -> workload.generator(options, operations));
         this.random = engine.randomness().stream("crew");
         this.clientsOpened = new int[options.nodeCount() + options.concurrency()];
         Arrays.fill(clientsOpened, 0, options.nodeCount(), 1); // these have sent the init messages

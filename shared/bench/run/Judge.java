@@ -132,6 +132,7 @@ public final class Judge {
             if (isSound) {
                 boolean mustRecover = trial.stress().get().requiresRecovery();
                 run.livenessAnomalies(Set.of()).forEach(found -> anomalies.add(mustRecover ? found.strict() : found));
+                if (mustRecover) run.missedFailover().ifPresent(anomalies::add);
             }
         } else if (isSound && trial.schedule().isEmpty()) { // a few operations may well all fail
             anomalies.addAll(beyondTheChecker(history, trial.options(), run.excused()));

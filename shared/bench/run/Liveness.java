@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import node.RpcError;
 import sim.engine.Engine;
+import sim.fault.FaultSchedule;
 
 /**
  * Finds nodes that leave clients waiting although no fault is active, separately for each type of operation.
@@ -74,6 +75,7 @@ public final class Liveness {
     private final Duration minWait;
     private final Map<Key, Tally> tallies = new LinkedHashMap<>();
     private final Refusals refusals;
+    private final Failover failover;
 
     /** @param timeoutFactor how many times as long as usual the clients wait */
     Liveness(Engine engine, double latencyMillis, int timeoutFactor) {
@@ -81,10 +83,12 @@ public final class Liveness {
         this.latencyMillis = latencyMillis;
         this.minWait = MIN_WAIT.multipliedBy(timeoutFactor);
         this.refusals = new Refusals(engine.faults().log());
+        this.failover = new Failover(engine.loop()::nanoTime);
     }
 
     void succeeded(Attempt attempt) {
         recordTiming(attempt, false);
+        failover.served(attempt);
         engine.clients().takeRequestTypes(attempt.client()).forEach(type -> refusals.served(attempt.node(), type));
     }
 
@@ -93,6 +97,11 @@ public final class Liveness {
         String node = attempt.node();
         boolean timedOut = error.code() == RpcError.TIMEOUT && engine.clients().isWaitingFor(attempt.client(), node);
         recordTiming(attempt, timedOut);
+        if (isExpectedRefusal) {
+            failover.served(attempt);
+        } else {
+            failover.failed(attempt, error);
+        }
         List<String> types = engine.clients().takeRequestTypes(attempt.client());
         for (int i = 0; i < types.size(); i++) {
             if (i < types.size() - 1 || isExpectedRefusal) {
@@ -126,6 +135,11 @@ public final class Liveness {
         }
         return Stream.concat(unresponsive(reported).stream(), refusals.anomaly(reported).stream())
                 .toList();
+    }
+
+    /** Returns the failure of a majority that did not serve while the other nodes were out. */
+    Optional<Anomaly> missedFailover(FaultSchedule faults) {
+        return latencyMillis >= HIGH_LATENCY_MILLIS ? Optional.empty() : failover.anomaly(engine.nodeIds(), faults);
     }
 
     /** Names the node that became unresponsive first. The count includes the timeouts at all others. */

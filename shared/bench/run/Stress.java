@@ -2,6 +2,7 @@ package bench.run;
 
 import java.time.Duration;
 import java.util.EnumSet;
+import java.util.Optional;
 import java.util.Set;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
@@ -21,9 +22,10 @@ import sim.runtime.Randomness;
  *     same when the shrinker tries other seeds for the run.
  * @param pace the mean length of a fault, and of the gap before the next one of its kind
  * @param faultsEnd when the faults stop, if the time limit is later
- * @param requiresRecovery whether a node that does not serve clients again after that is a failure, not a warning
+ * @param requiresRecovery whether a node that does not serve clients again after that is a failure, not a warning. A
+ *     majority must then also serve while a minority is out.
  */
-public record Stress(long seed, Duration pace, Duration faultsEnd, boolean requiresRecovery) {
+public record Stress(long seed, Duration pace, Duration faultsEnd, boolean requiresRecovery, StressStyle style) {
     private static final double MIN_RATE = 0.002;
     private static final double MAX_RATE = 0.2;
 
@@ -36,24 +38,37 @@ public record Stress(long seed, Duration pace, Duration faultsEnd, boolean requi
     private static final FaultRates CONGESTION = new FaultRates(
             MIN_RATE, MIN_DUPLICATION_RATE, 0.7, MIN_RATE, Duration.ofMillis(700), Duration.ofMillis(2800));
 
-    public StressStyle style() {
-        return StressStyle.of(seed);
+    /** Creates the settings of a run in the seed's usual style. */
+    public Stress(long seed, Duration pace, Duration faultsEnd, boolean requiresRecovery) {
+        this(seed, pace, faultsEnd, requiresRecovery, StressStyle.of(seed));
     }
 
     RandomFaults faults(Set<Fault> kinds, Set<Act> omitted) {
         RandomGenerator random = new Randomness(seed).stream("stress faults");
-        FaultRates rates = style() == StressStyle.CONGESTED_CHASE ? CONGESTION : drawRates(random);
+        FaultRates rates = style.isCongested() ? CONGESTION : drawRates(random);
         if (!style().isPaced()) {
-            Aim aim = style() == StressStyle.AMBUSH ? Aim.AMBUSH : Aim.CHASE;
+            Aim aim = switch (style) {
+                case AMBUSH -> Aim.AMBUSH;
+                case FAILOVER -> Aim.MINORITIES;
+                default -> Aim.CHASE;
+            };
             return new RandomFaults(kinds, rates, Set.of(), false, pace, Set.of(aim), omitted);
         }
         Set<Aim> aims = EnumSet.noneOf(Aim.class);
-        for (Aim aim : EnumSet.complementOf(EnumSet.of(Aim.CHASE, Aim.AMBUSH))) {
+        for (Aim aim : EnumSet.of(Aim.BUSIEST_SENDER, Aim.RARE_MESSAGE, Aim.SYNC, Aim.MARK)) {
             if (random.nextBoolean()) {
                 aims.add(aim);
             }
         }
         return new RandomFaults(kinds, rates, paced(kinds), false, pace, aims, omitted);
+    }
+
+    /** Returns the faults that follow {@link #faultsEnd}, if this style has any. */
+    Optional<RandomFaults> laterFaults(Set<Fault> kinds, Set<Act> omitted) {
+        return style == StressStyle.DIVERGENCE
+                ? Optional.of(new RandomFaults(
+                        kinds, FaultRates.DEFAULT, Set.of(), false, pace, Set.of(Aim.MINORITIES), omitted))
+                : Optional.empty();
     }
 
     /** A power loss stops every node, so at a fast pace the cluster would never get going. It comes a few times. */

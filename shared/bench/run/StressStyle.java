@@ -1,11 +1,19 @@
 package bench.run;
 
+import bench.workload.Generator;
+import bench.workload.Options;
+import bench.workload.Workload;
 import java.util.List;
 import java.util.Set;
+import java.util.random.RandomGenerator;
 import sim.fault.Aim;
 import sim.fault.Fault;
+import sim.nemesis.Minorities;
 
-/** The kinds of stress run. The seeds take them in turn, so that a few seeds cover them all. */
+/**
+ * The kinds of stress run. The seeds take them in turn, so that a few seeds cover them all. The last two are only for
+ * consensus stages.
+ */
 public enum StressStyle {
     /** Faults come and go at the run's pace. */
     PACED,
@@ -23,7 +31,16 @@ public enum StressStyle {
      * A chase in which most messages are a second or two late. The replies to a node's attempt arrive during a later
      * one, and the attempts of different nodes overlap.
      */
-    CONGESTED_CHASE;
+    CONGESTED_CHASE,
+
+    /** {@linkplain Aim#MINORITIES Every minority in turn} is out for long, while clients write to many keys. */
+    FAILOVER,
+
+    /**
+     * A congested chase, while clients write to many keys. Then each node in turn is cut off, so that the others have
+     * to serve from their replicas.
+     */
+    DIVERGENCE;
 
     private static final List<StressStyle> CYCLE = List.of(
             PACED, CHASE, RECOVERY, PACED, CHASE, RECOVERY, AMBUSH, CHASE, RECOVERY, CONGESTED_CHASE, CHASE, AMBUSH);
@@ -32,6 +49,15 @@ public enum StressStyle {
 
     public static StressStyle of(long seed) {
         return CYCLE.get(Math.floorMod(seed - 1, CYCLE.size()));
+    }
+
+    /** Returns the style of a seed in a consensus stage, which gives half of its paced runs to its own two styles. */
+    public static StressStyle ofConsensus(long seed) {
+        return switch (Math.floorMod(seed, 2 * CYCLE.size())) {
+            case 4 -> FAILOVER;
+            case 16 -> DIVERGENCE;
+            default -> of(seed);
+        };
     }
 
     public boolean isPaced() {
@@ -44,12 +70,23 @@ public enum StressStyle {
             case PACED, RECOVERY -> Set.of();
             case CHASE -> Set.of(Fault.PARTITION);
             case AMBUSH -> Set.of(Fault.PARTITION, Fault.DUPLICATION, Fault.CLOCK, Fault.POWER_LOSS);
-            case CONGESTED_CHASE -> Set.of(Fault.PARTITION, Fault.REORDERING);
+            case CONGESTED_CHASE, DIVERGENCE -> Set.of(Fault.PARTITION, Fault.REORDERING);
+            case FAILOVER -> Minorities.KINDS;
         };
     }
 
     /** Returns how many times as long as Maelstrom's its clients wait for a reply. */
     int timeoutFactor() {
-        return this == AMBUSH || this == CONGESTED_CHASE ? PATIENT_TIMEOUT_FACTOR : 1;
+        return this == AMBUSH || isCongested() ? PATIENT_TIMEOUT_FACTOR : 1;
+    }
+
+    boolean isCongested() {
+        return this == CONGESTED_CHASE || this == DIVERGENCE;
+    }
+
+    <A> Generator<A> generator(Workload<A> workload, Options options, RandomGenerator random) {
+        return this == FAILOVER || this == DIVERGENCE
+                ? workload.manyKeysGenerator(options, random)
+                : workload.stressGenerator(options, random);
     }
 }

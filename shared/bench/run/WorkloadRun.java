@@ -97,10 +97,17 @@ final class WorkloadRun<A> {
         } else {
             nemesis.start(trial.randomFaults(), trial.faultPeriod());
             if (!trial.faultPeriod().equals(trial.options().timeLimit())) {
-                engine.loop().after(trial.faultPeriod().toNanos(), nemesis::stop);
+                engine.loop().after(trial.faultPeriod().toNanos(), () -> endFaultPeriod(nemesis));
             }
         }
         return nemesis;
+    }
+
+    private void endFaultPeriod(Nemesis nemesis) {
+        Duration rest = trial.options().timeLimit().minus(trial.faultPeriod());
+        trial.stress()
+                .flatMap(stress -> stress.laterFaults(trial.options().faults(), trial.spared()))
+                .ifPresentOrElse(faults -> nemesis.switchTo(faults, rest), nemesis::stop);
     }
 
     /** Runs the clients' operations until the time limit, waits for the last of them, and ends the faults. */
@@ -180,6 +187,11 @@ final class WorkloadRun<A> {
     /** See {@link Liveness#anomalies}. */
     List<Anomaly> livenessAnomalies(Set<String> reported) {
         return crew == null ? List.of() : crew.liveness().anomalies(reported);
+    }
+
+    /** See {@link Liveness#missedFailover}. */
+    Optional<Anomaly> missedFailover() {
+        return crew == null ? Optional.empty() : crew.liveness().missedFailover(appliedFaults());
     }
 
     History<A> history() {

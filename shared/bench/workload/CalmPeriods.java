@@ -17,13 +17,13 @@ import sim.fault.FaultSchedule;
  * <p>A partial partition gives none. A node that reaches the majority but cannot hear its leader starts election after
  * election, and Raft as published does not prevent that.
  */
-final class CalmPeriods {
+public final class CalmPeriods {
     private static final Duration FOREVER = Duration.ofNanos(Long.MAX_VALUE);
 
     private CalmPeriods() {}
 
     /** Returns the calm periods of at least {@code minLength}. The last one begins when all faults are over. */
-    static List<CalmPeriod> of(List<String> nodes, FaultSchedule schedule, Duration minLength) {
+    public static List<CalmPeriod> of(List<String> nodes, FaultSchedule schedule, Duration minLength) {
         List<FaultSchedule.Entry> faults = schedule.entries().stream()
                 .filter(entry -> entry.fault() != Fault.CLOCK && entry.fault() != Fault.DUPLICATION)
                 .toList();

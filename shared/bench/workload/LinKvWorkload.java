@@ -31,6 +31,11 @@ final class LinKvWorkload implements Workload<KvAction> {
     }
 
     @Override
+    public Generator<KvAction> manyKeysGenerator(Options options, RandomGenerator random) {
+        return new UniqueValuesGenerator(new ManyKeysGenerator(generator(options, random), random));
+    }
+
+    @Override
     public Checker<KvAction> checker(Options options) {
         return new LinearizabilityChecker();
     }

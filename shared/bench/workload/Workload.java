@@ -27,6 +27,11 @@ public interface Workload<A> {
         return generator(options, random);
     }
 
+    /** Returns a stress generator that seldom overwrites a value, so that replicas which have diverged stay so. */
+    default Generator<A> manyKeysGenerator(Options options, RandomGenerator random) {
+        return stressGenerator(options, random);
+    }
+
     Checker<A> checker(Options options);
 
     /** Returns the checker for a run whose faults are known. Override it to require progress between the faults. */

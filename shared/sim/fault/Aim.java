@@ -21,5 +21,11 @@ public enum Aim {
     CHASE,
 
     /** The node is working on a client's request. The fault lasts for seconds, whatever the interval is. */
-    AMBUSH
+    AMBUSH,
+
+    /**
+     * No moment in particular: every minority of the nodes in turn is cut off, paused or down for one interval, so a
+     * cluster that depends on any particular nodes stands still at some point.
+     */
+    MINORITIES
 }

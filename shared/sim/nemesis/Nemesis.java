@@ -70,6 +70,10 @@ public final class Nemesis {
         if (faults.aims().contains(Aim.AMBUSH)) {
             intercept(new Ambush(context));
         }
+        if (faults.aims().contains(Aim.MINORITIES)) {
+            new Minorities(context).start();
+            return; // Any other fault would excuse the majority.
+        }
         if (!faults.kinds().isEmpty()) {
             intercept(messageFaults);
         }
@@ -103,6 +107,13 @@ public final class Nemesis {
     /** Ends the active faults of nodes, and leaves those of the network. */
     public void endNodeFaults() {
         List.copyOf(active).stream().filter(act -> act.effect().affectsNodes()).forEach(this::end);
+    }
+
+    /** Ends the faults that {@link #start(RandomFaults, Duration)} has drawn, once their time is up, and draws others. */
+    public void switchTo(RandomFaults faults, Duration duration) {
+        stop();
+        isStopped = false;
+        start(faults, duration);
     }
 
     /** Ends all faults that this nemesis has started, and starts no more. */

@@ -25,7 +25,13 @@ import java.util.stream.Collectors;
 public final class DataFlow {
     /** Anomalies whose evidence is an operation, although nothing is wrong with a value in it. */
     private static final Set<String> NOT_ABOUT_VALUES = Set.of(
-            "unanswered", "mostly unanswered", "unresponsive", "out of service", "malformed answer", "never-read");
+            "unanswered",
+            "mostly unanswered",
+            "unresponsive",
+            "out of service",
+            "no failover",
+            "malformed answer",
+            "never-read");
 
     private DataFlow() {}
 

@@ -8,6 +8,7 @@ import bench.explain.graph.FailedRun;
 import bench.explain.graph.TracedMessage;
 import bench.explain.graph.TracedOperation;
 import bench.explain.graph.Words;
+import bench.run.Failover;
 import bench.run.Liveness;
 import bench.run.Outcome;
 import bench.run.Refusals;
@@ -53,8 +54,12 @@ public final class FailedRequests {
             case "unavailable", "late answer", "unknown request" -> failedOperation(_ -> true);
             case "never ok" -> failedOperation(this::isOfTheKindThatNeverSucceeds);
             case "never-read" -> failedOperation(this::isReadAfterTheEvidence);
-            case "unanswered", "mostly unanswered", Liveness.UNRESPONSIVE, Refusals.OUT_OF_SERVICE, "false error" ->
-                failedOperation(run.evidence()::contains);
+            case "unanswered",
+                    "mostly unanswered",
+                    Liveness.UNRESPONSIVE,
+                    Refusals.OUT_OF_SERVICE,
+                    Failover.NO_FAILOVER,
+                    "false error" -> failedOperation(run.evidence()::contains);
             case "malformed answer" -> run.evidence().stream().findFirst().ifPresent(this::follow);
             case "exception" ->
                 graph.idsOf(Event.Threw.class)

@@ -77,6 +77,7 @@ const RULES = {
   "mostly unanswered": "Requests must get a reply when no fault delays them.",
   "unresponsive": "A node must reply to requests while no fault is active.",
   "out of service": "A node must serve every type of request again soon after the last fault.",
+  "no failover": "A connected majority must serve requests while the other nodes are cut off, paused or down.",
   "malformed answer": "A reply must have the form that the protocol requires.",
   "malformed error": "An error reply must have an integer code.",
   "stray message": "A client may receive only replies to its own requests.",

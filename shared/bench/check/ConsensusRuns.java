@@ -1,0 +1,54 @@
+package bench.check;
+
+import bench.run.Failover;
+import bench.run.Stress;
+import bench.run.StressStyle;
+import bench.run.Trial;
+import bench.workload.Options;
+import bench.workload.Options.LatencyDist;
+import java.time.Duration;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import sim.fault.Fault;
+import sim.nemesis.Minorities;
+
+/** The two styles of stress run that only consensus stages get. Unlike the others, they draw few of their settings. */
+final class ConsensusRuns {
+    /** Leaves ten seconds after the deadline, in which the majority must serve. */
+    private static final Duration LONG_OUTAGE = Failover.DEADLINE.plusSeconds(10);
+
+    /** Enough to ask each node for each type of operation a few times in those seconds. */
+    private static final double FAILOVER_RATE = 8;
+
+    private static final Duration CHASE = Duration.ofSeconds(60);
+
+    /** Enough for an election and some reads. */
+    private static final Duration SHORT_OUTAGE = Duration.ofSeconds(6);
+
+    private static final int DIVERGENCE_NODES = 3;
+    private static final double DIVERGENCE_RATE = 20;
+
+    private ConsensusRuns() {}
+
+    /** Returns a run of {@link StressStyle#FAILOVER}, with those of the {@code allowed} faults that suit it. */
+    static Trial failover(Trial official, long seed, int nodes, double latencyMillis, List<Fault> allowed) {
+        Duration timeLimit = Minorities.lengthOfRound(nodes, LONG_OUTAGE);
+        Set<Fault> faults = EnumSet.copyOf(allowed);
+        faults.retainAll(StressStyle.FAILOVER.essentialFaults());
+        Options options = official.options()
+                .scaledTo(nodes, 2 * nodes, FAILOVER_RATE, timeLimit)
+                .delayedBy(latencyMillis, LatencyDist.CONSTANT)
+                .struckBy(false, faults);
+        return official.with(options).with(new Stress(seed, LONG_OUTAGE, timeLimit, true, StressStyle.FAILOVER));
+    }
+
+    /** Returns a run of {@link StressStyle#DIVERGENCE}, in which each node is cut off at least twice after the chase. */
+    static Trial divergence(Trial official, long seed) {
+        Duration timeLimit = CHASE.plus(Minorities.lengthOfRound(DIVERGENCE_NODES, SHORT_OUTAGE.multipliedBy(2)));
+        Options options = official.options()
+                .scaledTo(DIVERGENCE_NODES, 4 * DIVERGENCE_NODES, DIVERGENCE_RATE, timeLimit)
+                .struckBy(false, StressStyle.DIVERGENCE.essentialFaults());
+        return official.with(options).with(new Stress(seed, SHORT_OUTAGE, CHASE, true, StressStyle.DIVERGENCE));
+    }
+}

@@ -1,0 +1,84 @@
+package raft;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import bench.cli.Check;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
+
+/** From stage 8b on, a connected majority must serve, whichever nodes are missing. */
+@Isolated
+class FailoverTest {
+    private static final String FIXED_LEADER = "tests/raft/nodes/8b-fixed-leader.java";
+
+    @TempDir
+    private Path workspace;
+
+    private static void assertFailsWith(String text, Check check) {
+        assertTrue(check.exit() == 1 && check.out().contains(text), check::toString);
+    }
+
+    @Test
+    void aStoreWithoutReplicationFailsAndIsExplainedByItsPartition() {
+        Check check = Check.run("check", FIXED_LEADER, "--seed", "4");
+
+        assertFailsWith("a connected majority (n1, n2) served nothing while n0 was cut off", check);
+        assertFailsWith("1 partition)", check);
+        assertFailsWith("This run passes without the partition", check);
+    }
+
+    @Test
+    void aLeaderThatNeverChangesFailsStage8aToo() throws IOException {
+        var node = EditedSolution.of("8a")
+                .replacing(
+                        "new StatusOk(currentTerm, Optional.ofNullable(leader))",
+                        "new StatusOk(1, Optional.of(\"n0\"))");
+
+        assertFailsWith("no leader", node.check(workspace, "--seed", "4", "--no-story"));
+    }
+
+    @Test
+    void followersThatNeverReplaceTheirLeaderFail() throws IOException {
+        var node = EditedSolution.of("8b")
+                .replacing(
+                        "leader = sender;\n        resetElectionTimer();", "leader = sender; electionTimer.cancel();");
+
+        assertFailsWith("served nothing while", node.check(workspace, "--seed", "4", "--no-story"));
+    }
+
+    @Test
+    void writesThatWaitForEveryNodeFailEvenIfReadsAreServed() throws IOException {
+        var node = EditedSolution.of("8b")
+                .replacing("matchIndexes.get(majority() - 1)", "matchIndexes.getLast()")
+                .replacing("return execute(Operation8b.of(\"read\", key));", "return store.read(key).valueOrThrow();");
+
+        assertFailsWith("no failover", node.check(workspace, "--seed", "4", "--no-story"));
+    }
+
+    /** Only n0 and n1 ever stand, like a primary and its backup. */
+    @Test
+    @Tag("long")
+    void aClusterThatNeedsOneOfTwoNodesFails() throws IOException {
+        var node = EditedSolution.of("8b")
+                .replacing("void startElection() {", "void startElection() { if (nodes().indexOf(id()) > 1) return;");
+
+        assertFailsWith("no failover", node.check(workspace, "--test-count", "200", "--no-story"));
+    }
+
+    /** Figure 2 of the paper goes back by one entry per round trip, which is the slowest way to catch up. */
+    @Test
+    @Tag("long")
+    void thePapersRaftPassesWithAnElectionTimeoutOfTwoSeconds() throws IOException {
+        Check check = EditedSolution.of("8d")
+                .withElectionTimeout(2000)
+                .replacing("Math.clamp(reply.conflictIndex(),", "Math.clamp(follower.nextIndex - 1,")
+                .check(workspace, "--strict", "--no-story");
+
+        assertEquals(0, check.exit(), check::toString);
+    }
+}
