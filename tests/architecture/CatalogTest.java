@@ -36,6 +36,7 @@ class CatalogTest {
             "durability",
             "format",
             "gallery",
+            "soak",
             "hint",
             "install",
             "judge",

@@ -49,6 +49,7 @@ import sim.runtime.NodeOutput;
             BenchJudgeCommand.class,
             BenchWatchCommand.class,
             GalleryCommand.class,
+            SoakCommand.class,
             ScoreCommand.class,
             DistCommand.class,
             CompileNodeCommand.class,
