@@ -35,6 +35,7 @@ public final class Condition {
 
     /** Awaits a moment at which {@code predicate} holds. If it holds already, no other handler runs in between. */
     public void await(BooleanSupplier predicate) {
+        requireLoop();
         // A task that was woken earlier may make the predicate false again before this one resumes.
         while (!predicate.getAsBoolean()) {
             var waiter = new Waiter(predicate, node.promise());
@@ -50,6 +51,7 @@ public final class Condition {
      * @return whether the predicate holds
      */
     public boolean await(BooleanSupplier predicate, Duration timeout) {
+        requireLoop();
         if (timeout.isPositive() && !predicate.getAsBoolean()) {
             var deadline = new Deadline();
             node.after(timeout, () -> {
@@ -61,11 +63,19 @@ public final class Condition {
         return predicate.getAsBoolean();
     }
 
+    private void requireLoop() {
+        OtherThreads.requireLoop(node, "Condition.await()", ", or let your thread wait for a promise()");
+    }
+
     /**
      * Wakes the tasks whose predicates hold now. They resume in the order in which they began to wait, once the calling
      * task ends or awaits.
      */
     public void signalAll() {
+        if (node.isOutsideLoop()) {
+            node.go(this::signalAll);
+            return;
+        }
         var stillWaiting = new ArrayList<Waiter>();
         for (var waiter : waiters) {
             if (waiter.predicate().getAsBoolean()) {

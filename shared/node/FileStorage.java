@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 
 /**
  * The disk of a process: one real file for each of the node's files, all in one directory. The file {@code .format}
- * holds the version of this layout.
+ * holds the version of this layout. Any thread may call it.
  */
 final class FileStorage implements Storage {
     private static final String FORMAT_FILE = ".format";
@@ -84,7 +84,7 @@ final class FileStorage implements Storage {
     }
 
     @Override
-    public byte[] read(String file) {
+    public synchronized byte[] read(String file) {
         Path path = directory.resolve(file);
         try {
             return Files.notExists(path) ? new byte[0] : Files.readAllBytes(path);
@@ -94,7 +94,7 @@ final class FileStorage implements Storage {
     }
 
     @Override
-    public long size(String file) {
+    public synchronized long size(String file) {
         Path path = directory.resolve(file);
         try {
             return Files.notExists(path) ? 0 : Files.size(path);
@@ -104,7 +104,7 @@ final class FileStorage implements Storage {
     }
 
     @Override
-    public void append(String file, byte[] bytes) {
+    public synchronized void append(String file, byte[] bytes) {
         Path path = directory.resolve(file);
         try {
             Files.write(path, bytes, CREATE, APPEND);
@@ -115,7 +115,7 @@ final class FileStorage implements Storage {
     }
 
     @Override
-    public void truncate(String file, long size) {
+    public synchronized void truncate(String file, long size) {
         Path path = directory.resolve(file);
         try (var channel = FileChannel.open(path, WRITE)) {
             channel.truncate(size);
@@ -127,7 +127,7 @@ final class FileStorage implements Storage {
 
     /** The contents must be durable before the rename, or a power loss could leave the new name on an empty file. */
     @Override
-    public void replace(String file, byte[] bytes) {
+    public synchronized void replace(String file, byte[] bytes) {
         Path path = directory.resolve(file);
         Path replacement = directory.resolve(REPLACEMENT_FILE);
         try {
@@ -140,7 +140,7 @@ final class FileStorage implements Storage {
     }
 
     @Override
-    public void sync(Loop.Await<Void> done) {
+    public synchronized void sync(Loop.Await<Void> done) {
         List<Path> files = List.copyOf(unsynced);
         unsynced.clear();
         syncer.execute(() -> {

@@ -232,7 +232,7 @@ public abstract class Loop {
         while (true) LockSupport.park(this);
     }
 
-    /** One result to come and the one task that waits for it. Used by tasks of this loop only. */
+    /** One result to come and the one task that waits for it. In a process, any thread may use it. */
     public final class Await<T> {
         private final Object owner;
         private Member waiter;
@@ -250,6 +250,7 @@ public abstract class Loop {
          * @throws IllegalStateException where another task waits for it already: each needs a promise of its own
          */
         public T get() {
+            if (OtherThreads.isOutside(Loop.this)) return OtherThreads.call(Loop.this, this::get);
             if (!finished) park();
             if (problem instanceof Stopped) unwinds();
             if (problem instanceof Error e) throw e;
@@ -259,12 +260,20 @@ public abstract class Loop {
 
         /** Gives the result. Of several results only the first counts. */
         public void complete(T value) {
-            finish(value, null);
+            give(value, null);
         }
 
         /** Lets {@link #get} throw {@code problem}. */
         public void fail(RuntimeException problem) {
-            finish(null, problem);
+            give(null, problem);
+        }
+
+        private void give(T value, Throwable problem) {
+            if (OtherThreads.isOutside(Loop.this)) {
+                OtherThreads.handOver(Loop.this, () -> finish(value, problem));
+            } else {
+                finish(value, problem);
+            }
         }
 
         private void finish(T value, Throwable problem) {

@@ -24,7 +24,8 @@ import tools.jackson.databind.node.ObjectNode;
  * <p>What a node may rely on, whether it runs as a process or in a simulated world:
  *
  * <ol>
- *   <li>One handler runs at a time. Nothing in a node is ever used by two threads at once.
+ *   <li>One handler runs at a time. Nothing in a node is used by two threads at once, unless the node starts threads of
+ *       its own. Then it can run only as a process, and its threads may call the kernel too.
  *   <li>The only awaits are {@link #rpc}, {@link #sleep}, {@link #retry}, the result of a {@link #promise}, and what is built on
  *       them. While a handler awaits, others run: what it read before may be old afterwards.
  *   <li>Time, timers and randomness come from the node: {@link #now}, {@link #every}, {@link #after}, {@link #sleep},
@@ -62,10 +63,10 @@ public abstract class Node {
     private final Map<Long, Pending> pending = new HashMap<>();
     private final RoundTrips roundTrips = new RoundTrips();
     private final MisfitReporter misfits = new MisfitReporter(this::log);
-    private Driver driver;
-    private String id;
-    private List<String> nodes;
-    private List<String> peers;
+    private volatile Driver driver;
+    private volatile String id;
+    private volatile List<String> nodes;
+    private volatile List<String> peers;
     private long lastMsgId;
 
     protected Node() {
@@ -101,6 +102,7 @@ public abstract class Node {
     }
 
     private void handle(Class<?> type, BiFunction<Object, String, Record> body) {
+        OtherThreads.requireLoop(this, "on()", ", or in the constructor");
         var name = Json.typeOf(type);
         if (handlers.putIfAbsent(name, new Handler(type, body)) != null)
             throw new IllegalStateException("on(" + type.getSimpleName() + ".class, ...): type \"" + name
@@ -127,7 +129,8 @@ public abstract class Node {
 
     /** Runs {@code task}, which must not await, once the node knows its id and its peers and before any other message. */
     protected final void whenInitialised(Runnable task) {
-        if (id == null) whenInitialised.add(task);
+        if (isOutsideLoop()) go(() -> whenInitialised(task));
+        else if (id == null) whenInitialised.add(task);
         else task.run();
     }
 
@@ -205,6 +208,7 @@ public abstract class Node {
      */
     // tag::rpc[]
     public final <M extends Record & Request<R>, R extends Record> R rpc(String dest, M request, Duration timeout) {
+        if (isOutsideLoop()) return OtherThreads.call(driver.loop(), () -> rpc(dest, request, timeout));
         Class<R> replyType = Json.replyOf(request.getClass());
         long msgId = ++lastMsgId;
         var asked = new Pending(dest, request.getClass(), driver.loop().nanoTime(), promise());
@@ -310,6 +314,11 @@ public abstract class Node {
         return driver;
     }
 
+    /** Whether this node runs as a process, and the caller is one of the node's own threads. */
+    final boolean isOutsideLoop() {
+        return driver != null && OtherThreads.isOutside(driver.loop());
+    }
+
     /** Does now what the first message of each type would wait for. */
     final void prepare() {
         Json.rehearse();
@@ -402,9 +411,9 @@ public abstract class Node {
 
     /** Tells this node who it is: what its {@code init} message does, for one that is given none. */
     protected final void initialise(String id, List<String> nodes) {
-        this.id = id;
         this.nodes = List.copyOf(nodes);
         this.peers = this.nodes.stream().filter(node -> !node.equals(id)).toList();
+        this.id = id; // last, so that another thread that sees the id sees the peers too
         whenInitialised.forEach(Runnable::run);
     }
 

@@ -2,6 +2,7 @@ package node;
 
 import java.util.ArrayDeque;
 import java.util.Collection;
+import java.util.List;
 import java.util.PriorityQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
@@ -10,6 +11,7 @@ import java.util.concurrent.locks.ReentrantLock;
 /** A loop on the machine's clock, to which other threads bring tasks. */
 public final class RealTimeLoop extends Loop {
     private static final int INBOX_CAPACITY = 300;
+    private static final int INBOX_CAPACITY_FOR_HAND_OVERS = 100_000;
     private static final long STUCK_SECONDS = 1;
     private static final long LONGEST_UNFLUSHED_NANOS = 1_000_000;
 
@@ -52,9 +54,18 @@ public final class RealTimeLoop extends Loop {
      * whoever brings them has to learn of their end all the same.
      */
     public void submit(Collection<Runnable> tasks) {
+        submit(tasks, INBOX_CAPACITY);
+    }
+
+    /** Brings a call from one of the node's own threads. A handler may be waiting for that thread, so only a flood waits. */
+    void handOver(Runnable task) {
+        submit(List.of(task), INBOX_CAPACITY_FOR_HAND_OVERS);
+    }
+
+    private void submit(Collection<Runnable> tasks, int capacity) {
         lock.lock();
         try {
-            while (inbox.size() >= INBOX_CAPACITY && !closed && turns() != stuckAt) {
+            while (inbox.size() >= capacity && !closed && turns() != stuckAt) {
                 long before = turns();
                 if (!emptied.await(STUCK_SECONDS, TimeUnit.SECONDS) && turns() == before) stuckAt = before;
             }

@@ -13,7 +13,7 @@ import java.time.Duration;
  * }</pre>
  *
  * <p>A new timer is not running. It measures time as {@link MonotonicClock} does, so a wrong wall clock does not
- * affect it.
+ * affect it. In a process, any thread may reset or cancel it.
  */
 public final class ResettableTimer {
     private final Node node;
@@ -31,7 +31,7 @@ public final class ResettableTimer {
     }
 
     /** Starts the timer, or moves its deadline if it is running: the task runs once, {@code delay} from now. */
-    public void reset(Duration delay) {
+    public synchronized void reset(Duration delay) {
         node.requireStarted("ResettableTimer.reset()");
         generation++;
         isRunning = true;
@@ -40,20 +40,28 @@ public final class ResettableTimer {
     }
 
     /** Stops the timer. A task that has already begun is not interrupted. */
-    public void cancel() {
+    public synchronized void cancel() {
         generation++;
         isRunning = false;
     }
 
     /** Whether the task is still to come. */
-    public boolean isRunning() {
+    public synchronized boolean isRunning() {
         return isRunning;
     }
 
     private void fire(long deadline) {
-        if (deadline == generation) {
-            isRunning = false;
+        boolean hasExpired = expire(deadline);
+        if (hasExpired) {
             task.run();
         }
+    }
+
+    private synchronized boolean expire(long deadline) {
+        if (deadline != generation) {
+            return false;
+        }
+        isRunning = false;
+        return true;
     }
 }

@@ -1,8 +1,8 @@
 package node;
 
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * How long answers take, learned from those that came: a timeout that is shorter than the way and back would let nothing ever
@@ -22,7 +22,7 @@ final class RoundTrips {
 
     private static final RoundTrip FIRST_GUESS = new RoundTrip(FIRST_TIMEOUT.toNanos() / 2, Long.MIN_VALUE / 2);
 
-    private final Map<Question, RoundTrip> usual = new HashMap<>();
+    private final Map<Question, RoundTrip> usual = new ConcurrentHashMap<>(); // any thread may ask for a timeout
 
     /** As {@link Node#timeout} says. */
     Duration timeout(String dest, Class<?> type) {

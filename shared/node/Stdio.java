@@ -10,12 +10,12 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.SplittableRandom;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.random.RandomGenerator;
 
-/** Drives one node as a process: messages on stdin and stdout, the log on stderr, the machine's clock. */
+/** Drives one node as a process: messages on stdin and stdout, the log on stderr, the machine's clock. Any thread may call it. */
 final class Stdio implements Driver {
     private static final int BUFFER_BYTES = 1 << 16;
     private static final Duration LOOK_EVERY = Duration.ofSeconds(1);
@@ -28,7 +28,7 @@ final class Stdio implements Driver {
     private final RealTimeLoop loop = new RealTimeLoop(this::flush);
     private final FileOutputStream stdout = new FileOutputStream(FileDescriptor.out);
     private ByteArrayOutputStream written = new ByteArrayOutputStream(2 * BUFFER_BYTES);
-    private final RandomGenerator random = new SplittableRandom();
+    private final RandomGenerator random = () -> ThreadLocalRandom.current().nextLong(); // threads may share it
     private volatile FileStorage storage; // null until the node uses its disk
     private boolean prepared;
     private volatile boolean ended;
@@ -157,14 +157,29 @@ final class Stdio implements Driver {
 
     @Override
     public void send(Message message) {
-        written.writeBytes(message.toBytes());
+        byte[] line = message.toBytes();
+        if (OtherThreads.isOutside(loop)) {
+            loop.handOver(() -> write(line));
+        } else {
+            write(line);
+        }
+    }
+
+    private void write(byte[] line) {
+        written.writeBytes(line);
         written.write('\n');
         if (written.size() >= BUFFER_BYTES) flush();
     }
 
     @Override
     public void after(Duration delay, Runnable task) {
-        loop.after(TimeUnit.NANOSECONDS.convert(delay), task);
+        long delayNanos = TimeUnit.NANOSECONDS.convert(delay);
+        if (OtherThreads.isOutside(loop)) {
+            long calledNanos = loop.nanoTime();
+            loop.handOver(() -> loop.after(Math.max(0, delayNanos) - (loop.nanoTime() - calledNanos), task));
+        } else {
+            loop.after(delayNanos, task);
+        }
     }
 
     @Override
@@ -178,7 +193,7 @@ final class Stdio implements Driver {
     }
 
     @Override
-    public Storage storage() {
+    public synchronized Storage storage() {
         if (storage == null) {
             storage = FileStorage.open(System.getenv(Disk.DIRECTORY_VARIABLE), loop);
         }

@@ -28,6 +28,7 @@ class DeterminismTest {
     private static final Set<String> REAL_TIME = Set.of(
             "node.Stdio",
             "node.RealTimeLoop",
+            "node.OtherThreads",
             "bench.process.Children",
             "bench.run.ProcessRun",
             "bench.run.Seeds",

@@ -51,6 +51,10 @@ class ProcessNodeTest extends NodeContract {
         }
 
         WithAProcess(Path log, String archiveOption) throws IOException {
+            this(log, archiveOption, ContractNode.class);
+        }
+
+        WithAProcess(Path log, String archiveOption, Class<?> node) throws IOException {
             process = Children.start(new ProcessBuilder(
                             Children.java().toString(),
                             "-XX:+UseSerialGC",
@@ -60,7 +64,7 @@ class ProcessNodeTest extends NodeContract {
                             "-Djdk.virtualThreadScheduler.parallelism=1", // as a node's program has it
                             "-cp",
                             System.getProperty("java.class.path"),
-                            ContractNode.class.getName())
+                            node.getName())
                     .redirectError(log.toFile()));
             Thread.ofPlatform().daemon().start(this::listen);
         }
@@ -141,6 +145,90 @@ class ProcessNodeTest extends NodeContract {
         } catch (IOException | InterruptedException e) {
             throw new IllegalStateException(e);
         }
+    }
+
+    // ---- other threads ----
+
+    /** The node has no timers, so only the other thread's call can wake its loop. Returns the log. */
+    private String talkWithThreads(String conversation) throws IOException, InterruptedException {
+        try (var node = new WithAProcess(log(), "-XX:SharedArchiveFile=" + archive, ThreadedNode.class)) {
+            node.play(INIT + conversation);
+            assertEquals(0, node.endOfStdin());
+            return Files.readString(log());
+        }
+    }
+
+    private static String call(String name) {
+        return "n1 -> n0 {'type':'call','name':'" + name + "'}\n";
+    }
+
+    private static String result(String text) {
+        return "n0 -> n1 {'type':'result','text':'" + text + "'}\n";
+    }
+
+    @Test
+    void callsFromAnotherThreadWakeTheLoop() throws IOException, InterruptedException {
+        String conversation = call("send")
+                + result("sent")
+                + call("go")
+                + result("ran")
+                + call("after")
+                + result("ran")
+                + call("whenInitialised")
+                + result("ran")
+                + call("timer")
+                + result("ran")
+                + call("complete")
+                + result("completed")
+                + call("signal")
+                + result("signalled")
+                + call("disk")
+                + result("3 bytes")
+                + call("burst")
+                + repeat(ThreadedNode.BURST, result("number %1$d"));
+        assertEquals("", talkWithThreads(conversation));
+    }
+
+    @Test
+    void anotherThreadCanWaitForAReplyWhileHandlersRun() throws IOException, InterruptedException {
+        String log = talkWithThreads("""
+            n1 -> n0 {'type':'call','name':'rpc'}
+            n0 -> n1 {'type':'ask','msg_id':#a}
+            n1 -> n0 {'type':'call','name':'parallel'}
+            n0 -> n1 {'type':'ask','msg_id':#b}
+            n1 -> n0 {'type':'ask_ok','in_reply_to':#b,'text':'yes'}
+            n0 -> n1 {'type':'result','text':'yes'}
+            n1 -> n0 {'type':'error','in_reply_to':#a,'code':20}
+            n0 -> n1 {'type':'result','text':'error 20'}
+            n1 -> n0 {'type':'call','name':'retry'}
+            n0 -> n1 {'type':'ask','msg_id':#c}
+            n1 -> n0 {'type':'error','in_reply_to':#c,'code':11}
+            n0 -> n1 {'type':'ask','msg_id':#d}
+            n1 -> n0 {'type':'ask_ok','in_reply_to':#d,'text':'at last'}
+            n0 -> n1 {'type':'result','text':'at last'}
+            """);
+        assertEquals("", log);
+    }
+
+    @Test
+    void callsThatCannotWorkOnAnotherThreadThrowAndAreLogged() throws IOException, InterruptedException {
+        String refused = " works only in a handler...inside go(...";
+        String conversation = call("mutex")
+                + result("Mutex.run()" + refused)
+                + call("condition")
+                + result("Condition.await()" + refused)
+                + call("on")
+                + result("on()" + refused);
+        String log = talkWithThreads(conversation);
+        assertTrue(log.contains("IllegalStateException: Mutex.run() works only in a handler"), log);
+    }
+
+    @Test
+    void aHandlerThatJoinsAThreadInAnRpcDoesNotHang() throws IOException, InterruptedException {
+        String conversation =
+                call("deadlock") + "n0 -> n1 {'type':'ask','msg_id':#a}\n" + result("...Parallel.map()...");
+        String log = talkWithThreads(conversation);
+        assertTrue(log.contains("a handler blocks the node"), log);
     }
 
     // ---- lines ----

@@ -1,0 +1,103 @@
+package node;
+
+import java.time.Duration;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
+
+/**
+ * Carries calls from a node's own threads to its loop, so that only the loop touches the kernel's state. This applies
+ * to processes only: the simulator cannot replay what another thread does, and fails a node that uses one.
+ */
+final class OtherThreads {
+    /** A thread that waits for the loop gives up once a handler has blocked the loop for a whole interval. */
+    private static final Duration PROBE_INTERVAL = Duration.ofSeconds(1);
+
+    private OtherThreads() {}
+
+    /** Whether the calling thread has to hand its calls to {@code loop}. */
+    static boolean isOutside(Loop loop) {
+        return loop instanceof RealTimeLoop && !loop.isRunBy(Thread.currentThread());
+    }
+
+    /** Wakes the loop to run {@code task}, and returns without waiting for it. One thread's tasks keep their order. */
+    static void handOver(Loop loop, Runnable task) {
+        ((RealTimeLoop) loop).handOver(task);
+    }
+
+    /**
+     * Runs {@code task} on the loop, where it may await, and blocks the calling thread until it returns or throws.
+     *
+     * @throws IllegalStateException if a handler blocks the loop, as it does when it waits for the calling thread.
+     *     The task may still run afterwards.
+     * @throws CancellationException if the calling thread is interrupted; the task may still run
+     */
+    static <T> T call(Loop loop, Supplier<T> task) {
+        var result = new CompletableFuture<T>();
+        handOver(loop, () -> {
+            try {
+                result.complete(task.get());
+            } catch (Loop.Stopped e) {
+                throw e;
+            } catch (RuntimeException | Error e) {
+                result.completeExceptionally(e);
+            }
+        });
+        try {
+            return await(loop, result);
+        } catch (ExecutionException e) {
+            if (e.getCause() instanceof Error error) {
+                throw error;
+            }
+            throw (RuntimeException) e.getCause();
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            throw new CancellationException("the thread was interrupted while it waited for the node");
+        }
+    }
+
+    private static <T> T await(Loop loop, CompletableFuture<T> result) throws ExecutionException, InterruptedException {
+        long turnAtProbe = -1;
+        while (true) {
+            try {
+                return result.get(PROBE_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
+            } catch (TimeoutException _) {
+                if (loop.turns() == turnAtProbe && isBlocked(loop)) {
+                    throw refusal("this thread waits for the node, but a handler blocks the node, perhaps by waiting"
+                            + " for this thread or for a lock that it holds. In a handler, use Parallel.map() or"
+                            + " promise() instead of join() or get(), and hold no lock across rpc()");
+                }
+                turnAtProbe = loop.turns();
+                handOver(loop, () -> {}); // A loop that is merely idle takes a turn now.
+            }
+        }
+    }
+
+    private static boolean isBlocked(Loop loop) {
+        return loop.runner()
+                .filter(runner -> runner.getState() != Thread.State.RUNNABLE)
+                .isPresent();
+    }
+
+    /**
+     * Throws unless the caller is one of the node's tasks, or its constructor.
+     *
+     * @param advice what to use on another thread
+     */
+    static void requireLoop(Node node, String call, String advice) {
+        if (node.isOutsideLoop()) {
+            throw refusal(call + " works only in a handler or a task of the node, not on a thread of your own. Call it"
+                    + " inside go(() -> ...)" + advice);
+        }
+    }
+
+    /** Logs the exception too, because an executor or a future would keep it to itself. */
+    private static IllegalStateException refusal(String message) {
+        var refusal = new IllegalStateException(message);
+        refusal.printStackTrace();
+        return refusal;
+    }
+}
