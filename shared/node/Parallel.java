@@ -1,5 +1,6 @@
 package node;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -16,6 +17,9 @@ import java.util.function.Function;
  *
  * <p>The tasks are concurrent in the same way as handlers: only one runs at a time, and they take turns when one
  * awaits.
+ *
+ * <p>The caller gets at most one exception. Any other one is reported like an exception in a handler, unless it is an
+ * {@link RpcError}: several peers often fail at once, and that is no bug.
  */
 public final class Parallel {
     private Parallel() {}
@@ -27,6 +31,10 @@ public final class Parallel {
      * @throws RuntimeException the exception of the first item whose task failed; the remaining tasks are not cancelled
      */
     public static <T, R> List<R> map(Node node, Collection<T> items, Function<? super T, ? extends R> task) {
+        if (node.isOutsideLoop()) {
+            return OtherThreads.call(node.requireStarted("Parallel").loop(), () -> map(node, items, task));
+        }
+        var bugs = new UnseenBugs(node);
         var promises = new ArrayList<Loop.Await<R>>();
         for (T item : items) {
             Loop.Await<R> promise = node.promise();
@@ -34,17 +42,28 @@ public final class Parallel {
             node.go(() -> {
                 try {
                     promise.complete(task.apply(item));
-                } catch (RuntimeException e) {
+                } catch (RpcError e) {
                     promise.fail(e);
-                } catch (StackOverflowError | AssertionError | LinkageError e) {
-                    promise.fail(new IllegalStateException("the task for " + item + " failed", e));
-                    if (e instanceof AssertionError) {
-                        throw e; // so that the simulator fails the run, even if the caller catches the exception
-                    }
+                } catch (AssertionError e) {
+                    promise.fail(failureOf(item, e));
+                    throw e; // so that the simulator fails the run, even if the caller catches the exception
+                } catch (Exception | StackOverflowError | LinkageError e) {
+                    RuntimeException bug = e instanceof RuntimeException unchecked ? unchecked : failureOf(item, e);
+                    bugs.add(bug);
+                    promise.fail(bug);
                 }
             });
         }
-        return promises.stream().map(Loop.Await::get).toList();
+        try {
+            return promises.stream().map(Loop.Await::get).toList();
+        } catch (RuntimeException e) {
+            bugs.callerGets(e);
+            throw e;
+        }
+    }
+
+    private static IllegalStateException failureOf(Object item, Throwable cause) {
+        return new IllegalStateException("the task for " + item + " failed", cause);
     }
 
     /** Like {@link #map}, for a task that has no result. */
@@ -53,5 +72,44 @@ public final class Parallel {
             task.accept(item);
             return null;
         });
+    }
+
+    /** Holds the tasks' exceptions while the caller may still get one of them, and reports the others. */
+    private static final class UnseenBugs {
+        /** The caller may wait for ever, for a task that depends on the failed one. */
+        private static final Duration MAX_HOLD = Duration.ofSeconds(5);
+
+        private final Node node;
+        private final List<RuntimeException> held = new ArrayList<>();
+        private boolean isCallerWaiting = true;
+
+        UnseenBugs(Node node) {
+            this.node = node;
+        }
+
+        void add(RuntimeException bug) {
+            held.add(bug);
+            if (isCallerWaiting) {
+                node.after(MAX_HOLD, this::report);
+            } else {
+                report();
+            }
+        }
+
+        void callerGets(RuntimeException exception) {
+            isCallerWaiting = false;
+            held.remove(exception);
+            report();
+        }
+
+        /** The node reports any exception that ends one of its tasks. */
+        private void report() {
+            for (RuntimeException bug : held) {
+                node.go(() -> {
+                    throw bug;
+                });
+            }
+            held.clear();
+        }
     }
 }

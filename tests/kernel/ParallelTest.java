@@ -12,6 +12,9 @@ import node.Parallel;
 import node.RpcError;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import sim.Cluster;
 import sim.SimulationFailure;
 import sim.Simulator;
@@ -59,6 +62,52 @@ class ParallelTest {
             node.sleep(Duration.ofMillis(20));
         });
         assertEquals(List.of("10 ms"), finished);
+    }
+
+    /** Runs two tasks for a caller that catches what it gets. */
+    private RuntimeException catchFrom(Runnable first, Runnable second) {
+        var caught = new ArrayList<RuntimeException>();
+        cluster.execute(() -> {
+            caught.add(assertThrows(
+                    RuntimeException.class, () -> Parallel.forEach(node, List.of(first, second), Runnable::run)));
+            node.sleep(Duration.ofMinutes(1));
+        });
+        return caught.getFirst();
+    }
+
+    private Runnable throwsAfter(int millis, RuntimeException exception) {
+        return () -> {
+            node.sleep(Duration.ofMillis(millis));
+            throw exception;
+        };
+    }
+
+    /** The simulator fails a test in which a node reports an exception. */
+    private static void assertReportsTheBug(Executable run) {
+        String failure = assertThrows(SimulationFailure.class, run).getMessage();
+        assertTrue(failure.startsWith("n0 threw java.lang.ArithmeticException: bug, at ParallelTest.java:"), failure);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 20})
+    void aBugIsReportedWhetherItComesBeforeOrAfterTheCallersError(int millis) {
+        var busy = new RpcError(RpcError.TEMPORARILY_UNAVAILABLE, "busy");
+        var bug = new ArithmeticException("bug");
+        assertReportsTheBug(() -> catchFrom(throwsAfter(10, busy), throwsAfter(millis, bug)));
+    }
+
+    @Test
+    void neitherTheCallersExceptionNorAnotherRpcErrorIsReported() {
+        var expected = new IllegalArgumentException("expected");
+        var timeout = new RpcError(RpcError.TIMEOUT, "no reply");
+        assertEquals(expected, catchFrom(throwsAfter(10, expected), throwsAfter(0, timeout)));
+        assertEquals(List.of(), cluster.log());
+    }
+
+    @Test
+    void aBugIsReportedWhileAnEarlierTaskWaitsForEver() {
+        List<Runnable> tasks = List.of(() -> node.promise().get(), throwsAfter(0, new ArithmeticException("bug")));
+        assertReportsTheBug(() -> cluster.execute(() -> Parallel.forEach(node, tasks, Runnable::run)));
     }
 
     @Test
