@@ -275,6 +275,7 @@ class DependencyTest {
         WORKSHOP_JUDGE(
                 "bench.workshop.judge",
                 "sim.runtime",
+                "bench.launch",
                 "bench.backend",
                 "bench.report.html",
                 "bench.workshop.exercise",

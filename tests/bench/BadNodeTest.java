@@ -52,6 +52,25 @@ final class BadNodeTest {
     }
 
     @Test
+    void throwsInAParallelTaskAfterAnotherTasksError() throws IOException {
+        Path node = Check.echoNode(folder, """
+            try {
+                node.Parallel.map(this, java.util.List.of(1, 0), item -> {
+                    if (item == 1) {
+                        throw new node.RpcError(node.RpcError.TEMPORARILY_UNAVAILABLE, "busy");
+                    }
+                    return 1 / item;
+                });
+            } catch (node.RpcError _) {
+                // A busy task is no reason to refuse the echo.
+            }
+            return new EchoOk(m.echo());
+            """);
+        Check.shortly(node.toString(), "--strict", "--no-story")
+                .failsWith("n0 threw java.lang.ArithmeticException, at 1-test.java:" + (Check.HANDLER_LINE + 5));
+    }
+
+    @Test
     void overflowsItsStack() throws IOException {
         check("interface Endless { static int f(int n) { return 1 + f(n); } } Endless.f(0); return null;")
                 .failsWith("error 13: java.lang.StackOverflowError");
@@ -167,12 +186,6 @@ final class BadNodeTest {
     @Test
     void sendsToNobody() throws IOException {
         check("rpc(\"n7\", m); return null;").failsWith("n0 sent a message to n7, which does not exist");
-    }
-
-    @Test
-    void startsAThread() throws IOException {
-        check("new Thread(() -> { while (true); }).start(); return new EchoOk(m.echo());")
-                .failsWith("node failure (1): n0 starts its own threads; use go() or every() instead" + AT);
     }
 
     /** Under Maelstrom it would be no message. */

@@ -8,6 +8,8 @@ public final class EchoNodes {
     public static final String WRONG = CORRECT.replace("new EchoOk(request.echo())", "new EchoOk(\"wrong\")");
     public static final String WRONG_AND_LOGGING = doing("log(\"handling\");").replace("request.echo()", "\"wrong\"");
     public static final String BROKEN = CORRECT.replace("request.echo()", "request.eco()");
+    public static final String THREADED =
+            withMain(doing("java.util.concurrent.CompletableFuture.runAsync(() -> log(\"handling\"));"));
 
     private EchoNodes() {}
 
@@ -33,6 +35,11 @@ public final class EchoNodes {
                 }
             }
             """.formatted(statements);
+    }
+
+    /** Returns a node that can run as a process too. */
+    private static String withMain(String node) {
+        return node.replace("    Stage1() {", "    void main() { serve(); }\n\n    Stage1() {");
     }
 
     static Submission submission(String text) {

@@ -92,7 +92,7 @@ class StepwiseJudgeTest {
     private final List<Step> steps = new CopyOnWriteArrayList<>();
 
     private Judgement judge(Submission submission) {
-        return new StepwiseJudge(submission, progress -> steps.add(progress.step())).judge();
+        return new StepwiseJudge(submission, event -> steps.add(((JudgeEvent.Progressed) event).step())).judge();
     }
 
     private Judgement judge(String stage, String text, String... options) {

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
 /** All tests share one judge, so each also shows that it works after whatever the previous node did. */
 @Tag("long")
@@ -76,6 +78,53 @@ class WarmJudgeTest {
         String summary = judgeToTheEnd(node).summary();
 
         assertTrue(summary.contains("held across an await") && summary.endsWith("Stage1.java:13"), summary);
+    }
+
+    @Test
+    void threadedNodePassesAsProcessesWithOneNote() throws InterruptedException {
+        var submission = new Submission("1", List.of("--time-limit", "2"), "Stage1.java", EchoNodes.THREADED);
+        BlockingQueue<JudgeEvent> events = submit(submission);
+
+        var note = (JudgeEvent.RunsAsProcesses) await(events, JudgeEvent.RunsAsProcesses.class::isInstance);
+        JudgeEvent verdict = await(events, event -> !(event instanceof JudgeEvent.Progressed));
+
+        assertTrue(note.note().startsWith("Stage1.java:14 starts its own threads"), note::toString);
+        Judgement judgement = assertInstanceOf(JudgeEvent.Judged.class, verdict).judgement();
+        assertInstanceOf(Judgement.Passed.class, judgement, judgement::summary);
+    }
+
+    @Test
+    void wrongThreadedNodeFailsAndCannotBeSavedAsATest(@TempDir Path folder) throws InterruptedException {
+        String wrong = EchoNodes.THREADED.replace("request.echo()", "\"wrong\"");
+        assertInstanceOf(Judgement.Failed.class, judgeToTheEnd(wrong));
+
+        var events = new LinkedBlockingQueue<JudgeEvent>();
+        judge.saveTest(EchoNodes.submission(wrong), folder.resolve("EchoTest.java"), events::add);
+
+        var refusal = (JudgeEvent.NotWritten) await(events, JudgeEvent.NotWritten.class::isInstance);
+        assertTrue(refusal.reason().startsWith("A saved test works only in the simulator"), refusal::toString);
+    }
+
+    @Test
+    void newSubmissionEndsTheProcessesOfAThreadedNode() throws InterruptedException {
+        var endless = new Submission("1", List.of("--time-limit", "3600"), "Stage1.java", EchoNodes.THREADED);
+        BlockingQueue<JudgeEvent> cancelled = submit(endless);
+        await(cancelled, event -> event instanceof JudgeEvent.Progressed step && step.step() == Step.OFFICIAL_RUN);
+        ProcessHandle worker = worker();
+        while (nodesOf(worker).isEmpty()) {
+            Thread.yield();
+        }
+
+        assertInstanceOf(Judgement.Passed.class, judgeToTheEnd(EchoNodes.CORRECT));
+
+        assertEquals(worker, worker());
+        assertEquals(List.of(), nodesOf(worker));
+    }
+
+    private static List<ProcessHandle> nodesOf(ProcessHandle worker) {
+        return worker.children()
+                .filter(child -> child.info().command().orElse("").endsWith("java"))
+                .toList();
     }
 
     @Test

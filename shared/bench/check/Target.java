@@ -109,6 +109,23 @@ public record Target(String name, Path file, Optional<Stage> stage) {
         return program != null ? program : file;
     }
 
+    /** Where the program is kept that is built from the source {@code file}. */
+    public static Path executableOf(Path file) {
+        return Repository.root().resolve("build").resolve("bin").resolve(executableName(file));
+    }
+
+    /** A stage's id, or a folder and a name below {@code challenges}, or a name and a number for a file from elsewhere. */
+    private static String executableName(Path file) {
+        var challenges =
+                Repository.root().resolve("challenges").toAbsolutePath().normalize();
+        var path = file.toAbsolutePath().normalize();
+        var name = path.startsWith(challenges) ? challenges.relativize(path) : path.getFileName();
+        var stem = name.toString().replaceFirst("\\.java$", "");
+        return path.startsWith(challenges)
+                ? stem
+                : stem + "-%08x".formatted(path.toString().hashCode());
+    }
+
     private static String notAFile(Path file) {
         if (Files.isDirectory(file)) return file + " is a folder; name a .java file in it";
         if (Files.exists(file)) return file + " is not a regular file";

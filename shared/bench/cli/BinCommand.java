@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import bench.check.Target;
 import bench.launch.Executable;
 import bench.source.SourceProblem;
-import bench.support.Repository;
 import bench.support.UserError;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -99,7 +98,7 @@ final class BinCommand implements Callable<Integer> {
     }
 
     private static Executable make(Path file) throws SourceProblem {
-        return make(file, Repository.root().resolve("build").resolve("bin").resolve(name(file)));
+        return make(file, Target.executableOf(file));
     }
 
     static Executable make(Path file, Path script) throws SourceProblem {
@@ -108,17 +107,5 @@ final class BinCommand implements Callable<Integer> {
         } catch (IOException e) {
             throw new UserError(script + " cannot be built: " + UserError.reason(e), Bench.IO_ERROR);
         }
-    }
-
-    /** A stage's id, or a folder and a name below {@code challenges}, or a name and a number for a file from elsewhere. */
-    private static String name(Path file) {
-        var challenges =
-                Repository.root().resolve("challenges").toAbsolutePath().normalize();
-        var path = file.toAbsolutePath().normalize();
-        var name = path.startsWith(challenges) ? challenges.relativize(path) : path.getFileName();
-        var stem = name.toString().replaceFirst("\\.java$", "");
-        return path.startsWith(challenges)
-                ? stem
-                : stem + "-%08x".formatted(path.toString().hashCode());
     }
 }

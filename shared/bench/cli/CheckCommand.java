@@ -30,6 +30,7 @@ import bench.run.Strictness;
 import bench.run.Trial;
 import bench.run.Verdict;
 import bench.source.NodeSource;
+import bench.source.OwnThreads;
 import bench.source.SourceProblem;
 import bench.support.LastWords;
 import bench.support.Repository;
@@ -45,6 +46,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -280,11 +282,12 @@ final class CheckCommand implements Callable<Integer> {
         return seed != null || processes.isOn() || isBroker() ? 1 : DEFAULT_SEEDS;
     }
 
-    private List<Long> seeds(List<Trial> trials) {
+    private List<Long> seeds(NodeCheck job) {
+        List<Trial> trials = job.trials();
         if (seed != null) {
             return List.of(seed);
         }
-        boolean fillsTheCores = processes.isOn() && seedCount == null && testCount == null && history == null;
+        boolean fillsTheCores = usesProcesses(job) && seedCount == null && testCount == null && history == null;
         return DefaultSeeds.first(fillsTheCores ? processes.seedsAtOnce(trials) : numberOfSeeds(), trials);
     }
 
@@ -318,9 +321,23 @@ final class CheckCommand implements Callable<Integer> {
                 .map(trial -> trial.with(strictness.level()))
                 .toList();
         if (!processes.isOn()) {
-            return NodeCheck.simulated(target, NodeSource.read(target.file()), trials);
+            NodeSource source = NodeSource.read(target.file());
+            Optional<OwnThreads> threads = OwnThreads.in(source);
+            if (threads.isEmpty() || target.isAnswer()) {
+                return NodeCheck.simulated(target, source, trials);
+            }
+            Optional<String> simulatorOption = searching.simulatorOption().or(onFailure::simulatorOption);
+            if (simulatorOption.isPresent()) {
+                throw new UserError(threads.get().refusalOf(simulatorOption.get()));
+            }
+            processes.note(threads.get().note());
         }
         return processes.check(target, trials, store);
+    }
+
+    /** Whether the job's nodes are processes, because the command line says so or because they have threads. */
+    private boolean usesProcesses(NodeCheck job) {
+        return job.simulated().isEmpty() && !isBroker();
     }
 
     /** The same job, whose first outcome says too why a stock JBang would fail with the file. */
@@ -366,7 +383,7 @@ final class CheckCommand implements Callable<Integer> {
     private record Judged(StageResult result, List<Trial> trials) {}
 
     private StageResult judge(NodeCheck job, Table table, Output operations) throws SourceProblem {
-        if (processes.isOn()) {
+        if (usesProcesses(job)) {
             store.open(job.trials());
         }
         Judged judged = variation
@@ -384,7 +401,7 @@ final class CheckCommand implements Callable<Integer> {
     }
 
     private Judged runTrials(NodeCheck job, Table table) {
-        SeedPlan plan = plan(seeds(job.trials()));
+        SeedPlan plan = plan(job, seeds(job));
         try (var progress =
                 progress(job, table, plan.seeds().size() * job.trials().size())) {
             return new Judged(job.run(plan, progress::step), job.trials());
@@ -393,7 +410,7 @@ final class CheckCommand implements Callable<Integer> {
 
     private Judged run(NodeCheck job, VariedRuns runs, List<Long> seeds, Table table) {
         try (var progress = progress(job, table, seeds.size())) {
-            StageResult result = runs.run(job, plan(seeds), progress::step);
+            StageResult result = runs.run(job, plan(job, seeds), progress::step);
             long decisive = result.failed() ? result.firstFailingSeed() : seeds.getFirst();
             return new Judged(result.replayedWith(runs.options(decisive)), List.of(runs.trial(decisive)));
         }
@@ -407,8 +424,8 @@ final class CheckCommand implements Callable<Integer> {
         return isCounted ? DefaultSeeds.first(numberOfSeeds(), List.of()) : runs.seeds();
     }
 
-    private SeedPlan plan(List<Long> seeds) {
-        return new SeedPlan(seeds, seedCount == null, histories());
+    private SeedPlan plan(NodeCheck job, List<Long> seeds) {
+        return new SeedPlan(seeds, seedCount == null, histories(job));
     }
 
     private Table.Progress progress(NodeCheck job, Table table, long runs) {
@@ -423,11 +440,11 @@ final class CheckCommand implements Callable<Integer> {
         onFailure.choose(run);
     }
 
-    private Histories histories() {
+    private Histories histories(NodeCheck job) {
         if (history != null) {
             return Histories.ALL;
         }
-        if (processes.isOn() || (isBroker() && page.isAsked())) {
+        if (usesProcesses(job) || (isBroker() && page.isAsked())) {
             return Histories.OF_DECISIVE_RUNS;
         }
         return seedCount == null && !noStory ? Histories.OF_FAILURES : Histories.NONE;
@@ -451,7 +468,7 @@ final class CheckCommand implements Callable<Integer> {
             table.print(List.of(INTERRUPTED));
             return result;
         }
-        if (processes.isOn() && result.failed()) {
+        if (usesProcesses(job) && result.failed()) {
             table.print(List.of(INEXACT_REPLAY));
         }
         return isBroker() ? result : explain(job, judged, table);
@@ -469,7 +486,7 @@ final class CheckCommand implements Callable<Integer> {
         var explainer = job.explainer(table, trace);
         var replay = replay(job.target(), result);
         if (result.failed()) return noStory ? result : explainer.explain(result, judged.trials(), replay);
-        if (trace && (seed != null || processes.isOn())) explainer.show(result, judged.trials());
+        if (trace && (seed != null || usesProcesses(job))) explainer.show(result, judged.trials());
         else if (trace)
             table.print(List.of("    no trace, because no run failed. To trace a passing run: " + replay
                     + result.runs().getFirst().getFirst().seed() + " --trace"));

@@ -63,6 +63,11 @@ final class FailureOptions {
         }
     }
 
+    /** Returns one of these options that was given, all of which need the simulator. */
+    Optional<String> simulatorOption() {
+        return isAsked() ? Optional.of(askedOption()) : Optional.empty();
+    }
+
     private boolean isAsked() {
         return debug || play || testPath != null;
     }

@@ -21,6 +21,7 @@ import bench.run.Strictness;
 import bench.run.Trial;
 import bench.score.Grid;
 import bench.source.NodeSource;
+import bench.source.OwnThreads;
 import bench.source.SourceProblem;
 import bench.support.Repository;
 import bench.support.UserError;
@@ -127,6 +128,8 @@ final class MaelstromCommand implements Callable<Integer> {
 
     private int judge(Target target, List<String> given, Maelstrom maelstrom) throws SourceProblem {
         var command = BinCommand.command(target.nodeOr(program));
+        boolean canBeSimulated =
+                program == null && OwnThreads.in(NodeSource.read(target.file())).isEmpty();
         var trials = target.trials(given);
         int worst = Bench.PASS;
         for (int i = 0; i < trials.size(); i++) {
@@ -145,7 +148,7 @@ final class MaelstromCommand implements Callable<Integer> {
             var verdict =
                     show(run, () -> byMaelstrom(maelstrom, command.getFirst(), arguments, trial.limits(), folder, log));
             show(run, () -> inProcesses(command, target, trial));
-            if (program == null) show(run, () -> inSimulation(target, trial));
+            if (canBeSimulated) show(run, () -> inSimulation(target, trial));
             int code = verdict.equals("pass") ? Bench.PASS : verdict.equals("fail") ? Bench.FAIL : Bench.VACUOUS;
             worst = worst == Bench.FAIL || code == Bench.PASS ? worst : code;
         }

@@ -231,7 +231,7 @@ final class ProcessOptions {
         return text.toString();
     }
 
-    private void note(String text) {
+    void note(String text) {
         spec.commandLine().getErr().println("note: " + text);
     }
 }

@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -51,6 +52,14 @@ final class Searching {
     /** The one that was given; null where none was. */
     String schedule() {
         return schedule;
+    }
+
+    /** Returns {@code --search} or {@code --schedule}, if one was given. Both need the simulator. */
+    Optional<String> simulatorOption() {
+        if (search) {
+            return Optional.of("--search");
+        }
+        return schedule == null ? Optional.empty() : Optional.of("--schedule");
     }
 
     /**

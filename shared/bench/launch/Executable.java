@@ -4,6 +4,7 @@ import bench.process.Children;
 import bench.process.TrialStart;
 import bench.source.Compilation;
 import bench.source.NodeSource;
+import bench.source.OwnThreads;
 import bench.source.SourceProblem;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -31,6 +32,8 @@ import java.util.stream.Stream;
  * @param whyNoCache why it has no cache, and starts slowly; empty where it has one
  */
 public record Executable(Path script, Path jar, Optional<String> whyNoCache) {
+    private static final String ONE_CARRIER = "-Djdk.virtualThreadScheduler.parallelism=1";
+
     /** What was measured to pay: most of a node's start is Java code that runs once. */
     private static final List<String> FLAGS = List.of(
             "-XX:-UseG1GC", // java takes one collector only, and the user's variables may have named another
@@ -54,7 +57,7 @@ public record Executable(Path script, Path jar, Optional<String> whyNoCache) {
             "-XX:ArchiveRelocationMode=0", // the cache stays where it was made for, and the nodes share its pages
             "-XX:-AOTReplayTraining", // profiles of the training are read in vain where there is one tier
             "-Djava.locale.providers=FALLBACK", // or Jackson's default date format reads all that is known of locales
-            "-Djdk.virtualThreadScheduler.parallelism=1", // one handler at a time runs anyway
+            ONE_CARRIER, // one handler at a time runs anyway
             "-XX:+DisplayVMOutputToStderr", // stdout belongs to the protocol
             "-Xlog:disable",
             "-Xlog:all=error:stderr");
@@ -85,7 +88,11 @@ public record Executable(Path script, Path jar, Optional<String> whyNoCache) {
      * @throws IOException where something cannot be written
      */
     public static Executable make(Path file, Path script) throws SourceProblem, IOException {
-        var source = NodeSource.read(file);
+        return make(NodeSource.read(file), script);
+    }
+
+    /** As {@link #make(Path, Path)}, for a source that has been read already. */
+    public static Executable make(NodeSource source, Path script) throws SourceProblem, IOException {
         TrialStart.require(Stream.concat(FLAGS.stream(), Stream.of("-version")).toList());
         var parts = Files.createDirectories(script.toAbsolutePath().normalize().resolveSibling("parts"));
         synchronized (Executable.class) { // the lock below is the whole JVM's
@@ -117,17 +124,21 @@ public record Executable(Path script, Path jar, Optional<String> whyNoCache) {
             throws SourceProblem, IOException {
         var classes = Compilation.of(source);
         var mainClass = source.mainClass(classes);
-        source.tryOut(classes, mainClass);
+        var flags = new ArrayList<>(FLAGS);
+        if (OwnThreads.in(source).isPresent()) {
+            flags.remove(ONE_CARRIER); // it would hide races between the node's own virtual threads
+        } else {
+            source.tryOut(classes, mainClass); // in this JVM, where a node may start no thread
+        }
         Library.writeJar(classes, mainClass, jar);
 
         var java = Children.java();
         var cache = cache(jar);
-        var command = new ArrayList<>(FLAGS);
+        var command = new ArrayList<>(flags);
         command.addFirst(java.toString());
         command.addAll(List.of("-cp", jar.toString(), mainClass)); // with -jar it would be opened, for its manifest
         var whyNoCache = Training.run(command, cache, jar.resolveSibling(script.getFileName() + ".training"));
 
-        var flags = new ArrayList<>(FLAGS);
         if (whyNoCache.isEmpty()) flags.addFirst("-XX:AOTCache=" + cache);
         write(
                 script,

@@ -93,6 +93,14 @@ public enum Hazard {
                 .findFirst();
     }
 
+    String what() {
+        return what;
+    }
+
+    String instead() {
+        return instead;
+    }
+
     @Override
     public String toString() {
         return what + "; " + instead;

@@ -3,8 +3,10 @@ package bench.workshop.judge;
 import bench.check.NodeCheck;
 import bench.check.Target;
 import bench.check.VariedRuns;
+import bench.source.OwnThreads;
 import bench.source.SourceProblem;
 import java.util.List;
+import java.util.Optional;
 
 /** What a {@link StepwiseJudge} judges: a Java node in the simulator, or a program as processes. */
 interface Candidate {
@@ -12,6 +14,16 @@ interface Candidate {
 
     /** Returns a plan for each of the stage's runs. */
     List<RunPlan> plans();
+
+    /** Returns what to judge in place of this candidate, if its code shows that it needs another backend. */
+    default Candidate chooseBackend() throws SourceProblem {
+        return this;
+    }
+
+    /** Returns the threads that keep a Java node out of the simulator. */
+    default Optional<OwnThreads> ownThreads() {
+        return Optional.empty();
+    }
 
     /** Compiles or builds the node, and returns a check that can run any of the plans. */
     NodeCheck build() throws SourceProblem;

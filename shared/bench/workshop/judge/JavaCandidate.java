@@ -8,8 +8,8 @@ import bench.check.VariedRuns;
 import bench.run.Stage;
 import bench.run.Strictness;
 import bench.run.Trial;
-import bench.source.Compilation;
 import bench.source.NodeSource;
+import bench.source.OwnThreads;
 import bench.source.SourceProblem;
 import java.nio.file.Path;
 import java.util.List;
@@ -39,9 +39,14 @@ final class JavaCandidate implements Candidate {
     }
 
     @Override
+    public Candidate chooseBackend() throws SourceProblem {
+        Optional<OwnThreads> threads = OwnThreads.in(submission.source());
+        return threads.isPresent() ? new ThreadedCandidate(target, submission, threads.get()) : this;
+    }
+
+    @Override
     public NodeCheck build() throws SourceProblem {
         NodeSource source = submission.source();
-        Compilation.of(source);
         mayHaveDamagedJvm = true; // Loading runs the node's constructor, which may never return.
         NodeCheck check = NodeCheck.simulated(target, source, List.of());
         mayHaveDamagedJvm = !check.simulated().orElseThrow().nodes().hazards().isEmpty();

@@ -31,6 +31,9 @@ public final class JudgeWorker {
     private final PrintStream replies;
     private boolean isCancelled;
 
+    /** The {@link #judging} thread while it runs processes. An interrupt ends them, but would harm the compiler. */
+    private Optional<Thread> processRunner = Optional.empty();
+
     /** Saves an export from judging its submission again. Used on the {@link #judging} thread only. */
     private Optional<Judged> latest = Optional.empty();
 
@@ -77,6 +80,17 @@ public final class JudgeWorker {
 
     private synchronized void setCancelled(boolean cancelled) {
         isCancelled = cancelled;
+        if (cancelled) {
+            processRunner.ifPresent(Thread::interrupt);
+        }
+    }
+
+    /** Returns whether a cancellation has interrupted this thread. None will from now on. */
+    private synchronized boolean stopInterrupts() {
+        boolean wasInterrupted = isCancelled && processRunner.isPresent();
+        processRunner = Optional.empty();
+        Thread.interrupted();
+        return wasInterrupted;
     }
 
     /** Runs repeatedly, because a cancelled submission may start more runs before it notices. */
@@ -117,6 +131,13 @@ public final class JudgeWorker {
             request.export().ifPresent(export -> report(write(export, judge)));
         } catch (Cancelled e) {
             // Nobody is waiting for the rest.
+        } catch (RuntimeException e) {
+            boolean wasInterrupted = stopInterrupts();
+            if (!wasInterrupted) {
+                throw e;
+            }
+        } finally {
+            stopInterrupts();
         }
     }
 
@@ -130,6 +151,9 @@ public final class JudgeWorker {
     private synchronized void report(JudgeEvent event) {
         if (isCancelled) {
             throw new Cancelled();
+        }
+        if (event instanceof JudgeEvent.RunsAsProcesses) {
+            processRunner = Optional.of(Thread.currentThread());
         }
         replies.println(WorkerProtocol.encode(new WorkerProtocol.Report(event)));
     }

@@ -71,7 +71,7 @@ public final class ProgramJudge implements AutoCloseable {
         previousResults = Optional.of(results);
         candidate.keepResultsIn(results);
 
-        var judge = new StepwiseJudge(candidate, listener::accept);
+        var judge = new StepwiseJudge(candidate, listener);
         Judgement judgement = judge.judge();
         finished = Optional.of(judge);
         judge.failure()

@@ -48,10 +48,10 @@ import java.util.function.Consumer;
 public final class StepwiseJudge {
     private static final String NO_EXPLANATION = "No explanation: ";
 
-    private final Candidate candidate;
-    private final Consumer<JudgeEvent.Progressed> progress;
+    private final Consumer<JudgeEvent> progress;
     private final Target target;
     private final Map<RunPlan, List<Outcome>> outcomes = new LinkedHashMap<>();
+    private Candidate candidate;
     private NodeCheck check;
     private Optional<FailedRun> failedRun = Optional.empty();
     private Optional<ShownRun> shownRun = Optional.empty();
@@ -64,11 +64,11 @@ public final class StepwiseJudge {
     private record FailedRun(Step step, RunPlan plan, Outcome outcome) {}
 
     /** @param progress called from any thread */
-    public StepwiseJudge(Submission submission, Consumer<JudgeEvent.Progressed> progress) {
+    public StepwiseJudge(Submission submission, Consumer<JudgeEvent> progress) {
         this(new JavaCandidate(submission), progress);
     }
 
-    StepwiseJudge(Candidate candidate, Consumer<JudgeEvent.Progressed> progress) {
+    StepwiseJudge(Candidate candidate, Consumer<JudgeEvent> progress) {
         this.candidate = candidate;
         this.progress = progress;
         this.target = candidate.target();
@@ -88,6 +88,10 @@ public final class StepwiseJudge {
         List<RunPlan> plans = candidate.plans();
         progress.accept(new JudgeEvent.Progressed(Step.COMPILE, 0, 1));
         try {
+            candidate = candidate.chooseBackend();
+            candidate
+                    .ownThreads()
+                    .ifPresent(threads -> progress.accept(new JudgeEvent.RunsAsProcesses(threads.note())));
             check = candidate.build();
         } catch (SourceProblem e) {
             return new Judgement.NotRunnable(e.getMessage());
@@ -292,6 +296,9 @@ public final class StepwiseJudge {
     JudgeEvent saveTest(Path file) {
         if (failedRun.isEmpty()) {
             return new JudgeEvent.NotWritten("No run has failed.");
+        }
+        if (candidate.ownThreads().isPresent()) {
+            return new JudgeEvent.NotWritten(candidate.ownThreads().get().refusalOf("A saved test"));
         }
         FailedRun run = failedRun.get();
         var original = new Failure(run.plan().trial(), run.outcome());

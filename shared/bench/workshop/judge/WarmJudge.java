@@ -86,6 +86,7 @@ public final class WarmJudge implements AutoCloseable {
         void report(JudgeEvent event) {
             switch (event) {
                 case JudgeEvent.Progressed progressed -> isCompiling = progressed.step() == Step.COMPILE;
+                case JudgeEvent.RunsAsProcesses _ -> isCompiling = true; // Building the executable comes next.
                 case JudgeEvent.Judged(Judgement judgement) -> {
                     owesVerdict = false;
                     owesExplanation = request.explains() && judgement instanceof Judgement.Failed;

@@ -13,6 +13,7 @@ final class Attempt {
     private final Exercise exercise;
     private String fingerprint = "";
     private Optional<Judgement> judgement = Optional.empty();
+    private boolean hasOwnThreads;
     private List<Line> explanation = List.of();
     private Optional<List<String>> explainedLog = Optional.empty();
 
@@ -22,6 +23,14 @@ final class Attempt {
 
     void setFingerprint(String fingerprint) {
         this.fingerprint = fingerprint;
+    }
+
+    void markOwnThreads() {
+        hasOwnThreads = true;
+    }
+
+    boolean hasOwnThreads() {
+        return hasOwnThreads;
     }
 
     /** Keeps the judgement, and records it in the workspace's progress. */

@@ -162,6 +162,10 @@ public final class WatchSession {
         }
         switch (event) {
             case JudgeEvent.Progressed progress -> showChecklist(checklist.after(progress));
+            case JudgeEvent.RunsAsProcesses(String note) -> {
+                attempt.markOwnThreads();
+                screen.appendResult(List.of(Line.plain(note), Line.BLANK));
+            }
             case JudgeEvent.Judged(Judgement judgement) -> onJudgement(judgement);
             case JudgeEvent.Explained explained -> onExplanation(explained);
             case JudgeEvent.ReportWritten _, JudgeEvent.TestSaved _, JudgeEvent.NotWritten _, JudgeEvent.Finished _ -> {
@@ -181,7 +185,7 @@ public final class WatchSession {
         attempt.conclude(judgement, workspace);
         if (judgement instanceof Judgement.Passed) {
             workspace.select(exercise); // Otherwise other verbs would move on before the learner does.
-            if (!workspace.isForProgram()) {
+            if (isSimulated()) {
                 screen.appendResult(List.of(Pages.offerOfCluster()));
             }
             screen.appendResult(List.of(Line.success(whatComesNext())));
@@ -190,6 +194,10 @@ public final class WatchSession {
         if (livePage == LivePage.LOG) {
             showLog();
         }
+    }
+
+    private boolean isSimulated() {
+        return !workspace.isForProgram() && !attempt.hasOwnThreads();
     }
 
     private String whatComesNext() {
@@ -203,7 +211,7 @@ public final class WatchSession {
         attempt.explain(explained);
         screen.appendResult(List.of(Line.BLANK));
         screen.appendResult(exercise.isFindTheBug() ? Pages.spoilerWarning() : attempt.explanation());
-        if (!workspace.isForProgram()) {
+        if (isSimulated()) {
             screen.appendResult(List.of(Pages.offerOfCluster(), Pages.offerOfTest()));
         }
         showChecklist(checklist.with(Checklist.State.FAILED));
