@@ -70,13 +70,14 @@ class FailoverTest {
         assertFailsWith("no failover", node.check(workspace, "--test-count", "200", "--no-story"));
     }
 
-    /** Figure 2 of the paper goes back by one entry per round trip, which is the slowest way to catch up. */
+    /** This leader goes back by one entry per heartbeat, which is the slowest way to repair a log. */
     @Test
     @Tag("long")
-    void thePapersRaftPassesWithAnElectionTimeoutOfTwoSeconds() throws IOException {
+    void aPlainRaftPassesWithAnElectionTimeoutOfTwoSeconds() throws IOException {
         Check check = EditedSolution.of("8d")
                 .withElectionTimeout(2000)
                 .replacing("Math.clamp(reply.conflictIndex(),", "Math.clamp(follower.nextIndex - 1,")
+                .replacing("follower.nextIndex != previousNextIndex", "follower.nextIndex > previousNextIndex")
                 .check(workspace, "--strict", "--no-story");
 
         assertEquals(0, check.exit(), check::toString);

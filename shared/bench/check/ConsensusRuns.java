@@ -15,11 +15,10 @@ import sim.nemesis.Minorities;
 
 /** The two styles of stress run that only consensus stages get. Unlike the others, they draw few of their settings. */
 final class ConsensusRuns {
-    /** Leaves ten seconds after the deadline, in which the majority must serve. */
-    private static final Duration LONG_OUTAGE = Failover.DEADLINE.plusSeconds(10);
+    private static final Duration LONG_OUTAGE = Failover.DEADLINE.plusSeconds(1);
 
-    /** Enough to ask each node for each type of operation a few times in those seconds. */
-    private static final double FAILOVER_RATE = 8;
+    /** A node that returns must catch up before the deadline, even if that takes one slow heartbeat per operation. */
+    private static final double FAILOVER_RATE = 0.7;
 
     private static final Duration CHASE = Duration.ofSeconds(60);
 
@@ -33,7 +32,7 @@ final class ConsensusRuns {
 
     /** Returns a run of {@link StressStyle#FAILOVER}, with those of the {@code allowed} faults that suit it. */
     static Trial failover(Trial official, long seed, int nodes, double latencyMillis, List<Fault> allowed) {
-        Duration timeLimit = Minorities.lengthOfRound(nodes, LONG_OUTAGE);
+        Duration timeLimit = Minorities.endOfTurns(nodes, LONG_OUTAGE);
         Set<Fault> faults = EnumSet.copyOf(allowed);
         faults.retainAll(StressStyle.FAILOVER.essentialFaults());
         Options options = official.options()
@@ -43,9 +42,9 @@ final class ConsensusRuns {
         return official.with(options).with(new Stress(seed, LONG_OUTAGE, timeLimit, true, StressStyle.FAILOVER));
     }
 
-    /** Returns a run of {@link StressStyle#DIVERGENCE}, in which each node is cut off at least twice after the chase. */
+    /** Returns a run of {@link StressStyle#DIVERGENCE}, in which each node is cut off twice after the chase. */
     static Trial divergence(Trial official, long seed) {
-        Duration timeLimit = CHASE.plus(Minorities.lengthOfRound(DIVERGENCE_NODES, SHORT_OUTAGE.multipliedBy(2)));
+        Duration timeLimit = CHASE.plus(Minorities.endOfTurns(2 * DIVERGENCE_NODES, SHORT_OUTAGE));
         Options options = official.options()
                 .scaledTo(DIVERGENCE_NODES, 4 * DIVERGENCE_NODES, DIVERGENCE_RATE, timeLimit)
                 .struckBy(false, StressStyle.DIVERGENCE.essentialFaults());

@@ -64,11 +64,8 @@ public final class StressRuns implements VariedRuns {
     /** A stressed stage keeps some official runs, which have longer partitions and more operations than any other. */
     private static final int RUNS_PER_OFFICIAL_RUN = 25;
 
-    /**
-     * Five nodes have ten minorities, which makes a long run. The first failover run has three nodes and only
-     * partitions, because it is the one that a learner sees first and the only one that processes get.
-     */
-    private static final List<Integer> FAILOVER_SIZES = List.of(3, 3, 5);
+    /** A failover run covers every minority of three nodes, but only half of those of five. */
+    private static final List<Integer> FAILOVER_SIZES = List.of(3, 5, 5);
 
     private static final double MIN_LATENCY_MILLIS = 1;
     private static final double MAX_LATENCY_MILLIS = 20;
@@ -132,6 +129,7 @@ public final class StressRuns implements VariedRuns {
         RandomGenerator random = new Randomness(seed).stream("stress run");
         StressStyle style = isPlainConsensusCheck ? StressStyle.ofConsensus(seed) : StressStyle.of(seed);
         if (style == StressStyle.FAILOVER) {
+            // The first one is the plainest, because a learner sees it first and processes get no other.
             return seed <= Backend.PROCESSES.runs
                     ? ConsensusRuns.failover(base, seed, 3, 0, List.of(Fault.PARTITION))
                     : ConsensusRuns.failover(

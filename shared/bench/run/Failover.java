@@ -3,18 +3,16 @@ package bench.run;
 import bench.checker.Anomaly;
 import bench.checker.Evidence;
 import bench.checker.election.CalmPeriod;
-import bench.checker.election.ElectionChecker;
 import bench.history.Op;
 import bench.workload.CalmPeriods;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
 import node.RpcError;
 import sim.fault.Effect;
 import sim.fault.FaultSchedule;
@@ -27,31 +25,32 @@ public final class Failover {
     /** The name of the anomaly. */
     public static final String NO_FAILOVER = "no failover";
 
-    /** How long the majority may take to notice, and to elect a leader. */
-    public static final Duration DEADLINE = ElectionChecker.DEADLINE;
+    /** How long the majority may take to elect a leader, and to bring its members up to date. */
+    public static final Duration DEADLINE = Duration.ofSeconds(40);
+
+    /** Earlier operations prove nothing. A node may serve them under an old lease, or fail them during an election. */
+    private static final Duration SETTLING_TIME = Duration.ofSeconds(15);
 
     /** A correct node may fail a request now and then. */
     private static final int MIN_FAILURES = 3;
 
-    private record Key(String node, String operation) {}
-
     /** An operation, and its error unless it was served. */
-    private record Result(Op<?> invocation, Duration length, Optional<RpcError> error) {
-        boolean isAfterDeadlineOf(CalmPeriod period) {
-            Duration start = Duration.ofNanos(invocation.timeNanos());
-            return start.compareTo(period.start().plus(DEADLINE)) >= 0
-                    && start.plus(length).compareTo(period.end()) < 0;
+    private record Result(String node, Op<?> invocation, Duration end, Optional<RpcError> error) {
+        Duration start() {
+            return Duration.ofNanos(invocation.timeNanos());
+        }
+
+        boolean isServed() {
+            return error.isEmpty();
         }
     }
 
-    /** The operations that began after the deadline of a period, of which none was served. */
-    private record Outage(Key key, CalmPeriod period, List<Result> failures) {
-        Result first() {
-            return failures.getFirst();
-        }
-    }
+    /** Operations that prove an outage, and a clause that says what was not served. */
+    private record Outage(CalmPeriod period, List<Result> failures, String what) {}
 
-    private final Map<Key, List<Result>> results = new LinkedHashMap<>();
+    /** In the order in which the operations ended. */
+    private final List<Result> results = new ArrayList<>();
+
     private final LongSupplier nanoTime;
 
     Failover(LongSupplier nanoTime) {
@@ -68,76 +67,81 @@ public final class Failover {
     }
 
     private void add(Liveness.Attempt attempt, Optional<RpcError> error) {
-        var key = new Key(attempt.node(), attempt.invocation().f());
-        Duration length = Duration.ofNanos(nanoTime.getAsLong() - attempt.startNanos());
-        results.computeIfAbsent(key, _ -> new ArrayList<>()).add(new Result(attempt.invocation(), length, error));
+        long lengthNanos = nanoTime.getAsLong() - attempt.startNanos();
+        Duration end = Duration.ofNanos(attempt.invocation().timeNanos() + lengthNanos);
+        results.add(new Result(attempt.node(), attempt.invocation(), end, error));
     }
 
-    /** Describes the first outage. The count includes the failed operations of all others. */
+    /** Describes the first outage, if there is one. */
     Optional<Anomaly> anomaly(List<String> nodes, FaultSchedule faults) {
-        List<Outage> outages = CalmPeriods.of(nodes, faults, DEADLINE).stream()
+        return CalmPeriods.of(nodes, faults, DEADLINE).stream()
                 .filter(period -> period.majority().size() < nodes.size())
-                .flatMap(period -> results.keySet().stream().flatMap(key -> outage(key, period).stream()))
+                .flatMap(period -> outage(period).stream())
+                .findFirst()
+                .map(outage -> anomaly(outage, nodes, faults));
+    }
+
+    private Optional<Outage> outage(CalmPeriod period) {
+        List<Result> due = results.stream()
+                .filter(result -> period.majority().contains(result.node()))
+                .filter(result -> result.start().compareTo(period.start().plus(SETTLING_TIME)) >= 0)
+                .filter(result -> result.end().compareTo(period.start().plus(DEADLINE)) <= 0)
                 .toList();
-        long count =
-                outages.stream().mapToLong(outage -> outage.failures().size()).sum();
-        return outages.stream()
-                .min(Comparator.comparingInt(
-                        outage -> outage.first().invocation().index()))
-                .map(outage -> new Anomaly(
-                        NO_FAILOVER,
-                        count,
-                        describe(outage, nodes, faults),
-                        Anomaly.Severity.FAILS,
-                        Evidence.of(outage.first().invocation())
-                                .ofValue(new Symptom.NoFailover(
-                                        outage.first().error().map(RpcError::code)))));
-    }
-
-    private Optional<Outage> outage(Key key, CalmPeriod period) {
-        List<Result> due = due(key, period);
-        return due.size() < MIN_FAILURES || isAnyServed(due)
-                ? Optional.empty()
-                : Optional.of(new Outage(key, period, due));
-    }
-
-    /** Returns the operations that should have been served. */
-    private List<Result> due(Key key, CalmPeriod period) {
-        if (!period.majority().contains(key.node())) {
-            return List.of();
-        }
-        return results.get(key).stream()
-                .filter(result -> result.isAfterDeadlineOf(period))
-                .toList();
-    }
-
-    private static boolean isAnyServed(List<Result> operations) {
-        return operations.stream().anyMatch(result -> result.error().isEmpty());
-    }
-
-    private String describe(Outage outage, List<String> nodes, FaultSchedule faults) {
-        CalmPeriod period = outage.period();
-        boolean hasServedOthers = results.keySet().stream().anyMatch(key -> isAnyServed(due(key, period)));
         String majority = "a connected majority (" + String.join(", ", period.majority()) + ")";
-        String what = hasServedOthers
-                ? outage.key().node() + " was in " + majority + ", but served no "
-                        + outage.key().operation()
-                : majority + " served nothing";
-        List<String> absences = nodes.stream()
+        if (allFailed(due)) {
+            return Optional.of(new Outage(period, due, majority + " served nothing"));
+        }
+        return due.stream()
+                .filter(Result::isServed)
+                .findFirst()
+                .flatMap(firstServed -> leftOut(due, firstServed.end()))
+                .map(failures -> {
+                    Result first = failures.getFirst();
+                    String what = first.node() + " was in " + majority + ", but served no "
+                            + first.invocation().f();
+                    return new Outage(period, failures, what);
+                });
+    }
+
+    /** Returns the operations of one type at one node, if they all failed although the majority was back at work. */
+    private static Optional<List<Result>> leftOut(List<Result> due, Duration backAtWork) {
+        return due.stream()
+                .filter(result -> result.start().compareTo(backAtWork) > 0)
+                .collect(Collectors.groupingBy(
+                        result -> List.of(result.node(), result.invocation().f()),
+                        LinkedHashMap::new,
+                        Collectors.toList()))
+                .values()
+                .stream()
+                .filter(Failover::allFailed)
+                .findFirst();
+    }
+
+    private static boolean allFailed(List<Result> operations) {
+        return operations.size() >= MIN_FAILURES && operations.stream().noneMatch(Result::isServed);
+    }
+
+    private static Anomaly anomaly(Outage outage, List<String> nodes, FaultSchedule faults) {
+        CalmPeriod period = outage.period();
+        Result last = outage.failures().getLast();
+        RpcError error = last.error().orElseThrow();
+        String absences = nodes.stream()
                 .filter(node -> !period.majority().contains(node))
                 .map(node -> node + " was " + condition(node, period.start(), faults))
-                .toList();
-        return String.format(
+                .collect(Collectors.joining(" and "));
+        String text = String.format(
                 Locale.ROOT,
-                "%s while %s, not even %d s after that began at %.3f s. The %s that %s got at %s ended with %s",
-                what,
-                String.join(" and ", absences),
-                DEADLINE.toSeconds(),
+                "%s while %s from %.3f s on. It had %d s to recover, but the %s that %s got at %s still ended with %s",
+                outage.what(),
+                absences,
                 period.start().toNanos() / 1e9,
-                outage.key().operation(),
-                outage.key().node(),
-                outage.first().invocation().when(),
-                Op.error(outage.first().error().orElseThrow()));
+                DEADLINE.toSeconds(),
+                last.invocation().f(),
+                last.node(),
+                last.invocation().when(),
+                Op.error(error));
+        Evidence evidence = Evidence.of(last.invocation()).ofValue(new Symptom.NoFailover(error.code()));
+        return new Anomaly(NO_FAILOVER, outage.failures().size(), text, Anomaly.Severity.FAILS, evidence);
     }
 
     private static String condition(String node, Duration time, FaultSchedule faults) {

@@ -33,7 +33,7 @@ public enum StressStyle {
      */
     CONGESTED_CHASE,
 
-    /** {@linkplain Aim#MINORITIES Every minority in turn} is out for long, while clients write to many keys. */
+    /** {@linkplain Aim#MINORITIES One minority after another} is out for long, while clients write to many keys. */
     FAILOVER,
 
     /**

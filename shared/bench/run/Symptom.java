@@ -21,7 +21,7 @@ public sealed interface Symptom {
     record NeverOk(String operation, Optional<Integer> firstError) implements Symptom {}
 
     /** A majority did not serve while the other nodes were out, and failed its operations with this error. */
-    record NoFailover(Optional<Integer> error) implements Symptom {}
+    record NoFailover(int errorCode) implements Symptom {}
 
     static Optional<Symptom> of(Anomaly anomaly) {
         return anomaly.evidence().value() instanceof Symptom symptom ? Optional.of(symptom) : Optional.empty();

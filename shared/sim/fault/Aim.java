@@ -24,7 +24,7 @@ public enum Aim {
     AMBUSH,
 
     /**
-     * No moment in particular: every minority of the nodes in turn is cut off, paused or down for one interval, so a
+     * No moment in particular: one minority of the nodes after another is cut off, paused or down for one interval, so a
      * cluster that depends on any particular nodes stands still at some point.
      */
     MINORITIES

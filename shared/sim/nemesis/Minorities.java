@@ -6,6 +6,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.random.RandomGenerator;
+import java.util.stream.IntStream;
 import sim.engine.Engine;
 import sim.fault.Act;
 import sim.fault.Chance;
@@ -13,60 +14,40 @@ import sim.fault.Cut;
 import sim.fault.Effect;
 import sim.fault.Fault;
 
-/** Takes out each largest minority of the nodes in turn, such as every pair of five nodes, in a random order. */
+/**
+ * Takes out one largest minority of the nodes after another. The nodes stand in a ring in random order, and each turn
+ * takes the next ones, so a node that has just returned is needed for the next majority.
+ */
 public final class Minorities {
     /** The faults that can take nodes out. */
     public static final Set<Fault> KINDS = Set.of(Fault.PARTITION, Fault.PAUSE, Fault.CRASH);
 
-    /** All nodes are connected for this long before the first turn, and between two that have a node in common. */
-    private static final Duration GAP = Duration.ofSeconds(5);
-
-    /** A large cluster has too many minorities to list. */
-    private static final int MAX_MINORITIES = 100;
+    /** Lets the whole cluster get going before the first turn. */
+    private static final Duration FIRST_TURN = Duration.ofSeconds(5);
 
     private final RecurringFault.Context context;
     private final Engine engine;
     private final RandomGenerator random;
     private final List<Fault> kinds;
-    private final List<List<String>> minorities;
+    private final List<String> ring;
 
     Minorities(RecurringFault.Context context) {
         this.context = context;
         this.engine = context.engine();
         this.random = engine.randomness().stream("minorities");
         this.kinds = context.faults().kinds().stream().filter(KINDS::contains).toList();
-        this.minorities = minoritiesOf(engine.nodeIds());
-        Collections.shuffle(minorities, random);
+        this.ring = new ArrayList<>(engine.nodeIds());
+        Collections.shuffle(ring, random);
     }
 
-    /** Returns a time within which each minority has been out for {@code outage}. */
-    public static Duration lengthOfRound(int nodeCount, Duration outage) {
-        int turns = minoritiesOf(Collections.nCopies(nodeCount, "")).size();
-        return GAP.plus(outage).multipliedBy(turns);
-    }
-
-    private static List<List<String>> minoritiesOf(List<String> nodes) {
-        return subsets(nodes, (nodes.size() - 1) / 2);
-    }
-
-    private static List<List<String>> subsets(List<String> nodes, int size) {
-        var subsets = new ArrayList<List<String>>();
-        if (size == 0) {
-            subsets.add(List.of());
-        }
-        for (int first = 0; size > 0 && first + size <= nodes.size() && subsets.size() < MAX_MINORITIES; first++) {
-            for (List<String> rest : subsets(nodes.subList(first + 1, nodes.size()), size - 1)) {
-                var subset = new ArrayList<>(rest);
-                subset.addFirst(nodes.get(first));
-                subsets.add(subset);
-            }
-        }
-        return subsets;
+    /** Returns the time at which the last of so many turns ends. */
+    public static Duration endOfTurns(int turns, Duration outage) {
+        return FIRST_TURN.plus(outage.multipliedBy(turns));
     }
 
     void start() {
         if (!kinds.isEmpty()) {
-            engine.loop().after(GAP.toNanos(), () -> takeOut(0));
+            engine.loop().after(FIRST_TURN.toNanos(), () -> takeOut(0));
         }
     }
 
@@ -83,12 +64,14 @@ public final class Minorities {
                 engine.loop().after(outage.toNanos(), () -> context.nemesis().end(act));
             }
         }
-        Duration gap = Collections.disjoint(minority(turn), minority(turn + 1)) ? Duration.ZERO : GAP;
-        engine.loop().after(outage.plus(gap).toNanos(), () -> takeOut(turn + 1));
+        engine.loop().after(outage.toNanos() + 1, () -> takeOut(turn + 1)); // just after this turn's faults have ended
     }
 
     private List<String> minority(int turn) {
-        return minorities.get(turn % minorities.size());
+        int size = (ring.size() - 1) / 2;
+        return IntStream.range(turn * size, (turn + 1) * size)
+                .mapToObj(position -> ring.get(position % ring.size()))
+                .toList();
     }
 
     private List<? extends Effect> effects(Fault kind, List<String> minority) {
