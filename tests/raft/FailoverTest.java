@@ -10,6 +10,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** From stage 8b on, a connected majority must serve, whichever nodes are missing. */
 @Isolated
@@ -70,15 +72,27 @@ class FailoverTest {
         assertFailsWith("no failover", node.check(workspace, "--test-count", "200", "--no-story"));
     }
 
-    /** This leader goes back by one entry per heartbeat, which is the slowest way to repair a log. */
+    /** As in figure 2 of the paper, this leader goes back by one entry per refusal. */
+    private static EditedSolution slowRaft() {
+        return EditedSolution.of("8d")
+                .withElectionTimeout(2000)
+                .replacing("Math.clamp(reply.conflictIndex(),", "Math.clamp(follower.nextIndex - 1,");
+    }
+
     @Test
     @Tag("long")
     void aPlainRaftPassesWithAnElectionTimeoutOfTwoSeconds() throws IOException {
-        Check check = EditedSolution.of("8d")
-                .withElectionTimeout(2000)
-                .replacing("Math.clamp(reply.conflictIndex(),", "Math.clamp(follower.nextIndex - 1,")
+        Check check = slowRaft().check(workspace, "--strict", "--no-story");
+
+        assertEquals(0, check.exit(), check::toString);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"4", "28"})
+    void aFailoverLeavesTimeToGoBackByOneEntryPerHeartbeat(String seed) throws IOException {
+        Check check = slowRaft()
                 .replacing("follower.nextIndex != previousNextIndex", "follower.nextIndex > previousNextIndex")
-                .check(workspace, "--strict", "--no-story");
+                .check(workspace, "--strict", "--seed", seed, "--no-story");
 
         assertEquals(0, check.exit(), check::toString);
     }
