@@ -36,7 +36,7 @@ import java.util.function.BooleanSupplier;
 
 /** Broker cores in this JVM, with real Raft ports and disks, but without HTTP and with a perfect failure detector. */
 final class CoreCluster implements AutoCloseable {
-    private static final Duration PATIENCE = Duration.ofSeconds(90);
+    static final Duration PATIENCE = Duration.ofSeconds(90);
 
     @FunctionalInterface
     interface Request<T> {

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import broker.api.BrokerConfig;
 import broker.api.BrokerCore;
 import broker.api.BrokerException;
 import broker.api.FatalException;
@@ -41,7 +42,8 @@ class FaultToleranceTest {
             cluster.start("n0", "n1");
             cluster.stop("n0");
             Disk.deleteRecursively(cluster.directory("n0"));
-            String refusal = assertThrows(FatalException.class, () -> cluster.start("n0"))
+            BrokerConfig founder = listeningUntilCalled(cluster.config("n0"));
+            String refusal = assertThrows(FatalException.class, () -> cluster.launch("n0", founder))
                     .getMessage();
             assertTrue(refusal.startsWith("Another cluster has n0 as a member: its broker n1"), refusal);
             assertFalse(Files.exists(cluster.directory("n0").resolve("broker.json")));
@@ -53,6 +55,18 @@ class FaultToleranceTest {
             String error = cluster.awaitFatalError();
             assertTrue(error.contains("has started a second cluster"), error);
         }
+    }
+
+    /** A founder listens for three of its own election timeouts. With the usual ones, that would race n1's timer. */
+    private static BrokerConfig listeningUntilCalled(BrokerConfig usual) {
+        return new BrokerConfig(
+                usual.nodeId(),
+                usual.host(),
+                usual.raftPort(),
+                usual.dataDirectory(),
+                usual.hasSeeds(),
+                usual.rebalanceInterval(),
+                CoreCluster.PATIENCE.dividedBy(3));
     }
 
     @Test

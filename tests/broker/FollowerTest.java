@@ -11,6 +11,7 @@ import broker.api.FatalException;
 import broker.metadata.Peer;
 import broker.raft.CheckpointedStateMachine;
 import broker.raft.Deadline;
+import broker.raft.Group;
 import broker.raft.RaftNode;
 import broker.storage.Checkpoint;
 import broker.storage.DataDirectory;
@@ -133,6 +134,24 @@ class FollowerTest {
         disk.release();
         assertEquals(values.length - 1, afterReset.reply().getMatchIndex());
         assertTrue(logText().contains(values[values.length - 1]), "acknowledged, but not in the log");
+    }
+
+    @Test
+    void aNewMemberHasJoinedOnlyAfterJointConsensusAndStaysJoinedWhileAnotherIsAdded() throws Exception {
+        Group member = follower.group(GROUP).orElseThrow();
+        var self = new Peer("n1", directory.directoryId(), address);
+        List<Peer> both = List.of(leaderPeer, self);
+
+        leader.replicateMembers(0, List.of(leaderPeer), both);
+        assertTrue(member.members().contains(self));
+        assertFalse(member.hasJoined());
+
+        leader.replicateMembers(1, List.of(), both);
+        assertTrue(member.hasJoined());
+
+        var third = new Peer("n2", "d", "127.0.0.1:" + CoreCluster.freePort());
+        leader.replicateMembers(2, both, List.of(leaderPeer, self, third));
+        assertTrue(member.hasJoined());
     }
 
     @Test

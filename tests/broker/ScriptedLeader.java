@@ -8,6 +8,7 @@ import broker.storage.Checkpoint;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
+import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
@@ -22,6 +23,8 @@ import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto.SnapshotChunkProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotResult;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
+import org.apache.ratis.proto.RaftProtos.RaftPeerProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
@@ -112,6 +115,28 @@ final class ScriptedLeader implements AutoCloseable {
     void replicate(long term, String... values) throws InterruptedException, ExecutionException {
         assertEquals(
                 values.length - 1, connect().send(log(term, values)).reply().getMatchIndex());
+    }
+
+    /** Replicates a change of the members as the entry at {@code index}. It is joint if there are {@code old} ones. */
+    void replicateMembers(long index, List<Peer> old, List<Peer> members)
+            throws InterruptedException, ExecutionException {
+        var configuration = RaftConfigurationProto.newBuilder()
+                .addAllOldPeers(old.stream().map(ScriptedLeader::toProto).toList())
+                .addAllPeers(members.stream().map(ScriptedLeader::toProto).toList());
+        var request = log(1).toBuilder()
+                .addEntries(
+                        LogEntryProto.newBuilder().setTerm(1).setIndex(index).setConfigurationEntry(configuration));
+        if (index > 0) {
+            request.setPreviousLog(TermIndex.valueOf(1, index - 1).toProto());
+        }
+        assertEquals(index, connect().send(request.build()).reply().getMatchIndex());
+    }
+
+    private static RaftPeerProto toProto(Peer peer) {
+        return RaftPeerProto.newBuilder()
+                .setId(idOf(peer))
+                .setAddress(peer.raftAddress())
+                .build();
     }
 
     RequestVoteReplyProto requestVote(long term) {

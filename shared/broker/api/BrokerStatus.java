@@ -7,7 +7,7 @@ import java.util.Optional;
  * One broker's view of the cluster. It can be slightly out of date.
  *
  * @param self what this broker should gossip about itself
- * @param ready whether this broker is a voter in the metadata group and knows that group's leader
+ * @param ready whether this broker has finished joining the metadata group, and knows that group's leader
  * @param controller the node id of the metadata group's leader
  * @param brokers the node ids of the metadata group's voters, alive or not
  */

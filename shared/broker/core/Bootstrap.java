@@ -32,7 +32,10 @@ import org.slf4j.LoggerFactory;
 final class Bootstrap {
     private static final Logger LOG = LoggerFactory.getLogger(Bootstrap.class);
 
-    /** A broker calls its peers at least every two election timeouts, as a leader or as a candidate. */
+    /**
+     * A broker usually calls its peers every two election timeouts or sooner, as a leader or as a candidate. A call that
+     * comes later ends this broker in {@link #calledAsPredecessor}.
+     */
     private static final int TIMEOUTS_BEFORE_FOUNDING = 3;
 
     private final Cluster cluster;

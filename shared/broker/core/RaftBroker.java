@@ -292,7 +292,8 @@ public final class RaftBroker implements BrokerCore {
         List<Peer> voters = voters();
         Optional<String> controller =
                 cluster.metadataGroup().flatMap(Group::leader).map(Peer::nodeId);
-        boolean isReady = lifecycle.isRegistered() && voters.contains(self) && controller.isPresent();
+        boolean hasJoined = cluster.metadataGroup().filter(Group::hasJoined).isPresent();
+        boolean isReady = lifecycle.isRegistered() && hasJoined && controller.isPresent();
         var member = new LiveMembers.Member(
                 self.nodeId(), self.raftAddress(), cluster.id().map(UUID::toString), cluster.storedBytes());
         return new BrokerStatus(member, isReady, controller, nodeIds(voters), partitions);

@@ -4,6 +4,7 @@ import broker.metadata.Peer;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -18,6 +19,7 @@ import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.protocol.SetConfigurationRequest;
 import org.apache.ratis.protocol.TransferLeadershipRequest;
 import org.apache.ratis.rpc.CallId;
+import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.statemachine.StateMachine;
 import org.apache.ratis.util.ProtoUtils;
@@ -74,6 +76,20 @@ public final class Group {
                 .map(Group::fromRatis)
                 .distinct()
                 .toList();
+    }
+
+    /**
+     * Returns whether the change that added this broker is complete. Until then the group is in <i>joint consensus</i>:
+     * every decision also needs a majority of the old members, and after a restart this broker would only wait for them.
+     */
+    public boolean hasJoined() {
+        RaftConfiguration configuration = division.getRaftConf();
+        Collection<RaftPeer> previous = configuration.getPreviousPeers();
+        return containsSelf(previous.isEmpty() ? configuration.getCurrentPeers() : previous);
+    }
+
+    private boolean containsSelf(Collection<RaftPeer> peers) {
+        return peers.stream().map(RaftPeer::getId).anyMatch(division.getId()::equals);
     }
 
     public StateMachine stateMachine() {
