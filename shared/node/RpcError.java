@@ -34,7 +34,7 @@ public final class RpcError extends RuntimeException {
     }
 
     private RpcError(int code, String text, String answeredBy, boolean isMalformedReply) {
-        super(text, null, false, false); // an answer, not a defect: its stack trace would tell nothing
+        super(text, null, false, true);
         this.code = code;
         this.answeredBy = answeredBy;
         this.isMalformedReply = isMalformedReply;
@@ -57,6 +57,12 @@ public final class RpcError extends RuntimeException {
 
     static RpcError malformedReply(String peer, String text) {
         return new RpcError(CRASH, text, peer, true);
+    }
+
+    /** Records no stack trace: an error reply is an ordinary event, not a defect. A test's client sets one itself. */
+    @Override
+    public Throwable fillInStackTrace() {
+        return this;
     }
 
     public int code() {

@@ -1,7 +1,9 @@
 package sim;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * The reply to a request that a {@link ClusterClient} has sent.
@@ -13,6 +15,7 @@ public final class PendingReply<R> {
     private final Duration timeout;
     private R reply;
     private RuntimeException error;
+    private List<StackTraceElement> framesInClient = List.of();
 
     PendingReply(Cluster<?> cluster, Duration timeout) {
         this.cluster = cluster;
@@ -24,6 +27,7 @@ public final class PendingReply<R> {
             reply = call.get();
         } catch (RuntimeException e) {
             error = e;
+            framesInClient = List.of(e.getStackTrace());
         }
     }
 
@@ -40,8 +44,17 @@ public final class PendingReply<R> {
     public R await() {
         cluster.runUntil(this::isDone, timeout);
         if (error != null) {
+            error.setStackTrace(withFramesOfCaller());
             throw error;
         }
         return reply;
+    }
+
+    /** The error arose in the client's own task, so its stack trace lacks the line of the test. */
+    private StackTraceElement[] withFramesOfCaller() {
+        return Stream.concat(
+                        framesInClient.stream(),
+                        Stream.of(new Throwable().getStackTrace()).skip(1))
+                .toArray(StackTraceElement[]::new);
     }
 }

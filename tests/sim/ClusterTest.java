@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.stream.Stream;
 import node.Node;
 import node.RpcError;
 import org.junit.jupiter.api.AfterEach;
@@ -184,6 +185,17 @@ class ClusterTest {
         cluster.resume("n1");
         cluster.runFor(Duration.ZERO);
         assertEquals(List.of(1, 1, 1), values());
+    }
+
+    @Test
+    void anErrorReplyHasTheLineOfTheTestInItsStackTrace() {
+        cluster.crash("n1");
+        RpcError error = assertThrows(RpcError.class, () -> cluster.client("n1").call(new Read()));
+        List<String> files = Stream.of(error.getStackTrace())
+                .map(StackTraceElement::getFileName)
+                .toList();
+        assertTrue(files.contains("ClusterTest.java"), files::toString);
+        assertEquals(0, new RpcError(RpcError.ABORT, "in a node").getStackTrace().length);
     }
 
     @Test
