@@ -134,13 +134,13 @@ public final class Guard {
      * @param classes the class files that were compiled together, by class name
      * @param probed whether the code is also to tell of its steps: see {@link Probe}
      */
-    static byte[] guard(byte[] classFile, Map<String, byte[]> classes, boolean probed) {
+    static byte[] guard(byte[] classFile, Map<String, byte[]> classes, NodeSource node, boolean probed) {
         var file = classFileContext(classes);
         var parsed = file.parse(Substitutes.replaceClasses(classFile));
         var guards = new Guards(parsed, classes);
         var guarded =
                 file.transformClass(parsed, probed ? Probe.in(parsed, classes).andThen(guards) : guards);
-        return MonitorRewrite.apply(file, guarded);
+        return MonitorRewrite.apply(file, guarded, node);
     }
 
     /** Returns a context that can compute stack maps for code that uses {@code classes}. */

@@ -233,9 +233,9 @@ public record NodeSource(Path file, String text, Optional<CompiledNode> compiled
         return new Nodes(remaker(type), () -> remaker(reload.get()), hazards);
     }
 
-    private static Map<String, byte[]> guarded(Map<String, byte[]> classes, boolean probed) {
+    private Map<String, byte[]> guarded(Map<String, byte[]> classes, boolean probed) {
         var guarded = new TreeMap<String, byte[]>();
-        classes.forEach((name, bytes) -> guarded.put(name, Guard.guard(bytes, classes, probed)));
+        classes.forEach((name, bytes) -> guarded.put(name, Guard.guard(bytes, classes, this, probed)));
         return guarded;
     }
 
