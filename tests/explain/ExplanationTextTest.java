@@ -3,27 +3,49 @@ package explain;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import bench.explain.Explanation;
 import bench.explain.Explanation.Line;
 import bench.explain.ExplanationText;
+import bench.explain.graph.Phrases;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What is left out of a timeline's line that is too long for a terminal. */
+/** What happens to text that is too long for a terminal. */
 class ExplanationTextTest {
     private static final String LONG = "merge " + "1767225600000000001 ".repeat(6);
 
     @Test
     void aLongMessageLeavesRoomForItsFate() {
         String line = line(LONG, "dropped by the partition n0 | n1");
-        assertTrue(line.endsWith("…  dropped by the partition n0 | n1"), line);
+        assertTrue(line.matches(".*… {2,}dropped by the partition n0 \\| n1"), line);
         assertTrue(line.length() <= ExplanationText.COLUMNS, line);
     }
 
     @Test
     void aLongNoteLeavesRoomForAShortMessage() {
         String line = line("poll 7", LONG);
-        assertTrue(line.startsWith(" 3086 ms  n0 -> n1   poll 7   merge 1767"), line);
-        assertEquals(ExplanationText.COLUMNS, line.length(), line);
+        assertEquals(" 3086 ms  n0 -> n1   poll 7   merge" + " 1767225600000000001".repeat(3) + "…", line);
+    }
+
+    @Test
+    void onlyAVeryLongWordIsCutInTheMiddle() {
+        assertEquals("the leader has…", Phrases.abbreviate("the leader has crashed", 20));
+        assertEquals("id 0123456…", Phrases.abbreviate("id 0123456789abcdef", 11));
+    }
+
+    @Test
+    void aLongHeadingIsWrappedAndLosesNothing() {
+        var faults = List.of("3 partitions", "14 delayed messages", "2 duplicated messages", "1 clock jump");
+        var shrunk = new Explanation.Shrunk(3, List.of("1 cas", "2 writes"), faults, 1, 1, true);
+        var explanation = new Explanation(
+                "8b.java", "lost", 7, shrunk, null, List.of(), "", "", "", List.of(), List.of(), List.of(), null, "");
+
+        assertEquals(
+                List.of(
+                        "8b.java  ✗ lost, seed 7",
+                        "  (partly shrunk to 3 nodes, 1 cas, 2 writes, 3 partitions, 14 delayed messages, 2 duplicated",
+                        "  messages, 1 clock jump)"),
+                ExplanationText.of(explanation).subList(0, 3));
     }
 
     private static String line(String what, String note) {

@@ -1,11 +1,14 @@
 package explain;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import bench.checker.Anomaly;
 import bench.explain.finding.Cause;
 import bench.explain.finding.Finding;
+import bench.explain.graph.EventGraph;
+import bench.explain.graph.TracedMessage;
 import bench.explain.waits.FailedRequests;
 import bench.gallery.Exhibit;
 import bench.run.Outcome;
@@ -19,6 +22,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -36,7 +40,7 @@ class FailedRequestsTest {
             record EchoOk(String echo) {}
             record Ask() implements Request<AskOk> {}
             record AskOk() {}
-            final Mutex lock = new Mutex(this);
+            final Mutex lock = new Mutex(this); int next;
             final kv.Kv<Long> store = new kv.Kv<>(this, kv.Kv.LIN, Long.class);
             EchoNode() {
         %s
@@ -58,6 +62,48 @@ class FailedRequestsTest {
             """);
         assertFinding(run.finding(), Cause.UNCAUGHT_EXCEPTION, 14, "n1's handler for n0's `ask` threw", "two lines");
         assertSays(run.fromWire(), "n1 replied to n0's `ask` with `error 13");
+    }
+
+    @Test
+    void noAdviceNamesWhatTheRunLacks() throws Exception {
+        TracedFailure run = run("unanswered", "on(Echo.class, m -> null);");
+        var absent = Pattern.compile(
+                "\\b(locks?|seq-kv|lww-kv|increments|timeout|deadline|retry|majority|round trip|that throws)\\b");
+        for (Cause cause : Cause.values()) {
+            String advice = cause.advice(run.graph());
+            assertFalse(advice.isEmpty() || absent.matcher(advice).find(), cause + ": " + advice);
+        }
+    }
+
+    @Test
+    void adviceNamesWhatTheRunContains() throws Exception {
+        TracedFailure run = run("unanswered", """
+            on(Echo.class, m -> {
+                new kv.Kv<>(this, kv.Kv.SEQ, Long.class).read("key");
+                retry(() -> rpc(peers().getFirst(), new Ask(), Duration.ofMillis(500)));
+                return new EchoOk(m.echo());
+            });
+            on(Ask.class, m -> null);
+            """);
+        String stale = Cause.STALE_READ.advice(run.graph());
+        assertTrue(stale.contains("seq-kv") && !stale.contains("lww-kv"), stale);
+        assertTrue(Cause.WRONG_OUTCOME.advice(run.graph()).contains("timeout"));
+        assertTrue(Cause.EXCESS_MESSAGES.advice(run.graph()).contains("Resend"));
+    }
+
+    @Test
+    void showsTheReplyThatSetTheFieldBehindAnException() throws Exception {
+        TracedFailure run = run("unanswered", """
+            on(Ask.class, m -> new AskOk());
+            every(Duration.ofMillis(20), () -> { rpc(peers().getFirst(), new Ask()); next = 5; });
+            on(Echo.class, m -> { sleep(Duration.ofMillis(50)); return new EchoOk(m.echo().substring(next, 1)); });
+            """);
+        EventGraph graph = run.graph();
+        List<String> shown = run.finding().events().stream()
+                .flatMap(event -> graph.messageOf(event).stream())
+                .map(TracedMessage::type)
+                .toList();
+        assertEquals(List.of("ask", "echo"), shown.stream().sorted().toList());
     }
 
     @Tag("long")
@@ -120,6 +166,7 @@ class FailedRequestsTest {
             });
             """);
         assertFinding(run.finding(), Cause.ENDLESS_WAIT, 14, "made 5 requests that failed", "error 20");
+        assertTrue(run.advice().contains("A retry needs fresh inputs"), run.advice());
         assertSays(run.fromWire(), "lin-kv replied to n0's `cas` with `error 20");
     }
 
@@ -147,6 +194,7 @@ class FailedRequestsTest {
             });
             """);
         assertFinding(run.finding(), Cause.ENDLESS_WAIT, 14, "nothing ended that wait");
+        assertFalse(run.advice().contains("retry"), run.advice());
     }
 
     @Tag("long")

@@ -15,6 +15,14 @@ record TracedFailure(Anomaly anomaly, Outcome outcome, Trace trace, Function<Fai
         return analyse(trace);
     }
 
+    EventGraph graph() {
+        return EventGraph.of(outcome.history(), trace);
+    }
+
+    String advice() {
+        return finding().cause().orElseThrow().advice(graph());
+    }
+
     /** Returns what the analysis would find if the nodes were processes. */
     Finding fromWire() {
         return analyse(Wire.of(trace));

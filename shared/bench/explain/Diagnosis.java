@@ -62,7 +62,7 @@ record Diagnosis(FailedRun run, Finding finding, Optional<Experiment> experiment
                 experiment.map(Experiment::sentence).stream().toList(),
                 culprits(),
                 quotes,
-                cause.map(Cause::advice).orElse(null),
+                cause.map(each -> each.advice(run.graph())).orElse(null),
                 heading.replay());
     }
 

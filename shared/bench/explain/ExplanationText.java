@@ -12,6 +12,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Lays an explanation out for a terminal. Only the replay command may be wider than {@link #COLUMNS}. */
@@ -22,6 +23,7 @@ public final class ExplanationText {
     private static final int WIDEST_ALIGNED_COLUMN = 32;
     private static final int NARROWEST_COLUMN = 24;
     private static final int LONGEST_PROBLEM = 250;
+    private static final Pattern FINAL_PLACE = Pattern.compile(", at [^,]+:\\d+$");
 
     private ExplanationText() {}
 
@@ -42,8 +44,7 @@ public final class ExplanationText {
     }
 
     private static List<String> timeline(Explanation explanation) {
-        var lines = new ArrayList<String>();
-        lines.add(headline(explanation));
+        var lines = new ArrayList<>(heading(explanation));
         if (explanation.overrun() != null) {
             lines.addAll(costs(explanation.overrun().costs()));
         }
@@ -57,7 +58,11 @@ public final class ExplanationText {
         // Without a cause, the facts alone may not show what is wrong. A whole run's anomaly is in the table above.
         if (explanation.cause() == null && explanation.shrunk() != null) {
             var problem = explanation.problem().lines().findFirst().orElse("");
-            lines.addAll(paragraph.apply("Problem: ", Phrases.abbreviate(problem, LONGEST_PROBLEM)));
+            boolean isInWhy =
+                    explanation.why().contains(FINAL_PLACE.matcher(problem).replaceFirst(""));
+            if (!isInWhy) {
+                lines.addAll(paragraph.apply("Problem: ", Phrases.abbreviate(problem, LONGEST_PROBLEM)));
+            }
         }
         lines.addAll(paragraph.apply("Why: ", explanation.why()));
         if (!explanation.experiments().isEmpty()) {
@@ -116,9 +121,16 @@ public final class ExplanationText {
         return what + " ".repeat(width - what.length() + 2) + Phrases.abbreviate(line.note(), room - width);
     }
 
-    private static String headline(Explanation explanation) {
+    /** The summary gets lines of its own if it does not fit beside the verdict. */
+    private static List<String> heading(Explanation explanation) {
         var start = explanation.subject() + "  ✗ " + explanation.anomaly() + ", seed " + explanation.seed();
-        return start + " (" + Phrases.abbreviate(summary(explanation), COLUMNS - start.length() - 3) + ")";
+        var summary = "(" + summary(explanation) + ")";
+        if (start.length() + 1 + summary.length() <= COLUMNS) {
+            return List.of(start + " " + summary);
+        }
+        var lines = new ArrayList<>(List.of(start));
+        lines.addAll(wrapped("  ", summary));
+        return lines;
     }
 
     /** Returns which run is explained, such as {@code shrunk to 2 nodes, 1 broadcast}. */

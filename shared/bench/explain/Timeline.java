@@ -30,15 +30,17 @@ public final class Timeline {
     private static final int MAX_EVIDENCE_FIRST = 3;
 
     private final EventGraph graph;
+    private final Finding finding;
     private final TreeSet<Integer> shown = new TreeSet<>();
 
-    private Timeline(EventGraph graph) {
+    private Timeline(EventGraph graph, Finding finding) {
         this.graph = graph;
+        this.finding = finding;
     }
 
     /** Returns at most {@code maxLines} lines: the checker's evidence, the finding's events, and then their context. */
     static List<Line> of(FailedRun run, Finding finding, int maxLines) {
-        var timeline = new Timeline(run.graph());
+        var timeline = new Timeline(run.graph(), finding);
         var evidence = requestsOf(run.evidence());
         Set<Integer> candidates =
                 new LinkedHashSet<>(evidence.subList(0, Math.min(MAX_EVIDENCE_FIRST, evidence.size())));
@@ -162,7 +164,7 @@ public final class Timeline {
                     case Event.Changed changed -> line(id, who, Phrases.change(changed), place);
                     case Event.Declared declared -> line(id, who, Phrases.declaration(declared), place);
                     case Event.Awaits _ -> line(id, who, "awaits", place);
-                    case Event.Threw threw when threw.isStop() -> line(id, who, threw.message(), place);
+                    case Event.Threw threw when threw.isStop() -> line(id, who, describeStop(threw), place);
                     case Event.Threw threw -> line(id, who, "throws " + Phrases.exception(threw), place);
                     case Event.Ended _ -> line(id, who, "the task ends", place);
                     case Event.Began began -> line(id, "", FaultPhrases.begin(began.act()), "");
@@ -200,5 +202,10 @@ public final class Timeline {
     private static String replyNote(TracedMessage reply) {
         var verb = Endpoints.isService(reply.src()) ? " returns " : " replies ";
         return reply.src() + verb + Phrases.reply(reply.body());
+    }
+
+    /** Gives the reason only if the finding does not. */
+    private String describeStop(Event.Threw stop) {
+        return finding.statement().contains(stop.message()) ? "is stopped by the simulator" : stop.message();
     }
 }

@@ -1,85 +1,115 @@
 package bench.explain.finding;
 
-import java.util.Locale;
+import static bench.explain.finding.Advice.always;
+import static bench.explain.finding.Advice.with;
+import static bench.explain.finding.Advice.without;
 
-/** The general patterns of mistakes, each with its advice. */
+import bench.explain.graph.EventGraph;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Collectors;
+
+/**
+ * The general patterns of mistakes, each with its advice. Advice may propose something new, but must not speak of
+ * anything as if the run had it unless it does: such words depend on a {@link Topic}.
+ */
 public enum Cause {
     NOT_SENT(
             Premise.NONE,
-            "Every update must reach every node that serves reads, in a message or through a store. Check which node is"
-                    + " meant to send this one, and to whom."),
+            always("Every update must reach every node that serves reads, in a message or through a store. Check which"
+                    + " node is meant to send this one, and to whom.")),
     FORGOTTEN(
             Premise.NONE,
-            "The sender let go of the value before this receiver had it. Keep it for each receiver until that receiver"
-                    + " has acknowledged that value."),
-    LATE_TIMER(Premise.NONE, "If that timer is meant to send the update, check the size and the unit of its delay."),
+            always("The sender let go of the value before this receiver had it. Keep it for each receiver until that"
+                    + " receiver has acknowledged that value.")),
+    LATE_TIMER(
+            Premise.NONE,
+            always("If that timer is meant to send the update, check the size and the unit of its delay.")),
     COMPARED_BY_IDENTITY(
-            Premise.NONE, "On strings and boxed numbers, == asks whether they are the same object. Use equals."),
+            Premise.NONE,
+            always("On strings and boxed numbers, == asks whether they are the same object. Use equals.")),
     OVERWRITTEN(
-            Premise.NONE, "That change assumes that the old content is no longer needed. Check when that is not so."),
+            Premise.NONE,
+            always("That change assumes that the old content is no longer needed. Check when that is not so.")),
     LOST_IN_RESTART(
             Premise.FAULT,
-            "A node's fields do not survive a crash. Save what must last in a store or on a peer before replying, and"
-                    + " load it after a restart."),
+            always("A node's fields do not survive a crash. Save what must last in a store or on a peer before"
+                    + " replying, and load it after a restart.")),
     APPLIED_TWICE(
             Premise.FAULT,
-            "Retries and the network can both repeat an update. Make it idempotent: send totals instead of increments,"
-                    + " or give each update an id and ignore repeats."),
+            always("Retries and the network can both repeat an update. Make it idempotent:"),
+            with(Topic.COUNTER, "send totals instead of increments, or"),
+            always("give each update an id and ignore repeats.")),
     STALE_READ(
             Premise.STALE_STORE,
-            "seq-kv and lww-kv may return an old value. With seq-kv, write a new value first, which brings this node's"
-                    + " view up to date. Otherwise use lin-kv."),
+            with(
+                    Topic.SEQ_KV,
+                    "seq-kv may return an old value. Write a new value first, which brings this node's view up to"
+                            + " date."),
+            with(Topic.LWW_KV, "lww-kv may return an old value."),
+            always("A read of lin-kv is always current.")),
     INTERLEAVED(
             Premise.RACE,
-            "Other tasks run while this one waits, and they may change its fields. Finish the update before the wait,"
-                    + " or allow for their changes after it."),
+            always("Other tasks run while this one waits, and they may change its fields. Finish the update before the"
+                    + " wait, or allow for their changes after it.")),
     INTERLEAVED_IN_STORE(
             Premise.RACE,
-            "Other requests can change a key after a handler has read it. Write with cas, and start over if that"
-                    + " fails."),
+            always("Other requests can change a key after a handler has read it. Write with cas, and start over if"
+                    + " that fails.")),
     WRONG_OUTCOME(
             Premise.NONE,
-            "A reply must match what happened. Acknowledge only a write that is known to have succeeded, and send a"
-                    + " definite error only if nothing took effect. After a timeout, neither is known."),
+            always("A reply must match what happened. Acknowledge only a write that is known to have succeeded, and"
+                    + " send a definite error only if nothing took effect."),
+            with(Topic.TIMEOUT, "After a timeout, neither is known.")),
     UNCOORDINATED(
             Premise.NONE,
-            "Nodes that decide separately need a rule that keeps them consistent: disjoint ranges, one owner per key,"
-                    + " or versions that every node orders in the same way."),
+            always("Nodes that decide separately need a rule that keeps them consistent: disjoint ranges, one owner"
+                    + " per key, or versions that every node orders in the same way.")),
     NOT_RESENT(
             Premise.FAULT,
-            "A fault can outlast any deadline. Resend until the receiver acknowledges, or let the nodes compare their"
-                    + " state periodically."),
+            always("A fault can drop messages for any length of time. Resend until the receiver acknowledges, or let"
+                    + " the nodes compare their state periodically.")),
     UNCAUGHT_EXCEPTION(
             Premise.NONE,
-            "An exception ends its task and skips the code after it. Fix what throws it, or catch it where it is"
-                    + " expected, and release locks in a finally block."),
+            always("An exception ends its task and skips the code after it. Fix what throws it, or catch it where it"
+                    + " is expected.")),
     DEPENDS_ON_A_PEER(
             Premise.FAULT,
-            "A fault can cut a node off from any peer or service. To stay available, reply from local state, and"
-                    + " exchange updates in the background."),
+            always("A fault can cut a node off from anything that it depends on."),
+            with(Topic.REGISTER, "To stay available, let the nodes that still reach a majority take over."),
+            without(
+                    Topic.REGISTER,
+                    "To stay available, reply from local state, and exchange updates in the background.")),
     ENDLESS_WAIT(
             Premise.NONE,
-            "Check that the wait or the retry can ever succeed: a retry needs fresh inputs, and every path, also one"
-                    + " that throws, must wake the tasks that wait for it."),
+            always("Check what is meant to end the wait, and that it can happen while this task waits."),
+            with(Topic.RETRY, "A retry needs fresh inputs."),
+            with(Topic.EXCEPTION, "A task that throws must still wake the tasks that wait for it.")),
     EXCESS_MESSAGES(
             Premise.NONE,
-            "Send each value to each node once, and several values per message. Resend only what a peer has not"
-                    + " acknowledged, and wait longer than a round trip before you do.");
+            always("Send each value to each node once, and several values per message."),
+            with(
+                    Topic.RESEND,
+                    "Resend only what a peer has not acknowledged, and wait longer than a round trip before you do."));
 
     private final Premise premise;
-    private final String advice;
+    private final List<Advice> advice;
 
-    Cause(Premise premise, String advice) {
+    Cause(Premise premise, Advice... advice) {
         this.premise = premise;
-        this.advice = advice;
+        this.advice = List.of(advice);
     }
 
     public Premise premise() {
         return premise;
     }
 
-    public String advice() {
-        return advice;
+    /** Returns the advice, without the parts about things that {@code run} does not contain. */
+    public String advice(EventGraph run) {
+        return advice.stream()
+                .filter(part -> part.appliesTo().test(run))
+                .map(Advice::text)
+                .collect(Collectors.joining(" "));
     }
 
     /** Returns the name in the result JSON, such as {@code not resent}. */

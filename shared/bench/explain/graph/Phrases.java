@@ -16,6 +16,9 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** Puts times, values, messages and state changes into words. */
 public final class Phrases {
+    /** The most characters that fit into a width, but are dropped so as not to split a word. */
+    private static final int MAX_DROPPED = 20;
+
     private static final Set<String> PROTOCOL_FIELDS = Set.of("type", "msg_id", "in_reply_to");
     private static final Set<String> STORE_FIELDS = Set.of("key", "value", "from", "to", "create_if_not_exists");
 
@@ -63,13 +66,19 @@ public final class Phrases {
         return String.join(", ", items.subList(0, items.size() - 1)) + " and " + items.getLast();
     }
 
-    /** Returns {@code text}, cut off with an ellipsis if it is longer than {@code width}. */
+    /**
+     * Returns {@code text}, cut off with an ellipsis if it is longer than {@code width}. The cut is between two words,
+     * unless that would leave much of the width unused, as it can in code or JSON.
+     */
     public static String abbreviate(String text, int width) {
         if (text.length() <= width) {
             return text;
         }
         int end = Math.max(1, width - 1);
-        if (Character.isHighSurrogate(text.charAt(end - 1))) {
+        int space = text.lastIndexOf(' ', end);
+        if (space > 0 && end - space <= Math.min(MAX_DROPPED, width / 2)) {
+            end = space;
+        } else if (Character.isHighSurrogate(text.charAt(end - 1))) {
             end--;
         }
         return text.substring(0, end).stripTrailing() + "…";

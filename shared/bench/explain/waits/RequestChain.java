@@ -29,6 +29,9 @@ final class RequestChain {
     private static final int MIN_RETRIES = 3;
     private static final int MAX_EXCEPTION_MESSAGE = 120;
 
+    /** The simulator's reason for stopping a node includes the remedy, so it must not be cut off. */
+    private static final int MAX_STOP_MESSAGE = 500;
+
     /** The queue of a lock can hold thousands of tasks. */
     private static final int MAX_WAITS = 20;
 
@@ -185,7 +188,8 @@ final class RequestChain {
     void threw(int event) {
         var exception = (Event.Threw) graph.event(event);
         TracedTask task = graph.taskOf(event).orElseThrow();
-        String message = Words.oneLine(exception.message(), MAX_EXCEPTION_MESSAGE);
+        String message =
+                Words.oneLine(exception.message(), exception.isStop() ? MAX_STOP_MESSAGE : MAX_EXCEPTION_MESSAGE);
         if (exception.isStop()) {
             facts.link(event, "In " + name(task), ", " + task.node() + " " + message);
         } else {
@@ -196,19 +200,34 @@ final class RequestChain {
         facts.cite(exception.frames().stream().limit(MAX_INPUTS).toList());
         suspectInputs(task, event);
         task.message().ifPresent(request -> facts.show(request.sent()));
+        inputs(task, event).forEach(change -> messageBehind(change).ifPresent(source -> facts.show(source.sent())));
+    }
+
+    /** Returns the exchange with another server that a task last took part in before it made a change. */
+    private Optional<TracedMessage> messageBehind(int change) {
+        return graph.taskOf(change)
+                .flatMap(task -> Wait.of(graph, task, change).reversed().stream()
+                        .flatMap(wait -> wait.call().map(Call::request).stream())
+                        .findFirst()
+                        .or(task::message))
+                .filter(TracedMessage::isBetweenServers);
     }
 
     /** Suspects the lines that last wrote what a task read, and then the task's own lines. */
     void suspectInputs(TracedTask task, int before) {
+        inputs(task, before).forEach(facts::show);
+        facts.cite(graph.trace().linesRun(task.number()).reversed());
+    }
+
+    /** Returns the latest changes that other tasks made to the fields that a task read. */
+    private IntStream inputs(TracedTask task, int before) {
         Set<String> fields = graph.trace().fieldsSeen().getOrDefault(task.number(), Set.of());
-        IntStream.iterate(before - 1, id -> id >= 0, id -> id - 1)
+        return IntStream.iterate(before - 1, id -> id >= 0, id -> id - 1)
                 .filter(id -> graph.event(id) instanceof Event.Changed change
                         && change.node().equals(task.node())
                         && change.task() != task.number()
                         && Stream.of(change.field().split("\\W+")).anyMatch(fields::contains))
-                .limit(MAX_INPUTS)
-                .forEach(facts::show);
-        facts.cite(graph.trace().linesRun(task.number()).reversed());
+                .limit(MAX_INPUTS);
     }
 
     /** Returns the time between two events. The second may be the end of the graph. */
