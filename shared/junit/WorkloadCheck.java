@@ -9,12 +9,16 @@ import bench.run.Arguments;
 import bench.run.Failure;
 import bench.run.Limits;
 import bench.run.Outcome;
+import bench.run.Stress;
+import bench.run.StressStyle;
 import bench.run.Trial;
 import bench.run.Verdict;
 import bench.source.NodeSource;
 import bench.source.SourceProblem;
 import bench.workload.Workload;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -39,6 +43,9 @@ public final class WorkloadCheck {
         System.setOut(NodeOutput.stdoutOver(System.out));
         System.setErr(NodeOutput.stderrOver(System.err));
     }
+
+    private static final Duration DEFAULT_FAULT_PACE = Duration.ofSeconds(1);
+    private static final Duration NEVER = ChronoUnit.FOREVER.getDuration();
 
     private final NodeSource source;
     private final Trial trial;
@@ -106,6 +113,54 @@ public final class WorkloadCheck {
     /** Fails a run that sends more messages, or takes longer, than this. */
     public WorkloadCheck limits(Limits limits) {
         return adjust(current -> current.with(limits));
+    }
+
+    /**
+     * Makes this a stress run: it is judged only on safety and recovery, and its random faults are denser.
+     *
+     * @param seed chooses the constants that the node offers to vary, how long clients wait, and the style of the faults
+     */
+    public WorkloadCheck stress(long seed) {
+        return stress(seed, StressStyle.of(seed));
+    }
+
+    /** As {@link #stress(long)}, in another style than the seed would choose. */
+    public WorkloadCheck stress(long seed, StressStyle style) {
+        return adjust(current -> current.with(new Stress(seed, DEFAULT_FAULT_PACE, NEVER, false, style)));
+    }
+
+    /**
+     * Sets the mean length of a stress run's random faults, and of the gaps between them, instead of one second.
+     *
+     * @throws IllegalStateException if {@link #stress} has not been called
+     */
+    public WorkloadCheck faultPace(Duration pace) {
+        return adjustStress(old -> new Stress(old.seed(), pace, old.faultsEnd(), old.requiresRecovery(), old.style()));
+    }
+
+    /**
+     * Ends a stress run's random faults before the time limit.
+     *
+     * @throws IllegalStateException if {@link #stress} has not been called
+     */
+    public WorkloadCheck faultsEndAt(Duration time) {
+        return adjustStress(old -> new Stress(old.seed(), old.pace(), time, old.requiresRecovery(), old.style()));
+    }
+
+    /**
+     * Fails a stress run, instead of warning, if the nodes do not serve clients again after its faults.
+     *
+     * @throws IllegalStateException if {@link #stress} has not been called
+     */
+    public WorkloadCheck requireRecovery() {
+        return adjustStress(old -> new Stress(old.seed(), old.pace(), old.faultsEnd(), true, old.style()));
+    }
+
+    private WorkloadCheck adjustStress(UnaryOperator<Stress> change) {
+        Stress current = trial.stress()
+                .orElseThrow(
+                        () -> new IllegalStateException("this setting is for stress runs; call stress(seed) first"));
+        return adjust(stressed -> stressed.with(change.apply(current)));
     }
 
     /** Changes the run in a way that has no option, for example to give it a script of operations. */

@@ -62,6 +62,16 @@ class SaveTestOptionTest {
         assertTrue(source.contains(expected) && !source.contains(".operation("), source);
     }
 
+    @Tag("long")
+    @ParameterizedTest(name = "{0}")
+    @CsvSource({"--stress, .faults(FaultSchedule", "--stress --no-story, .faultPace("})
+    void aStressRunIsSavedWithNamedSettings(String options, String expected) throws IOException {
+        String source = assertSavedTestTellsStarterFromSolution("3c", options.split(" "));
+
+        assertTrue(source.contains(".stress(") && source.contains(expected), source);
+        assertFalse(source.contains("new Stress"), source);
+    }
+
     private String assertSavedTestTellsStarterFromSolution(String id, String... options) throws IOException {
         Exercise exercise = CATALOG.find(id).orElseThrow();
         Workspace workspace = Setup.run(COURSE, folder.resolve("my workspace")).workspace();
@@ -77,6 +87,7 @@ class SaveTestOptionTest {
         TestNodeRun.of(test).assertExitsWith(Bench.FAIL, ": " + exercise.anomaly() + ": ", "Report: file:");
         Files.writeString(workspace.file(exercise), ExerciseSource.solution(exercise));
         TestNodeRun.of(test).assertExitsWith(Bench.PASS, "1 passed");
+        assertTrue(Files.readString(test).contains("TestProject.file(\"src/"), Files.readString(test));
         return Files.readString(test);
     }
 

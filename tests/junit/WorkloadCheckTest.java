@@ -1,11 +1,14 @@
 package junit;
 
+import static java.time.Duration.ofMillis;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import bench.explain.Explanation;
+import bench.run.Stress;
+import bench.run.StressStyle;
 import bench.source.Compilation;
 import bench.source.NodeSource;
 import bench.source.SourceProblem;
@@ -15,6 +18,7 @@ import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -129,6 +133,49 @@ class WorkloadCheckTest {
         assertTrue(failure.report().isEmpty());
         assertTrue(failure.getMessage().contains("No report: "), failure.getMessage());
         assertEquals(COUNTER, Files.readString(file));
+    }
+
+    @Test
+    void aLockHeldAcrossAnAwaitIsExplainedOnceAtItsKeyword() throws IOException {
+        Path file = Files.writeString(folder.resolve("Locked.java"), """
+            class Locked extends node.Node {
+                record Generate() implements node.Request<GenerateOk> {}
+                record GenerateOk(long id) {}
+                Locked() { on(Generate.class, request -> generate()); }
+                synchronized GenerateOk generate() {
+                    // Only one synchronized task at a time.
+                    sleep(java.time.Duration.ofSeconds(1));
+                    return new GenerateOk(random().nextLong());
+                }
+            }
+            """);
+        WorkloadCheck check =
+                WorkloadCheck.of(file, Workloads.named("unique-ids")).options(SMALL + " --concurrency 2n");
+
+        String message = assertThrows(WorkloadFailure.class, () -> run(check))
+                .getMessage()
+                .replaceAll("\\s+", " ");
+
+        assertEquals(2, message.split("holds a lock").length, message);
+        assertTrue(message.contains("took the lock at Locked.java:5 and awaits at Locked.java:7"), message);
+        assertTrue(message.contains("blocks the whole node. --> Locked.java:5"), message);
+    }
+
+    @Test
+    void stressSettingsBuildTheSameTrialAsTheStressRecord() {
+        var settings = new ArrayList<Stress>();
+        uniqueIds(RandomIds.class)
+                .stress(3, StressStyle.FAILOVER)
+                .requireRecovery()
+                .faultPace(ofMillis(27))
+                .faultsEndAt(ofMillis(500))
+                .adjust(trial -> {
+                    settings.add(trial.stress().orElseThrow());
+                    return trial;
+                });
+
+        assertEquals(List.of(new Stress(3, ofMillis(27), ofMillis(500), true, StressStyle.FAILOVER)), settings);
+        assertThrows(IllegalStateException.class, uniqueIds(RandomIds.class)::requireRecovery);
     }
 
     @Test

@@ -114,6 +114,17 @@ class SessionTest {
     }
 
     @Test
+    void aSavedTestNamesTheNodeFromTheNodesOwnProject() throws IOException {
+        open("3c", STARTER.toAbsolutePath());
+        at(0, new Command.Judge());
+        assertTrue(session.test().contains("file(\"challenges/exercises/3c-broadcast.java\")"), session.test());
+
+        open("3c", Files.copy(STARTER, folder.resolve("my node.java")));
+        at(0, new Command.Judge());
+        assertTrue(session.test().contains("file(\"my node.java\")"), session.test());
+    }
+
+    @Test
     void removingAFaultRemovesItsEnd() {
         open("3c", STARTER);
         broadcastAcrossCut("n1");

@@ -83,8 +83,8 @@ public final class TestFile {
     }
 
     /**
-     * Returns the source of a test that repeats a trial's listed operations and faults. It names the node by its
-     * absolute path, so that it runs wherever a browser saves it.
+     * Returns the source of a test that repeats a trial's listed operations and faults. A browser decides where it is
+     * saved, so the node's path starts from the node's own project.
      *
      * @throws UserError if the run is too long
      */
@@ -95,8 +95,11 @@ public final class TestFile {
             throw new UserError("This run has " + steps + " operations and faults, and a test can list " + MAX_STEPS
                     + ". Switch the background load off earlier.");
         }
-        return TestSource.of(
-                trial, outcome, className, nodeFile.toAbsolutePath().normalize().toString());
+        try {
+            return TestSource.of(trial, outcome, className, pathIn(TestProject.of(nodeFile), nodeFile));
+        } catch (IOException e) {
+            throw new UserError("cannot find the folder of " + nodeFile + ": " + UserError.reason(e));
+        }
     }
 
     /** Returns the command that runs the test. */
@@ -111,15 +114,14 @@ public final class TestFile {
         }
         String fileName = path.getFileName().toString();
         String className = fileName.substring(0, fileName.length() - EXTENSION.length());
-        String source = TestSource.of(run, className, pathInProject(nodeFile));
+        String source = TestSource.of(run, className, pathIn(TestProject.of(path), nodeFile));
         try (Writer out = Files.newBufferedWriter(path, StandardOpenOption.CREATE_NEW)) {
             out.write(source);
         }
     }
 
     /** The path is relative, so that the project can move. That is impossible only across Windows drives. */
-    private String pathInProject(Path nodeFile) throws IOException {
-        Path project = TestProject.of(path);
+    private static String pathIn(Path project, Path nodeFile) throws IOException {
         Path node = nodeFile.toAbsolutePath().getParent().toRealPath().resolve(nodeFile.getFileName());
         Path shown = node.getRoot().equals(project.getRoot()) ? project.relativize(node) : node;
         return shown.toString().replace(File.separatorChar, '/');

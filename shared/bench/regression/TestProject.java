@@ -11,9 +11,9 @@ public final class TestProject {
 
     private TestProject() {}
 
-    /** Returns the nearest folder above a test that has a {@code pom.xml}, or else the test's own folder. */
-    public static Path of(Path testFile) throws IOException {
-        Path own = testFile.toAbsolutePath().getParent().toRealPath();
+    /** Returns the nearest folder above a file that has a {@code pom.xml}, or else the file's own folder. */
+    public static Path of(Path file) throws IOException {
+        Path own = file.toAbsolutePath().getParent().toRealPath();
         for (Path folder = own; folder != null; folder = folder.getParent()) {
             if (Files.isRegularFile(folder.resolve("pom.xml"))) {
                 return folder;
@@ -22,8 +22,13 @@ public final class TestProject {
         return own;
     }
 
-    /** Returns a file in the project of the test that is running. An IDE makes that the working directory. */
+    /**
+     * Returns a file in the project of the test that is running. An IDE makes that the working directory. If only the
+     * working directory has the file, returns that one, so that a test can run from a browser's download folder.
+     */
     public static Path file(String relativePath) {
-        return Path.of(System.getProperty(PROPERTY, "")).resolve(relativePath);
+        Path inProject = Path.of(System.getProperty(PROPERTY, "")).resolve(relativePath);
+        Path here = Path.of(relativePath);
+        return Files.notExists(inProject) && Files.exists(here) ? here : inProject;
     }
 }

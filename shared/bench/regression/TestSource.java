@@ -6,6 +6,8 @@ import bench.run.Limits;
 import bench.run.Outcome;
 import bench.run.Schedule;
 import bench.run.Script;
+import bench.run.Stress;
+import bench.run.StressStyle;
 import bench.run.Strictness;
 import bench.run.Trial;
 import bench.run.Verdict;
@@ -46,6 +48,7 @@ final class TestSource {
          * the workload's final reads, if it has any, and the workload's checker judges the history.\
         """;
     private static final String ABOUT_SEED = "The seed and the options decide which operations and faults the run has.";
+    private static final String ABOUT_STRESS = "As check --stress: judges only safety and recovery.";
 
     private static final Pattern COMMENT_LINE = Pattern.compile("\\S.{0,99}(?=\\s|$)|\\S{1,100}");
     private static final String CALL_INDENT = " ".repeat(16);
@@ -120,7 +123,7 @@ final class TestSource {
         if (!trial.limits().equals(Limits.NONE)) {
             calls.add(java.call(".limits", trial.limits()));
         }
-        trial.stress().ifPresent(stress -> addAdjustment(java.call("with", stress)));
+        trial.stress().ifPresent(this::addStress);
         if (trial.areStoresCurrent()) {
             addAdjustment("withCurrentStores()");
         }
@@ -130,6 +133,21 @@ final class TestSource {
         trial.schedule()
                 .map(schedule -> java.call(java.type(Schedule.class) + ".parse", schedule.toString()))
                 .ifPresent(schedule -> addAdjustment("with(" + schedule + ")"));
+    }
+
+    private void addStress(Stress stress) {
+        String style = stress.style() == StressStyle.of(stress.seed()) ? "" : ", " + java.of(stress.style());
+        calls.add(".stress(" + JavaExpressions.wholeNumber(stress.seed()) + style + ") // " + ABOUT_STRESS);
+        boolean hasRandomFaults = trial.faults().isEmpty();
+        if (hasRandomFaults) {
+            calls.add(java.call(".faultPace", stress.pace()));
+        }
+        if (hasRandomFaults && stress.faultsEnd().compareTo(trial.options().timeLimit()) < 0) {
+            calls.add(java.call(".faultsEndAt", stress.faultsEnd()));
+        }
+        if (stress.requiresRecovery()) {
+            calls.add(".requireRecovery()");
+        }
     }
 
     private void addAdjustment(String call) {

@@ -13,7 +13,9 @@ async function saveTest(session) {
   await judge(session);
   const source = await ask("test");
   element("a", { href: URL.createObjectURL(new Blob([source])), download: TEST_FILE }).click();
-  byId("verdict").append(element("p", {}, withCode(`Run the downloaded test with \`./jbang test-node ${TEST_FILE}\`.`)));
+  const advice = "Move the downloaded test beside your node, or into its project. "
+    + `Run it with \`./jbang test-node ${TEST_FILE}\`.`;
+  byId("verdict").append(element("p", {}, withCode(advice)));
 }
 
 /** @param {Session} session */
