@@ -28,6 +28,8 @@ final class FailedSimulation {
     /** The messages up to the failure. An {@code AfterEach} method may cause more. */
     private final List<Message> messages;
 
+    private final List<ReportFile> reports = new ArrayList<>();
+
     FailedSimulation(TestId test, Simulator simulator, Throwable thrown) {
         this.test = test;
         this.simulator = simulator;
@@ -43,18 +45,24 @@ final class FailedSimulation {
     }
 
     /** Writes one report for each cluster. */
-    List<ReportFile> writeReports(Settings settings) {
+    void writeReports(Settings settings) {
         List<Cluster<?>> clusters = simulator.clusters();
-        var reports = new ArrayList<ReportFile>();
         for (int i = 0; i < clusters.size(); i++) {
             String name = test.reportName(simulator.seed()) + (clusters.size() > 1 ? "-cluster-" + (i + 1) : "");
             reports.add(ReportFile.write(reported(clusters.get(i)), settings.reportFolder(), name));
         }
-        return reports;
+    }
+
+    /** Writes this run's reports over those of the run that it repeats. */
+    void replaceReportsOf(FailedSimulation original) {
+        List<Cluster<?>> clusters = simulator.clusters();
+        for (int i = 0; i < Math.min(clusters.size(), original.reports.size()); i++) {
+            original.reports.get(i).replaceWith(reported(clusters.get(i)));
+        }
     }
 
     /** Returns an error that looks like the original one, and also says how to replay it. */
-    AssertionError error(List<ReportFile> reports) {
+    AssertionError error() {
         var message = new StringBuilder("Seed " + simulator.seed() + " failed: " + description());
         message.append("\n  Replay: ").append(test.replayCommand(simulator.seed()));
         message.append("\n  In an IDE: @SimulationTest(seed = ")

@@ -109,13 +109,14 @@ final class SeedRun
         var failed = new FailedSimulation(test, simulator, thrown);
         failure = Optional.of(failed);
         if (original.isEmpty()) {
-            return failed.error(failed.writeReports(settings));
+            failed.writeReports(settings);
+            return failed.error();
         }
         if (!failed.isSameRunAs(original.get())) {
             return notDeterministic();
         }
-        failed.writeReports(settings);
-        return new TestAbortedException("This run only added the nodes' state to the report of the failure.");
+        failed.replaceReportsOf(original.get());
+        return new RepeatedForReport();
     }
 
     @Override

@@ -36,7 +36,7 @@ record TestId(Class<?> type, String method) {
         return "mvn test -Dtest=" + Shell.quoted(className + "#" + method) + " -D" + Settings.SEED + "=" + seed;
     }
 
-    /** Returns a file name, without an extension, that no other test and seed has. */
+    /** Returns a file name without an extension. All invocations and overloads of the method share it. */
     String reportName(long seed) {
         return type.getName() + "." + method + "-seed-" + seed;
     }

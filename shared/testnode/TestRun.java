@@ -5,9 +5,14 @@ import bench.support.ExitCodes;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
+import junit.RepeatedForReport;
 import org.junit.platform.engine.FilterResult;
 import org.junit.platform.engine.TestDescriptor;
 import org.junit.platform.engine.TestExecutionResult;
@@ -22,7 +27,10 @@ import org.junit.platform.launcher.TestPlan;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
 
-/** Runs the tests of one file with JUnit. It prints each failure in full, and one line for a method that passes. */
+/**
+ * Runs the tests of one file with JUnit. It prints each failure in full, and one line for a method that passes. Tests
+ * may run in parallel.
+ */
 final class TestRun implements TestExecutionListener {
     /** Frames in these packages say nothing about the test or the node. */
     private static final List<String> LIBRARIES = List.of(
@@ -41,12 +49,12 @@ final class TestRun implements TestExecutionListener {
     private static final int MAX_CAUSES = 4;
 
     private final PrintWriter out;
+    private final Map<TestIdentifier, Integer> passedRuns = new HashMap<>();
+    private final Set<TestIdentifier> failedMethods = new HashSet<>();
     private TestPlan plan;
     private int passed;
     private int failed;
     private int skipped;
-    private int passedBeforeMethod;
-    private int failedBeforeMethod;
 
     TestRun(PrintWriter out) {
         this.out = out;
@@ -77,7 +85,7 @@ final class TestRun implements TestExecutionListener {
     }
 
     /** Prints the totals, and returns the exit code. */
-    int printSummary(Path file, Optional<String> method) {
+    synchronized int printSummary(Path file, Optional<String> method) {
         if (passed + failed + skipped == 0) {
             String what =
                     method.map(name -> "test method named " + name).orElse("method marked @Test or @SimulationTest");
@@ -97,64 +105,67 @@ final class TestRun implements TestExecutionListener {
     }
 
     @Override
-    public void executionStarted(TestIdentifier test) {
-        if (isMethod(test)) {
-            passedBeforeMethod = passed;
-            failedBeforeMethod = failed;
-        }
+    public synchronized void executionSkipped(TestIdentifier test, String reason) {
+        skipped++;
+        print("skip  " + name(test) + ": " + reason);
     }
 
     @Override
-    public void executionSkipped(TestIdentifier test, String reason) {
-        skip(test, reason);
-    }
-
-    @Override
-    public void executionFinished(TestIdentifier test, TestExecutionResult result) {
+    public synchronized void executionFinished(TestIdentifier test, TestExecutionResult result) {
+        TestIdentifier method = methodOf(test).orElse(test);
         switch (result.getStatus()) {
-            case SUCCESSFUL -> passed += test.isTest() ? 1 : 0;
-            case ABORTED ->
-                skip(test, result.getThrowable().map(Throwable::getMessage).orElse("aborted"));
+            case SUCCESSFUL -> {
+                if (test.isTest()) {
+                    passed++;
+                    passedRuns.merge(method, 1, Integer::sum);
+                }
+            }
+            case ABORTED -> {
+                Optional<Throwable> reason = result.getThrowable();
+                if (reason.filter(RepeatedForReport.class::isInstance).isEmpty()) {
+                    executionSkipped(test, reason.map(Throwable::getMessage).orElse("aborted"));
+                }
+            }
             case FAILED -> {
                 failed++;
+                failedMethods.add(method);
                 print("fail  " + name(test));
                 result.getThrowable().ifPresent(this::printFailure);
             }
         }
-        int runs = passed - passedBeforeMethod;
-        if (isMethod(test) && runs > 0 && failed == failedBeforeMethod) {
+        int runs = passedRuns.getOrDefault(test, 0);
+        if (runs > 0 && !failedMethods.contains(test)) {
             print("pass  " + name(test) + (runs > 1 ? ", " + runs + " runs" : ""));
         }
     }
 
-    /** The run that repeats a failed seed for its report counts as skipped in JUnit, but is no test of its own. */
-    private void skip(TestIdentifier test, String reason) {
-        if (!isInvocation(test) || failed == failedBeforeMethod) {
-            skipped++;
-            print("skip  " + name(test) + ": " + reason);
-        }
+    /** Returns the test method that this is, or that this is a part of, such as one seed or one dynamic test. */
+    private Optional<TestIdentifier> methodOf(TestIdentifier test) {
+        return plan.getParent(test)
+                .flatMap(this::methodOf)
+                .or(() -> sourceOf(test).map(_ -> test));
     }
 
-    private boolean isMethod(TestIdentifier test) {
-        return hasMethodSource(test) && !isInvocation(test);
-    }
-
-    /** Whether this is one of several runs of a method, such as one seed. */
-    private boolean isInvocation(TestIdentifier test) {
-        return plan.getParent(test).filter(TestRun::hasMethodSource).isPresent();
-    }
-
-    private static boolean hasMethodSource(TestIdentifier test) {
-        return test.getSource().filter(MethodSource.class::isInstance).isPresent();
+    private static Optional<MethodSource> sourceOf(TestIdentifier test) {
+        return test.getSource().filter(MethodSource.class::isInstance).map(MethodSource.class::cast);
     }
 
     private String name(TestIdentifier test) {
-        if (isInvocation(test)) {
-            return name(plan.getParent(test).orElseThrow()) + ", " + test.getDisplayName();
+        Optional<TestIdentifier> method = methodOf(test);
+        if (method.isEmpty()) {
+            return test.getDisplayName();
         }
-        return test.getSource().orElse(null) instanceof MethodSource source
-                ? source.getClassName() + "." + source.getMethodName()
-                : test.getDisplayName();
+        TestIdentifier parent = plan.getParent(test).orElseThrow();
+        if (!method.get().equals(test)) {
+            return name(parent) + ", " + test.getDisplayName();
+        }
+        MethodSource source = sourceOf(test).orElseThrow();
+        long overloads = plan.getChildren(parent).stream()
+                .flatMap(sibling -> sourceOf(sibling).stream())
+                .filter(sibling -> sibling.getMethodName().equals(source.getMethodName()))
+                .count();
+        String parameters = overloads > 1 ? "(" + source.getMethodParameterTypes() + ")" : "";
+        return source.getClassName() + "." + source.getMethodName() + parameters;
     }
 
     private void printFailure(Throwable failure) {
