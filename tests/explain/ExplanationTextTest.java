@@ -34,18 +34,31 @@ class ExplanationTextTest {
     }
 
     @Test
-    void aLongHeadingIsWrappedAndLosesNothing() {
-        var faults = List.of("3 partitions", "14 delayed messages", "2 duplicated messages", "1 clock jump");
-        var shrunk = new Explanation.Shrunk(3, List.of("1 cas", "2 writes"), faults, 1, 1, true);
-        var explanation = new Explanation(
-                "8b.java", "lost", 7, shrunk, null, List.of(), "", "", "", List.of(), List.of(), List.of(), null, "");
+    void aLongHeadingSumsTheOperationsUp() {
+        assertEquals(
+                List.of("8b.java  ✗ lost, seed 7 (partly shrunk to 3 nodes, 15 operations, 3 partitions, 1 clock"
+                        + " jump)"),
+                heading(List.of("3 partitions", "1 clock jump")));
+    }
 
+    @Test
+    void aHeadingThatIsStillTooLongIsWrappedAndLosesNothing() {
         assertEquals(
                 List.of(
                         "8b.java  ✗ lost, seed 7",
-                        "  (partly shrunk to 3 nodes, 1 cas, 2 writes, 3 partitions, 14 delayed messages, 2 duplicated",
-                        "  messages, 1 clock jump)"),
-                ExplanationText.of(explanation).subList(0, 3));
+                        "  (partly shrunk to 3 nodes, 1 cas, 12 reads, 2 writes, 3 partitions, 14 delayed messages, 1"
+                                + " clock",
+                        "  jump)"),
+                heading(List.of("3 partitions", "14 delayed messages", "1 clock jump")));
+    }
+
+    private static List<String> heading(List<String> faults) {
+        var shrunk = new Explanation.Shrunk(3, List.of("1 cas", "12 reads", "2 writes"), faults, 1, 1, true);
+        var explanation = new Explanation(
+                "8b.java", "lost", 7, shrunk, null, List.of(), "", "", "", List.of(), List.of(), List.of(), null, "");
+        return ExplanationText.of(explanation).stream()
+                .takeWhile(line -> !line.startsWith("  Why:"))
+                .toList();
     }
 
     private static String line(String what, String note) {

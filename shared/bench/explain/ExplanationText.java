@@ -1,6 +1,7 @@
 package bench.explain;
 
 import bench.explain.Explanation.Line;
+import bench.explain.Explanation.Shrunk;
 import bench.explain.finding.Cost;
 import bench.explain.graph.Phrases;
 import bench.explain.lines.SuspectLines.Quote;
@@ -121,16 +122,31 @@ public final class ExplanationText {
         return what + " ".repeat(width - what.length() + 2) + Phrases.abbreviate(line.note(), room - width);
     }
 
-    /** The summary gets lines of its own if it does not fit beside the verdict. */
+    /** If the summary does not fit beside the verdict, it gives only the number of operations, or gets its own lines. */
     private static List<String> heading(Explanation explanation) {
         var start = explanation.subject() + "  ✗ " + explanation.anomaly() + ", seed " + explanation.seed();
         var summary = "(" + summary(explanation) + ")";
-        if (start.length() + 1 + summary.length() <= COLUMNS) {
-            return List.of(start + " " + summary);
+        var candidates = new ArrayList<>(List.of(start + " " + summary));
+        Shrunk shrunk = explanation.shrunk();
+        if (shrunk != null && shrunk.operations().size() > 1) {
+            candidates.add(start + " (" + summary(shrunk, List.of(total(shrunk.operations()))) + ")");
+        }
+        for (String candidate : candidates) {
+            if (candidate.length() <= COLUMNS) {
+                return List.of(candidate);
+            }
         }
         var lines = new ArrayList<>(List.of(start));
         lines.addAll(wrapped("  ", summary));
         return lines;
+    }
+
+    /** Returns {@code 3 operations} for {@code 1 cas} and {@code 2 reads}. */
+    private static String total(List<String> operations) {
+        int total = operations.stream()
+                .mapToInt(count -> Integer.parseInt(count.split(" ")[0]))
+                .sum();
+        return Phrases.count(total, "operation");
     }
 
     /** Returns which run is explained, such as {@code shrunk to 2 nodes, 1 broadcast}. */
@@ -144,8 +160,12 @@ public final class ExplanationText {
         if (shrunk == null) {
             return "from the messages of the whole run";
         }
+        return summary(shrunk, shrunk.operations());
+    }
+
+    private static String summary(Shrunk shrunk, List<String> operations) {
         var parts = new ArrayList<>(List.of(Phrases.count(shrunk.nodes(), "node")));
-        parts.addAll(shrunk.operations());
+        parts.addAll(operations);
         parts.addAll(shrunk.faults());
         return (shrunk.inPart() ? "partly shrunk to " : "shrunk to ") + String.join(", ", parts);
     }
