@@ -38,6 +38,7 @@ public final class Trace implements Recorder {
     private static final int MAX_DECISIONS_PER_TASK = 100;
 
     private final Map<Thread, Task> running = new HashMap<>(); // a task stays on its thread while it awaits
+    private final Map<Thread, Task> unwinding = new HashMap<>();
     private final Map<String, State> states = new HashMap<>(); // of the nodes under test
     private final Map<Integer, Place> lastPlaces = new HashMap<>(); // by task
     private final long mostLooked;
@@ -399,11 +400,14 @@ public final class Trace implements Recorder {
         }
     }
 
-    /** Records that the calling thread's task ends the wait of the task on {@code waiter}. */
+    /**
+     * Records that the calling thread's task ends the wait of the task on {@code waiter}. It does so even for a task that
+     * is being unwound, because in a deadlock only that shows which task held a {@code Mutex}.
+     */
     @Override
     public void signals(Thread waiter) {
         Task waiting = running.get(waiter);
-        Task task = running.get(Thread.currentThread());
+        Task task = running.getOrDefault(Thread.currentThread(), unwinding.get(Thread.currentThread()));
         if (waiting != null && task != null && task.node.equals(waiting.node)) {
             add(new Event.Signalled(clock.getAsLong(), task.number, task.node, waiting.number));
         }
@@ -411,14 +415,18 @@ public final class Trace implements Recorder {
 
     @Override
     public void unwinds() {
-        task().ifPresent(this::end);
+        task().ifPresent(task -> {
+            end(task);
+            unwinding.put(Thread.currentThread(), task);
+        });
     }
 
     @Override
     public void ended() {
         var task = running.get(Thread.currentThread());
         if (task == null) {
-            return; // it was unwound
+            unwinding.remove(Thread.currentThread());
+            return;
         }
         // What changed since its last line: a task may be a method of a collection, and have no line of the node's at
         // all.
