@@ -139,14 +139,21 @@ class VariedRunsTest {
         var result = small.run(check, SeedPlan.untilFirstFailure(small.seeds()), () -> {});
         assertEquals(List.of(), result.anomalies());
 
-        Check stressed = Check.run("check", stage, "--stress", "--seeds", "15");
+        Check.run("check", stage, "--stress", "--strict", "--seeds", "15").passes();
+    }
+
+    /** This warning is the only reason for the stage's excuse: a crash loses no acknowledged add. */
+    @Test
+    @Tag("long")
+    void aCrashOnlyMakesTheReadsOfStage4Stale() {
+        String faults = Fault.STANDARD.stream().map(Fault::word).collect(Collectors.joining(","));
+        Check stressed = Check.run("check", "4", "--stress", "--faults", faults, "--seeds", "15");
         stressed.passes();
-        // As its chapter says, a node of stage 4 serves old totals just after a restart.
         List<String> warnings = stressed.out()
                 .lines()
                 .filter(line -> line.contains("warning: "))
                 .map(line -> line.strip().split(" ")[1])
                 .toList();
-        assertEquals(stage.equals("4") ? List.of("stale") : List.of(), warnings);
+        assertEquals(List.of("stale"), warnings);
     }
 }

@@ -12,6 +12,9 @@ public enum Excuse {
     SINGLE_NODE("There is one node, and it keeps acknowledged writes only in memory.", Fault.CRASH),
     ASYNCHRONOUS_REPLICATION(
             "A node acknowledges a write before replicating it, so a crash can lose the only copy.", Fault.CRASH),
+    COLD_CACHE(
+            "A restarted node serves reads before it has reloaded the sums, so a read can miss the client's own adds.",
+            Fault.CRASH),
     SINGLE_OWNER("The only copy of a key's messages is in the memory of its owner.", Fault.CRASH),
     NO_DISK("A node keeps its vote and its log only in memory, until stage 8c.", Fault.CRASH);
 

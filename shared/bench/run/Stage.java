@@ -87,9 +87,10 @@ public record Stage(
                                     new Official(BROADCAST_25 + " --nemesis partition", Limits.NONE)))
                     .excusedBy(Excuse.ASYNCHRONOUS_REPLICATION),
             stage(
-                    "4",
-                    "Grow-only counter",
-                    "-w g-counter --node-count 3 --time-limit 20 --rate 100 --nemesis partition"),
+                            "4",
+                            "Grow-only counter",
+                            "-w g-counter --node-count 3 --time-limit 20 --rate 100 --nemesis partition")
+                    .excusedBy(Excuse.COLD_CACHE),
             stage("5a", "Log: one node", "-w kafka --node-count 1 --concurrency 2n --time-limit 20 --rate 1000")
                     .excusedBy(Excuse.SINGLE_NODE),
             stage("5b", "Log: many nodes", "-w kafka --node-count 2 --concurrency 2n --time-limit 20 --rate 1000")
