@@ -14,6 +14,7 @@
 // told: offset \d+ of key \d+ held different messages
 // seeds: 5
 
+import java.util.Map;
 import java.util.TreeMap;
 import kv.Kv;
 import node.Loop;
@@ -23,7 +24,7 @@ import tools.jackson.databind.JsonNode;
 /**
  * The first node to enter its name under "leader" in lin-kv serves all sends; the others pass them on. One send after the
  * other, the leader appends the message, has each follower append it, and acknowledges. So every node has the same log and
- * answers polls from memory.
+ * answers polls from memory. A node also copies each commit to its peers before it acknowledges it.
  *
  * <p>It costs two messages a follower a send, two more where it was passed on, and the leader's throughput is one send a round
  * trip. It fails with the first message that is lost: a follower appends at the end of what it has, and one that has missed a
@@ -32,12 +33,26 @@ import tools.jackson.databind.JsonNode;
 final class LogNode extends KafkaNode {
     record Append(String key, JsonNode msg) implements Request<SendOk> {}
 
+    record CopyCommits(Map<String, Long> offsets) implements Request<CommitOffsetsOk> {}
+
     private final Kv<String> kv = new Kv<>(this, Kv.LIN, String.class);
     private Loop.Await<Void> lastSend;
     private String leader;
 
     LogNode() {
         on(Append.class, m -> new SendOk(appendHere(m.key(), m.msg())));
+        on(CopyCommits.class, request -> {
+            super.commitAll(request.offsets());
+            return new CommitOffsetsOk();
+        });
+    }
+
+    @Override
+    void commitAll(Map<String, Long> offsets) {
+        super.commitAll(offsets);
+        for (var peer : peers()) {
+            rpc(peer, new CopyCommits(offsets));
+        }
     }
 
     @Override

@@ -37,6 +37,50 @@ final class KafkaWarningsTest extends KafkaHistory {
     }
 
     @Test
+    void warnsOfACommitThatIsNotListedInTheEnd() {
+        sends(0, 1, 0);
+        polls(1, 0, 1);
+        recorder.inTheEnd().done(2, new Assign(List.of("k"), false, null), new Assign(List.of("k"), false, Map.of()));
+        assertWarns("committed-offset-unseen");
+        assertFirst("process 1 at 0.003 s committed offset 0 for key k, but after the quiet period process 2 at 0.005 s"
+                + " still listed no committed offset");
+    }
+
+    @Test
+    void warnsOfAnOlderCommitThatIsListedInTheEnd() {
+        sends(0, 1, 0);
+        sends(0, 2, 1);
+        polls(1, 0, 1, 1, 2);
+        polls(2, 0, 1);
+        recorder.inTheEnd();
+        listed(3, 1);
+        assertClean();
+        listed(4, 0);
+        assertWarns("committed-offset-unseen");
+    }
+
+    @Test
+    void doesNotRequireTheCommitsOfTheFinalPollsToBeListed() {
+        sends(0, 1, 0);
+        sends(0, 2, 1);
+        polls(1, 0, 1);
+        recorder.inTheEnd();
+        polls(2, 0, 1, 1, 2);
+        listed(3, 0);
+        assertClean();
+    }
+
+    @Test
+    void requiresNothingOfAFinalListThatFailedOrWasNotRecorded() {
+        sends(0, 1, 0);
+        polls(1, 0, 1);
+        var list = new Assign(List.of("k"), false, null);
+        recorder.inTheEnd().invoke(2, list).fail(2, list);
+        assigned(3, "k");
+        assertClean();
+    }
+
+    @Test
     void warnsOfACommittedOffsetBeyondTheEnd() {
         sends(0, 1, 0);
         polls(1, 0, 1);

@@ -137,7 +137,7 @@ class StepwiseJudgeTest {
         Judgement judgement = judge(new Submission("5a", List.of(), file.toString(), LOG_WITHOUT_COMMITS));
 
         var failed = assertInstanceOf(Judgement.Failed.class, judgement);
-        assertEquals("committed-offset-backwards", failed.anomaly());
+        assertEquals("committed-offset-unseen", failed.anomaly());
         assertEquals(Step.SMALL_RUN, failed.step());
         assertEquals(Step.SMALL_RUN, steps.getLast());
         String arguments = failed.replay().substring(failed.replay().indexOf(" check ") + 1) + " --no-story";

@@ -138,11 +138,12 @@ class KafkaGeneratorTest {
     }
 
     @Test
-    void crashesAssignsAllAndPollsUntilTheLastOffsetsAreSeen() {
+    void crashesListsCommitsAssignsAllAndPollsUntilTheLastOffsetsAreSeen() {
         sent("a", 5);
         sent("b", 0);
         polled(3, "a", 7);
         assertEquals(new Crash(null), generator.nextFinal(0, 0));
+        assertEquals(new Assign(List.of("a", "b"), false, null), generator.nextFinal(4, 0));
         assertEquals(new Assign(List.of("a", "b"), true, null), generator.nextFinal(4, 0));
         assertEquals(Duration.ZERO, generator.finalPause(4));
         assertEquals(new Poll(Polled.NOTHING_YET), generator.nextFinal(4, 0));
@@ -156,18 +157,28 @@ class KafkaGeneratorTest {
     }
 
     @Test
-    void givesUpAfterTenSeconds() {
+    void listsTheCommitsOfTheNewestKeysOnly() {
+        List<String> keys = LongStream.range(0, 40).mapToObj(Long::toString).toList();
+        keys.forEach(key -> sent(key, 0));
+        generator.nextFinal(0, 0);
+        assertEquals(new Assign(keys.subList(8, 40), false, null), generator.nextFinal(0, 0));
+        assertEquals(new Assign(keys, true, null), generator.nextFinal(0, 0));
+    }
+
+    @Test
+    void givesUpAfterTenSecondsOfPollsHoweverLongTheListTook() {
         sent("a", 5);
         generator.nextFinal(0, 0);
         generator.nextFinal(0, 0);
-        assertEquals(new Poll(Polled.NOTHING_YET), generator.nextFinal(0, 9_999_999_999L));
-        assertNull(generator.nextFinal(0, 10_000_000_000L));
+        generator.nextFinal(0, 5_000_000_000L);
+        assertEquals(new Poll(Polled.NOTHING_YET), generator.nextFinal(0, 14_999_999_999L));
+        assertNull(generator.nextFinal(0, 15_000_000_000L));
     }
 
     @Test
     void pausesAFifthOfASecondOnAverageBetweenFinalPolls() {
         sent("a", 5);
-        for (int i = 0; i < 3; i++) generator.nextFinal(0, 0);
+        for (int i = 0; i < 4; i++) generator.nextFinal(0, 0);
         double sumSeconds = 0;
         for (int i = 0; i < 1000; i++) {
             long nanos = generator.finalPause(0).toNanos();

@@ -25,6 +25,9 @@ import java.util.random.RandomGenerator;
  * a time. Now and then a client is assigned to the key that is next in that order, and to keys whose messages have not all been
  * polled; now and then one crashes. At the end every thread polls all keys from the beginning until it has seen the highest
  * offset of each, for ten seconds at most.
+ *
+ * <p>Unlike Jepsen's, each thread lists the committed offsets of the newest keys before its final polls. It cannot do
+ * so after them, because those polls commit every key again, at the thread's own node.
  */
 final class KafkaGenerator implements Generator<KafkaAction> {
     private static final int OPS_PER_ASSIGN = 64;
@@ -32,11 +35,16 @@ final class KafkaGenerator implements Generator<KafkaAction> {
     private static final double CRASH_INTERVAL_NANOS = 30e9; // of one client
     private static final double FINAL_POLL_INTERVAL_NANOS = 0.2e9;
     private static final long LONGEST_FINAL_NANOS = 10_000_000_000L;
+    private static final int ACTIONS_BEFORE_FINAL_POLLS = 3;
+
+    /** A node may ask a store for each listed key. The hundreds of keys of a run would distort its message count. */
+    private static final int MAX_LISTED_KEYS = 32;
 
     /** What a thread has yet to do at the end. */
     private static final class Finish {
         private final Map<String, Long> awaited;
         private int actions;
+        private long pollingSinceNanos;
 
         Finish(Map<String, Long> awaited) {
             this.awaited = new LinkedHashMap<>(awaited);
@@ -127,17 +135,29 @@ final class KafkaGenerator implements Generator<KafkaAction> {
             for (int thread = 0; thread < concurrency; thread++) finishes[thread] = new Finish(highest);
         }
         var finish = finishes[process % concurrency];
-        if (finish.awaited.isEmpty() || sinceQuietNanos >= LONGEST_FINAL_NANOS) return null;
+        if (finish.actions < ACTIONS_BEFORE_FINAL_POLLS) {
+            finish.pollingSinceNanos = sinceQuietNanos; // a slow list of the offsets takes no time from the polls
+        }
+        if (finish.awaited.isEmpty() || sinceQuietNanos - finish.pollingSinceNanos >= LONGEST_FINAL_NANOS) {
+            return null;
+        }
         return switch (finish.actions++) {
             case 0 -> new Crash(null); // so that a fresh client is opened, in case something in the old one is broken
-            case 1 -> new Assign(new ArrayList<>(highest.keySet()), true, null);
+            case 1 -> new Assign(newestKeys(), false, null); // lists the committed offsets
+            case 2 -> new Assign(new ArrayList<>(highest.keySet()), true, null);
             default -> new Poll(Polled.NOTHING_YET);
         };
     }
 
+    private List<String> newestKeys() {
+        return highest.keySet().stream()
+                .skip(Math.max(0, highest.size() - MAX_LISTED_KEYS))
+                .toList();
+    }
+
     @Override
     public Duration finalPause(int process) {
-        boolean hasPolled = finishes[process % concurrency].actions > 2;
+        boolean hasPolled = finishes[process % concurrency].actions > ACTIONS_BEFORE_FINAL_POLLS;
         return hasPolled
                 ? Duration.ofNanos((long) (random.nextDouble() * 2 * FINAL_POLL_INTERVAL_NANOS))
                 : Duration.ZERO;

@@ -36,6 +36,7 @@ public final class KafkaChecker implements Checker<KafkaAction> {
                 "unseen",
                 "committed-offset-backwards",
                 "committed-offset-beyond-end",
+                "committed-offset-unseen",
                 "diverged",
                 "only-empty-polls");
     }
@@ -49,6 +50,7 @@ public final class KafkaChecker implements Checker<KafkaAction> {
         var order = new OrderErrors(history, logs);
         var commit = new CommitErrors(history, operations, logs);
         var end = new FinalPolls(operations);
+        var finalCommits = new FinalCommits(history);
         var anomalies = Tally.anomalies(
                 delivery.lostWrite,
                 log.inconsistentOffsets,
@@ -67,6 +69,7 @@ public final class KafkaChecker implements Checker<KafkaAction> {
                 commit.backwards,
                 commit.beyondEnd,
                 end.diverged,
+                finalCommits.unseen,
                 delivery.onlyEmptyPolls);
         Double lag = history.hasTimes() ? Double.valueOf(Lag.worstNanos(history) / NANOS_PER_MILLI) : null;
         return new Findings(anomalies, vacuous(operations), null, lag);

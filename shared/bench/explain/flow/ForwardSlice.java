@@ -42,7 +42,7 @@ final class ForwardSlice {
     ForwardSlice(Memory memory, Value value) {
         this.value = value;
         this.queryTypes = memory.graph().trace().looksIntoNodes() ? queryTypes(memory) : Set.of();
-        BitSet future = memory.graph().future(value.request().sent());
+        BitSet future = memory.graph().future(value.request().sent()).get(0, value.horizon());
         this.carriers = memory.graph().messages().stream()
                 .filter(message -> message.isBetweenServers() && future.get(message.sent()))
                 .filter(message -> value.countIn(message) > 0 && (!isQuery(message) || hasCollection(message)))

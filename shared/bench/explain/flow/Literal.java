@@ -28,11 +28,17 @@ final class Literal implements Value {
     private final TracedMessage request;
     private final long number;
     private final Set<Long> key;
+    private final int horizon;
     private final boolean isDistinctive;
     private final Set<String> bookkeepingSlots = new HashSet<>();
 
     /** Creates the value that a client sent in {@code request}. {@code key} is null if the workload has no keys. */
     Literal(EventGraph graph, TracedMessage request, Object key, long number) {
+        this(graph, request, key, number, Integer.MAX_VALUE);
+    }
+
+    Literal(EventGraph graph, TracedMessage request, Object key, long number, int horizon) {
+        this.horizon = horizon;
         this.request = request;
         this.number = number;
         this.isDistinctive = number > MAX_COUNT && graph.operations().size() < MAX_COUNT;
@@ -45,6 +51,11 @@ final class Literal implements Value {
     @Override
     public TracedMessage request() {
         return request;
+    }
+
+    @Override
+    public int horizon() {
+        return horizon;
     }
 
     @Override

@@ -47,6 +47,7 @@ final class LogWitnesses {
             case "poll-skip", "diverged" -> skippedBy(last, 0);
             case "int-poll-skip" -> skippedBy(last, firstOffsetOf(last));
             case "committed-offset-backwards" -> forgottenCommit(last);
+            case "committed-offset-unseen" -> unseenCommit(run.evidence().getFirst(), last);
             default -> Optional.empty();
         };
     }
@@ -135,5 +136,19 @@ final class LogWitnesses {
                 .max(Comparator.comparingLong(committed))
                 .flatMap(poll ->
                         Witnesses.of(run.graph(), poll, key, committed.applyAsLong(poll), list, Witness.Missing::new));
+    }
+
+    /** The witness is the commit that ended {@code poll}. The final polls after {@code list} commit its offset again. */
+    private Optional<Witness> unseenCommit(TracedOperation poll, TracedOperation list) {
+        int firstFinalPoll = run.graph().operations().stream()
+                .filter(each ->
+                        each.invoked() > list.invoked() && each.operation().action() instanceof KafkaAction.Poll)
+                .mapToInt(TracedOperation::invoked)
+                .min()
+                .orElse(Integer.MAX_VALUE);
+        return list.reply()
+                .filter(_ -> !poll.requests().isEmpty())
+                .map(reply -> new Witness.Missing(
+                        new Literal(run.graph(), poll.requests().getLast(), key, (Long) value, firstFinalPoll), reply));
     }
 }

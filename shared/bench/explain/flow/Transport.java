@@ -136,7 +136,8 @@ record Transport(Memory memory, Value value, ForwardSlice trail, String target, 
     private Stream<TracedMessage> messagesToTarget(int after) {
         return memory.graph().messages().stream()
                 .filter(message ->
-                        message.isBetweenServers() && message.dest().equals(target) && message.sent() > after);
+                        message.isBetweenServers() && message.dest().equals(target) && message.sent() > after)
+                .filter(message -> message.sent() < value.horizon());
     }
 
     /** Reports that the sender lost the value in a crash, or took it out of a field such as an outbox, if it did. */

@@ -24,6 +24,11 @@ interface Value {
         return countIn(message) > 0;
     }
 
+    /** Returns the event from which on the same value may come from other clients, and so is no longer followed. */
+    default int horizon() {
+        return Integer.MAX_VALUE;
+    }
+
     /** Returns the data in a message: no message ids, and of a cas to a store only the new value. */
     static JsonNode payload(TracedMessage message) {
         if (Endpoints.isService(message.dest())) {

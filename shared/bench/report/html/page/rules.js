@@ -37,6 +37,7 @@ const RULES = {
   "only-empty-polls": "A poll must leave out a key for which it has no messages.",
   "committed-offset-backwards": "A committed offset must not disappear or move backwards.",
   "committed-offset-beyond-end": "A committed offset must not lie beyond the end of its log.",
+  "committed-offset-unseen": "Every node must list an acknowledged commit in the end.",
 
   // Registers
   "nonlinearizable": "Each operation must appear to take effect at one instant between its request and its reply.",
