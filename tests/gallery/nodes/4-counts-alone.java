@@ -1,0 +1,29 @@
+///usr/bin/env jbang "$0" "$@" ; exit $?
+//JAVA 25+
+//DEPS tools.jackson.core:jackson-databind:3.3.0
+//SOURCES ../../../shared/node/*.java
+//SOURCES messages/CounterMessages.java
+//MAIN CounterNode
+
+// run: 4 --time-limit 5
+// caught for: wrong final read
+// seeds: 1
+
+import node.Node;
+
+/** Each node counts the adds of its own clients, and shares them with neither the store nor its peers. */
+final class CounterNode extends Node implements CounterMessages {
+    private long sum;
+
+    CounterNode() {
+        on(Add.class, request -> {
+            sum += request.delta();
+            return new AddOk();
+        });
+        on(Read.class, request -> new ReadOk(sum));
+    }
+
+    void main() {
+        serve();
+    }
+}
