@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CountDownLatch;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
@@ -63,6 +64,8 @@ public abstract class Node {
     private final Map<Long, Pending> pending = new HashMap<>();
     private final RoundTrips roundTrips = new RoundTrips();
     private final MisfitReporter misfits = new MisfitReporter(this::log);
+    private final Thread creator = Thread.currentThread();
+    private final CountDownLatch initialised = new CountDownLatch(1);
     private volatile Driver driver;
     private volatile String id;
     private volatile List<String> nodes;
@@ -138,16 +141,19 @@ public abstract class Node {
 
     /** This node's id. */
     public final String id() {
+        if (driver != null) awaitInitialisation(); // a simulator asks a new node whether it has been used before
         return id;
     }
 
     /** The ids of all nodes, this one too, in an order that all agree on. */
     public final List<String> nodes() {
+        awaitInitialisation();
         return nodes;
     }
 
     /** The ids of the other nodes. */
     public final List<String> peers() {
+        awaitInitialisation();
         return peers;
     }
 
@@ -169,6 +175,7 @@ public abstract class Node {
 
     /** Sends {@code notice} and forgets it: it may be lost, late, or overtaken. */
     public final <M extends Record & Notice> void send(String dest, M notice) {
+        awaitInitialisation();
         send(id, dest, notice, null, null);
     }
 
@@ -208,6 +215,7 @@ public abstract class Node {
      */
     // tag::rpc[]
     public final <M extends Record & Request<R>, R extends Record> R rpc(String dest, M request, Duration timeout) {
+        awaitInitialisation();
         if (isOutsideLoop()) return OtherThreads.call(driver.loop(), () -> rpc(dest, request, timeout));
         Class<R> replyType = Json.replyOf(request.getClass());
         long msgId = ++lastMsgId;
@@ -319,6 +327,13 @@ public abstract class Node {
         return driver != null && OtherThreads.isOutside(driver.loop());
     }
 
+    /** A thread that the constructor has started may ask for the node's peers before {@code init} has named them. */
+    private void awaitInitialisation() {
+        if (id == null && (driver == null ? Thread.currentThread() != creator : isOutsideLoop())) {
+            OtherThreads.awaitInitialisation(initialised, () -> driver != null);
+        }
+    }
+
     /** Does now what the first message of each type would wait for. */
     final void prepare() {
         Json.rehearse();
@@ -414,6 +429,7 @@ public abstract class Node {
         this.nodes = List.copyOf(nodes);
         this.peers = this.nodes.stream().filter(node -> !node.equals(id)).toList();
         this.id = id; // last, so that another thread that sees the id sees the peers too
+        initialised.countDown();
         whenInitialised.forEach(Runnable::run);
     }
 

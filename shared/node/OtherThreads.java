@@ -3,10 +3,13 @@ package node;
 import java.time.Duration;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Carries calls from a node's own threads to its loop, so that only the loop touches the kernel's state. This applies
@@ -15,6 +18,8 @@ import java.util.function.Supplier;
 final class OtherThreads {
     /** A thread that waits for the loop gives up once a handler has blocked the loop for a whole interval. */
     private static final Duration PROBE_INTERVAL = Duration.ofSeconds(1);
+
+    private static final Duration MAX_CONSTRUCTION = Duration.ofSeconds(8);
 
     private OtherThreads() {}
 
@@ -54,8 +59,7 @@ final class OtherThreads {
             }
             throw (RuntimeException) e.getCause();
         } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-            throw new CancellationException("the thread was interrupted while it waited for the node");
+            throw interrupted();
         }
     }
 
@@ -74,6 +78,29 @@ final class OtherThreads {
                 handOver(loop, () -> {}); // A loop that is merely idle takes a turn now.
             }
         }
+    }
+
+    /**
+     * Blocks the calling thread until the node has its id.
+     *
+     * @throws IllegalStateException if the node is not being served, as when its constructor waits for this thread
+     */
+    static void awaitInitialisation(CountDownLatch initialised, BooleanSupplier isServed) {
+        try {
+            while (!initialised.await(MAX_CONSTRUCTION.toMillis(), TimeUnit.MILLISECONDS)) {
+                if (!isServed.getAsBoolean()) {
+                    throw refusal("this thread needs the node's id or its peers, but serve() has not been called."
+                            + " Start the thread in whenInitialised(() -> ...)");
+                }
+            }
+        } catch (InterruptedException _) {
+            throw interrupted();
+        }
+    }
+
+    private static CancellationException interrupted() {
+        Thread.currentThread().interrupt();
+        return new CancellationException("the thread was interrupted while it waited for the node");
     }
 
     private static boolean isBlocked(Loop loop) {
@@ -97,7 +124,12 @@ final class OtherThreads {
     /** Logs the exception too, because an executor or a future would keep it to itself. */
     private static IllegalStateException refusal(String message) {
         var refusal = new IllegalStateException(message);
-        refusal.printStackTrace();
+        String caller = Stream.of(refusal.getStackTrace())
+                .filter(frame -> !frame.getClassName().startsWith("node.") && frame.getModuleName() == null)
+                .findFirst()
+                .map(frame -> ", at " + frame.getFileName() + ":" + frame.getLineNumber())
+                .orElse("");
+        System.err.println(refusal + caller);
         return refusal;
     }
 }

@@ -190,6 +190,11 @@ class ProcessNodeTest extends NodeContract {
     }
 
     @Test
+    void aThreadOfTheConstructorWaitsForItsPeers() throws IOException, InterruptedException {
+        assertEquals("", talkWithThreads(call("early peers") + result("n1 n2")));
+    }
+
+    @Test
     void anotherThreadCanWaitForAReplyWhileHandlersRun() throws IOException, InterruptedException {
         String log = talkWithThreads("""
             n1 -> n0 {'type':'call','name':'rpc'}

@@ -28,12 +28,17 @@ final class ThreadedNode extends Node {
     record AskOk(String text) {}
 
     private final Condition changed = new Condition(this);
+    private final CompletableFuture<String> earlyPeers = new CompletableFuture<>();
     private volatile boolean isReady;
 
     private ThreadedNode() {
         on(Call.class, call -> {
             handle(call.name());
         });
+        Thread early = Thread.ofPlatform().daemon().start(() -> earlyPeers.complete(String.join(" ", peers())));
+        while (early.isAlive() && early.getState() != Thread.State.TIMED_WAITING) {
+            Thread.onSpinWait(); // so that the call comes before init
+        }
     }
 
     private void handle(String name) {
@@ -43,6 +48,7 @@ final class ThreadedNode extends Node {
                 CompletableFuture.runAsync(() -> promise.complete("completed"));
                 report(promise.get());
             }
+            case "early peers" -> report(earlyPeers.join());
             case "signal" -> {
                 go(() -> CompletableFuture.runAsync(this::becomeReady));
                 changed.await(() -> isReady);

@@ -52,6 +52,15 @@ class ClusterTest {
     }
 
     @Test
+    void takesANodeThatTheTestHasConstructed() {
+        var node = new Register();
+        try (var own = new Simulator(1)) {
+            own.cluster(1, () -> node);
+            assertEquals("n0", node.id());
+        }
+    }
+
+    @Test
     void theSeedDecidesTheRun() {
         assertEquals(eventsOfSeed(5), eventsOfSeed(5));
         assertNotEquals(eventsOfSeed(5), eventsOfSeed(6));
