@@ -1,8 +1,10 @@
 package bench.workshop.judge;
 
 import bench.check.NodeCheck;
+import bench.check.StressRuns;
 import bench.check.Target;
 import bench.check.VariedRuns;
+import bench.run.Trial;
 import bench.source.OwnThreads;
 import bench.source.SourceProblem;
 import java.util.List;
@@ -33,6 +35,15 @@ interface Candidate {
 
     /** Returns the runs that come after the official ones, if the stage has any. */
     List<VariedRuns> stressRuns();
+
+    /** Returns the stress runs of a plain {@code check} with these options. */
+    default List<VariedRuns> stressRuns(List<String> options, StressRuns.Backend backend) {
+        if (!target().stage().orElseThrow().isStressed()) {
+            return List.of();
+        }
+        List<Trial> official = plans().stream().map(RunPlan::trial).toList();
+        return List.of(new StressRuns(target(), official, options, backend));
+    }
 
     /** Returns the seeds of one of the last two steps. Together, they have at least {@value Figure#SEEDS}. */
     List<Long> seeds(Step step, RunPlan plan);

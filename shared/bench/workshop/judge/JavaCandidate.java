@@ -7,7 +7,6 @@ import bench.check.Target;
 import bench.check.VariedRuns;
 import bench.run.Stage;
 import bench.run.Strictness;
-import bench.run.Trial;
 import bench.source.NodeSource;
 import bench.source.OwnThreads;
 import bench.source.SourceProblem;
@@ -60,11 +59,7 @@ final class JavaCandidate implements Candidate {
 
     @Override
     public List<VariedRuns> stressRuns() {
-        if (!isStressed()) {
-            return List.of();
-        }
-        List<Trial> official = plans().stream().map(RunPlan::trial).toList();
-        return List.of(new StressRuns(target, official, submission.options(), StressRuns.Backend.SIMULATOR));
+        return stressRuns(submission.options(), StressRuns.Backend.SIMULATOR);
     }
 
     private boolean isStressed() {

@@ -3,6 +3,7 @@ package bench.workshop.judge;
 import bench.check.NodeCheck;
 import bench.check.ProcessRunner;
 import bench.check.SideBySide;
+import bench.check.StressRuns;
 import bench.check.Target;
 import bench.check.VariedRuns;
 import bench.run.Trial;
@@ -47,10 +48,10 @@ abstract class ProcessCandidate implements Candidate {
         return plans.stream().<VariedRuns>map(ShortenedRun::new).toList();
     }
 
-    /** They would take minutes in real time. */
+    /** They take minutes in real time, but without them a node could pass stage 8 without replicating anything. */
     @Override
     public final List<VariedRuns> stressRuns() {
-        return List.of();
+        return stressRuns(plans.getFirst().options(), StressRuns.Backend.PROCESSES);
     }
 
     /** The official run takes as many seeds as fit side by side, because they cost no extra time. */
