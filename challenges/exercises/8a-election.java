@@ -98,8 +98,10 @@ class Stage8a extends Node {
 
     void startElection() {
         setTermAndVote(currentTerm + 1, id());
+        // TODO: Become a candidate.
         RequestVote request = voteRequest();
-        // TODO: This node asks no other. Become a candidate, and send the request to each peer.
+        persist();
+        // TODO: This node asks no other. Send the request to each peer.
         castVote(id(), request.term());
     }
 

@@ -236,7 +236,8 @@ class Stage8b extends ElectionNode {
 
     void receiveReply(AppendEntriesReply reply, String peer) {
         observeTerm(reply.term());
-        // TODO: Update the follower's Progress. The reply may be late, or a duplicate.
+        // TODO: Update the follower's Progress. The reply may be late, or a duplicate. If it moves nextIndex, and
+        // the follower still lacks entries, replicate() at once: heartbeats alone are too slow to catch up.
     }
 
     void advanceCommitIndex() {

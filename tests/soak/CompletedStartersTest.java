@@ -68,7 +68,7 @@ class CompletedStartersTest {
     @Test
     void aCandidateThatDoesNotSaveItsOwnVoteFails() throws IOException {
         String correct = Files.readString(fileOf("8c"));
-        String wrong = correct.replace("persist(); // the candidate's own vote", "");
+        String wrong = correct.replaceFirst("(= voteRequest\\(\\);)\\s*persist\\(\\);", "$1");
         assertNotEquals(correct, wrong);
         Path file = Files.writeString(fileOf("8c").resolveSibling("8c-unsaved-vote.java"), wrong);
 
