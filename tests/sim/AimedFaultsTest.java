@@ -83,8 +83,26 @@ class AimedFaultsTest {
         }
     }
 
+    @Test
+    void eachNodeOfThreeIsAMinorityInTurn() {
+        RandomFaults pauses = RandomFaults.of(Fault.PAUSE).withInterval(ofSeconds(2));
+
+        List<FaultSchedule.Interval> turns = faultsOfRun(pauses.aimedAt(Aim.MINORITIES)).stream()
+                .map(FaultSchedule.Interval.class::cast)
+                .toList();
+
+        assertEquals(
+                List.of(5L, 7L, 9L),
+                turns.stream().map(turn -> turn.start().toSeconds()).toList());
+        assertEquals(
+                Set.of(new Effect.Pause("n0"), new Effect.Pause("n1"), new Effect.Pause("n2")),
+                turns.stream().map(FaultSchedule.Interval::effect).collect(Collectors.toSet()));
+    }
+
     @ParameterizedTest
-    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "AMBUSH")
+    @EnumSource(
+            mode = EnumSource.Mode.EXCLUDE,
+            names = {"AMBUSH", "MINORITIES"})
     void hitsOnlyTheNodeOfTheMoment(Aim moment) {
         RandomFaults partitions = RandomFaults.of(Fault.PARTITION).withInterval(ofSeconds(2));
         List<FaultSchedule.Entry> random = faultsOfRun(partitions);

@@ -15,7 +15,6 @@ import bench.support.UserError;
 import bench.workshop.exercise.Catalog;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -99,7 +98,7 @@ final class SoakCommand implements Callable<Integer> {
         return passing.size() == total ? Bench.PASS : Bench.FAIL;
     }
 
-    /** The completed starters stay in {@code build}, so that a failure can be replayed. */
+    /** The completed starters stay in {@code build/soak}, so that a failure can be replayed. */
     private List<Subject> subjects() {
         Path root = Repository.root();
         Catalog catalog = Catalog.read(root);
@@ -110,13 +109,12 @@ final class SoakCommand implements Callable<Integer> {
             }
         }
         var subjects = new ArrayList<>(Subject.solutions(catalog.exercises()));
+        Path folder = root.resolve("build").resolve("soak");
         try {
-            Path folder = Files.createTempDirectory(Files.createDirectories(root.resolve("build")), "soak-");
             subjects.addAll(Subject.completedStarters(root, folder));
         } catch (IOException e) {
             throw new UserError(
-                    "cannot write the completed starters to " + root.resolve("build") + ": " + UserError.reason(e),
-                    Bench.IO_ERROR);
+                    "cannot write the completed starters to " + folder + ": " + UserError.reason(e), Bench.IO_ERROR);
         }
         subjects.removeIf(
                 subject -> !ids.isEmpty() && !ids.contains(subject.exercise().id()));

@@ -177,7 +177,10 @@ final class TestSource {
 
     /** Returns, for example, {@code hasNoWrongFinalReadAnomaly}. */
     private String methodName() {
-        return Stream.of(anomaly.map(Anomaly::type).orElse("").split("[^A-Za-z0-9]+"))
+        return Stream.of(anomaly.map(Anomaly::type)
+                        .orElse("")
+                        .replaceFirst("^no ", "missing ")
+                        .split("[^A-Za-z0-9]+"))
                 .filter(word -> !word.isEmpty())
                 .map(word -> Character.toUpperCase(word.charAt(0)) + word.substring(1))
                 .collect(Collectors.joining("", "hasNo", "Anomaly"));

@@ -40,7 +40,7 @@ public final class RunDescription {
             case CONGESTED_CHASE -> "as a congested chase";
             case DIVERGENCE -> "as a congested chase on many keys";
             case AMBUSH -> "as an ambush";
-            case FAILOVER -> "for one minority after another";
+            case FAILOVER -> "hitting one minority after another";
         };
     }
 

@@ -2,6 +2,7 @@ package bench.soak;
 
 import bench.check.Target;
 import bench.workshop.CarryForward;
+import bench.workshop.ExerciseSource;
 import bench.workshop.Setup;
 import bench.workshop.Workspace;
 import bench.workshop.exercise.Exercise;
@@ -21,16 +22,16 @@ public record Subject(Exercise exercise, Target target) {
                 .toList();
     }
 
-    /** Creates a workspace in the empty {@code folder}, completes each stage's starter there, and returns those. */
+    /** Sets up a workspace in {@code folder}, completes each stage's starter there, and returns those. */
     public static List<Subject> completedStarters(Path root, Path folder) throws IOException {
         Workspace workspace = Setup.run(root, folder).workspace();
         var subjects = new ArrayList<Subject>();
         for (Completion completion : Completion.read(root)) {
             Exercise exercise = workspace.catalog().find(completion.exercise()).orElseThrow();
+            Path file = Files.writeString(workspace.file(exercise), ExerciseSource.starter(exercise));
             if (completion.carriesForward()) {
                 new CarryForward(workspace).apply(exercise);
             }
-            Path file = workspace.file(exercise);
             Files.writeString(file, completion.applyTo(Files.readString(file)));
             subjects.add(of(exercise, file));
         }
