@@ -99,6 +99,20 @@ class AimedFaultsTest {
                 turns.stream().map(FaultSchedule.Interval::effect).collect(Collectors.toSet()));
     }
 
+    @Test
+    void tenTurnsCutOffEveryPairOfFiveNodes() {
+        try (var simulator = new Simulator(1)) {
+            Cluster<Register> cluster = simulator.cluster(5, Register::new);
+            RandomFaults partitions = RandomFaults.of(Fault.PARTITION).withInterval(ofSeconds(1));
+            cluster.inject(partitions.aimedAt(Aim.MINORITIES), ofSeconds(15));
+            cluster.runFor(ofSeconds(15));
+
+            List<Act> cuts = cluster.engine().faults().log().acts();
+            assertEquals(10, cuts.size());
+            assertEquals(10, cuts.stream().map(Act::effect).distinct().count());
+        }
+    }
+
     @ParameterizedTest
     @EnumSource(
             mode = EnumSource.Mode.EXCLUDE,

@@ -32,7 +32,8 @@ final class ConsensusRuns {
 
     /** Returns a run of {@link StressStyle#FAILOVER}, with those of the {@code allowed} faults that suit it. */
     static Trial failover(Trial official, long seed, int nodes, double latencyMillis, List<Fault> allowed) {
-        Duration timeLimit = Minorities.endOfTurns(nodes, LONG_OUTAGE);
+        int minorities = nodes * (nodes / 2); // three single nodes, or ten pairs of five
+        Duration timeLimit = Minorities.endOfTurns(minorities, LONG_OUTAGE);
         Set<Fault> faults = EnumSet.copyOf(allowed);
         faults.retainAll(StressStyle.FAILOVER.essentialFaults());
         Options options = official.options()

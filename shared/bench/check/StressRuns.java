@@ -64,8 +64,8 @@ public final class StressRuns implements VariedRuns {
     /** A stressed stage keeps some official runs, which have longer partitions and more operations than any other. */
     private static final int RUNS_PER_OFFICIAL_RUN = 25;
 
-    /** A failover run covers every minority of three nodes, but only half of those of five. */
-    private static final List<Integer> FAILOVER_SIZES = List.of(3, 5, 5);
+    /** Five nodes have ten minorities, which makes a long failover run. */
+    private static final List<Integer> FAILOVER_SIZES = List.of(3, 3, 5);
 
     private static final double MIN_LATENCY_MILLIS = 1;
     private static final double MAX_LATENCY_MILLIS = 20;

@@ -16,7 +16,8 @@ import sim.fault.Fault;
 
 /**
  * Takes out one largest minority of the nodes after another. The nodes stand in a ring in random order, and each turn
- * takes the next ones, so a node that has just returned is needed for the next majority.
+ * takes the next ones, so a node that has just returned is needed for the next majority. Of five nodes, the second
+ * five turns take every other node of the ring, so ten turns cover all pairs.
  */
 public final class Minorities {
     /** The faults that can take nodes out. */
@@ -69,8 +70,11 @@ public final class Minorities {
 
     private List<String> minority(int turn) {
         int size = (ring.size() - 1) / 2;
+        int lap = turn / ring.size();
+        int stride = 1 + lap % Math.max(1, size);
         return IntStream.range(turn * size, (turn + 1) * size)
-                .mapToObj(position -> ring.get(position % ring.size()))
+                .mapToObj(position -> ring.get(position * stride % ring.size()))
+                .distinct()
                 .toList();
     }
 
