@@ -95,7 +95,7 @@ final class Stage6c extends Node {
         while (!outbox.isEmpty()) {
             var message = outbox.remove();
             for (var peer : peers()) {
-                retry(() -> rpc(peer, message));
+                go(() -> retry(() -> rpc(peer, message)));
             }
         }
     }

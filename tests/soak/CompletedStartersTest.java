@@ -65,6 +65,13 @@ class CompletedStartersTest {
         assertEquals(0, check.exit(), check::toString);
     }
 
+    /** Slow and lossy links build up a backlog, which one round trip per transaction could not work off. */
+    @Test
+    void theStarterOf6cCatchesUpAfterFaults() {
+        Check.run("check", fileOf("6c").toString(), "--strict", "--stress", "--seed", "79", "--no-story")
+                .passes();
+    }
+
     @Test
     void aCandidateThatDoesNotSaveItsOwnVoteFails() throws IOException {
         String correct = Files.readString(fileOf("8c"));
