@@ -68,8 +68,9 @@ class CompletedStartersTest {
     /** Slow and lossy links build up a backlog, which one round trip per transaction could not work off. */
     @Test
     void theStarterOf6cCatchesUpAfterFaults() {
-        Check.run("check", fileOf("6c").toString(), "--strict", "--stress", "--seed", "79", "--no-story")
-                .passes();
+        Check check = Check.run("check", fileOf("6c").toString(), "--strict", "--stress", "--seed", "79", "--no-story");
+
+        assertEquals(0, check.exit(), check::toString);
     }
 
     @Test
