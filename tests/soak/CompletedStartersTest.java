@@ -73,6 +73,15 @@ class CompletedStartersTest {
         assertEquals(0, check.exit(), check::toString);
     }
 
+    /** In this run, late replies stretch the timeout of an rpc beyond ten seconds, and then its request is lost. */
+    @Test
+    void aRetryHasTimeToRepairALossAfterLongDelays() {
+        Check check =
+                Check.run("check", fileOf("3e").toString(), "--strict", "--stress", "--seed", "178", "--no-story");
+
+        assertEquals(0, check.exit(), check::toString);
+    }
+
     @Test
     void aCandidateThatDoesNotSaveItsOwnVoteFails() throws IOException {
         String correct = Files.readString(fileOf("8c"));

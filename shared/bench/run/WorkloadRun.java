@@ -13,6 +13,8 @@ import java.util.stream.Stream;
 import node.Loop;
 import node.RpcError;
 import sim.engine.Engine;
+import sim.engine.FaultLog;
+import sim.fault.Fault;
 import sim.fault.FaultSchedule;
 import sim.nemesis.Nemesis;
 
@@ -22,6 +24,9 @@ import sim.nemesis.Nemesis;
  */
 final class WorkloadRun<A> {
     private static final Duration QUIET_PERIOD = Duration.ofSeconds(10);
+
+    /** Replies that took seconds make the kernel's timeout grow, so a lost message can take this long to be resent. */
+    private static final Duration QUIET_PERIOD_AFTER_DELAYS = Duration.ofSeconds(40);
 
     /** From this latency on, a message may take as long as a client waits. */
     private static final double HIGH_LATENCY_MILLIS = 500;
@@ -66,11 +71,21 @@ final class WorkloadRun<A> {
         mainPhase.run();
         if (crew.hasFinalPhase()) {
             var growth = engine.network().measureGrowth(QUIET_PERIOD);
-            sleep(QUIET_PERIOD);
+            sleep(quietPeriod());
             remarks = growth.remark().stream().toList();
             crew.finish(trial.script().flatMap(Script::lastReader));
         }
         isComplete = true;
+    }
+
+    /** Stages that require recovery state their own deadlines. */
+    private Duration quietPeriod() {
+        FaultLog faults = engine.faults().log();
+        boolean hadDelays =
+                faults.strikes(Fault.SPIKE) + faults.strikes(Fault.REORDERING) + faults.strikes(Fault.SLOW) > 0;
+        boolean isLenient =
+                trial.stress().filter(stress -> !stress.requiresRecovery()).isPresent();
+        return hadDelays && isLenient ? QUIET_PERIOD_AFTER_DELAYS : QUIET_PERIOD;
     }
 
     private void failToInitialise(String node, RpcError error) {
