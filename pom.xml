@@ -267,11 +267,9 @@
                     <excludes>
                         <exclude>**/nodes/**</exclude>
                     </excludes>
-                    <!-- The same files as in the //SOURCES line of tests/Tests.java. -->
-                    <testIncludes>
-                        <testInclude>*.java</testInclude>
-                        <testInclude>*/*.java</testInclude>
-                    </testIncludes>
+                    <testExcludes>
+                        <testExclude>**/nodes/**</testExclude>
+                    </testExcludes>
                 </configuration>
             </plugin>
         </plugins>

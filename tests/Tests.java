@@ -26,7 +26,10 @@
 //RUNTIME_OPTIONS --sun-misc-unsafe-memory-access=allow
 // Checkstyle brings a second SLF4J provider. Choose the silent one:
 //RUNTIME_OPTIONS -Dslf4j.provider=org.slf4j.nop.NOPServiceProvider -Dslf4j.internal.verbosity=WARN
+// The names of nodes, which only the judge compiles, do not begin with a capital:
 //SOURCES */*.java
+//SOURCES */*/[A-Z]*.java
+//SOURCES bench/*/*/[A-Z]*.java
 //SOURCES ../shared/**/*.java
 //SOURCES ../docs/site/*.java
 //SOURCES ../docs/scenarios/*.java
@@ -75,7 +78,7 @@ import picocli.CommandLine.Spec;
 import sim.runtime.NodeOutput;
 
 /**
- * Runs the tests: every {@code tests/AREA/*.java}. A test has the top folder of the repository as its working directory.
+ * Runs the tests: every package in {@code tests}. A test has the top folder of the repository as its working directory.
  *
  * <p>Test classes run in parallel, as many as there are cores; one that measures time or needs the machine for itself says
  * {@code @Isolated}. What takes long says {@code @Tag("long")}, and has a verb of its own.

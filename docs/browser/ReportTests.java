@@ -46,7 +46,7 @@ final class ReportTests {
     record Samples(Path markup, Path large) {
         static Samples make(Path root) throws IOException, InterruptedException {
             List<String> markup = List.of(
-                    "tests/report/nodes/3b-markup.java",
+                    "tests/bench/report/nodes/3b-markup.java",
                     "--node-count=3",
                     "--time-limit=5",
                     "--latency=300",

@@ -1,10 +1,10 @@
 package comparison;
 
-import static benchmark.LogService.BROKERS;
-import static benchmark.LogService.HEAP_MEGABYTES;
-import static benchmark.LogService.PARTITIONS;
-import static benchmark.LogService.PATIENCE;
-import static benchmark.LogService.TOPIC;
+import static tools.benchmark.LogService.BROKERS;
+import static tools.benchmark.LogService.HEAP_MEGABYTES;
+import static tools.benchmark.LogService.PARTITIONS;
+import static tools.benchmark.LogService.PATIENCE;
+import static tools.benchmark.LogService.TOPIC;
 
 import bench.process.Children;
 import java.io.IOException;

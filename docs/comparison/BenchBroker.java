@@ -6,34 +6,24 @@
 //DEPS org.apache.kafka:kafka_2.13:4.4.0
 //SOURCES ApacheKafka.java
 //SOURCES KafkaClients.java
-//SOURCES ../../shared/benchmark/*.java
+//SOURCES ../../shared/tools/benchmark/*.java
 //SOURCES ../../shared/bench/Bench.java
 //RUNTIME_OPTIONS -Dorg.slf4j.simpleLogger.defaultLogLevel=off
 //MAIN comparison.BenchBroker
 
 package comparison;
 
-import bench.broker.BrokerProgram;
-import bench.broker.ClusterException;
-import bench.broker.LocalCluster;
-import bench.broker.Ports;
-import bench.broker.RequestException;
-import bench.cli.Output;
-import bench.cli.Stamp;
 import bench.process.Children;
 import bench.support.ExitCodes;
 import bench.support.Repository;
 import bench.support.UserError;
-import benchmark.Baseline;
-import benchmark.BrokerService;
-import benchmark.Comparison;
-import benchmark.Comparison.Contender;
-import benchmark.Load;
-import benchmark.Load.Throughput;
-import benchmark.LogService;
-import benchmark.Report;
-import benchmark.Scratch;
-import benchmark.TuningStudy;
+import brokercheck.BrokerProgram;
+import brokercheck.ClusterException;
+import brokercheck.LocalCluster;
+import brokercheck.Ports;
+import brokercheck.RequestException;
+import cli.Output;
+import cli.Stamp;
 import comparison.ApacheKafka.Flush;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -49,6 +39,16 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
+import tools.benchmark.Baseline;
+import tools.benchmark.BrokerService;
+import tools.benchmark.Comparison;
+import tools.benchmark.Comparison.Contender;
+import tools.benchmark.Load;
+import tools.benchmark.Load.Throughput;
+import tools.benchmark.LogService;
+import tools.benchmark.Report;
+import tools.benchmark.Scratch;
+import tools.benchmark.TuningStudy;
 
 /**
  * The {@code bench-broker} verb. It lives outside {@code shared}, with the class that starts Kafka, so that no other

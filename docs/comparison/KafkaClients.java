@@ -1,6 +1,5 @@
 package comparison;
 
-import benchmark.LogService;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -16,6 +15,7 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringSerializer;
+import tools.benchmark.LogService;
 
 /** The benchmark's clients for any cluster that speaks Kafka's protocol, so both systems get the same requests. */
 final class KafkaClients implements LogService {

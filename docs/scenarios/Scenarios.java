@@ -2,7 +2,7 @@
 //JAVA 25+
 //SOURCES *.java
 // The simulator, the loader of nodes and the report, as `install` gives them to a test:
-//SOURCES ../../shared/install/Install.java
+//SOURCES ../../shared/tools/install/Install.java
 //RUNTIME_OPTIONS -XX:TieredStopAtLevel=1
 //MAIN scenarios.Scenarios
 

@@ -13,6 +13,17 @@
 //SOURCES ../sim/*.java
 //SOURCES ../sim/*/*.java
 //SOURCES **/*.java
+//SOURCES ../cli/*.java
+//SOURCES ../play/*.java
+//SOURCES ../brokercheck/*.java
+//SOURCES ../workshop/*.java
+//SOURCES ../workshop/*/*.java
+//SOURCES ../tools/dist/*.java
+//SOURCES ../tools/gallery/*.java
+//SOURCES ../tools/measure/*.java
+//SOURCES ../tools/measure/*/*.java
+//SOURCES ../tools/score/*.java
+//SOURCES ../tools/soak/*.java
 // The work as a whole is to end soon, and no pause is too long. Java takes one collector only, and the user's variables may
 // have named another:
 //RUNTIME_OPTIONS -XX:-UseG1GC -XX:-UseSerialGC -XX:-UseShenandoahGC -XX:-UseZGC -XX:+UseParallelGC
@@ -24,7 +35,7 @@
 //RUNTIME_OPTIONS -XX:GCHeapFreeLimit=10
 // JLine controls the terminal through the foreign function API:
 //RUNTIME_OPTIONS --enable-native-access=ALL-UNNAMED
-//MAIN bench.cli.Bench
+//MAIN cli.Bench
 //TRAINING check 1 --seeds 2
 
-// The JBang script of the judge. Its verbs are in cli/Bench.java.
+// The JBang script of the judge and its clients. Other scripts name this path. The verbs are in ../cli/Bench.java.

@@ -1,16 +1,16 @@
 //JAVA 25+
 //DEPS org.slf4j:slf4j-nop:2.0.18
 //DEPS org.apache.kafka:kafka-clients:4.4.0
-//SOURCES ../bench/broker/Api.java
-//SOURCES ../bench/broker/LogClient.java
-//SOURCES ../bench/broker/RequestException.java
+//SOURCES ../brokercheck/Api.java
+//SOURCES ../brokercheck/LogClient.java
+//SOURCES ../brokercheck/RequestException.java
 //MAIN kafkaclient.KafkaLogClient
 
 package kafkaclient;
 
-import bench.broker.Api;
-import bench.broker.LogClient;
-import bench.broker.RequestException;
+import brokercheck.Api;
+import brokercheck.LogClient;
+import brokercheck.RequestException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -4,7 +4,7 @@
 //DEPS org.junit.platform:junit-platform-launcher:6.1.3
 //SOURCES *.java
 // A test sees exactly the library that `install` gives to Maven:
-//SOURCES ../install/Install.java
+//SOURCES ../tools/install/Install.java
 //RUNTIME_OPTIONS -ea
 //MAIN testnode.TestNode
 

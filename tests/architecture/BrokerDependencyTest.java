@@ -3,12 +3,7 @@ package architecture;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 
-import com.tngtech.archunit.base.DescribedPredicate;
-import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -54,14 +49,7 @@ class BrokerDependencyTest {
             "tools.jackson..",
             "com.fasterxml.jackson.annotation");
 
-    private static final JavaClasses SHARED = new ClassFileImporter()
-            .importPackages("broker", "bench")
-            .that(DescribedPredicate.describe("are not test code", BrokerDependencyTest::isInShared));
-
-    private static boolean isInShared(JavaClass type) {
-        String file = type.getSourceCodeLocation().getSourceFileName();
-        return Files.exists(Path.of("shared", type.getPackageName().replace('.', '/'), file));
-    }
+    private static final JavaClasses SHARED = SharedClasses.ALL;
 
     @ParameterizedTest
     @EnumSource
@@ -94,7 +82,7 @@ class BrokerDependencyTest {
     void theJudgeDoesNotUseTheBrokersCode() {
         noClasses()
                 .that()
-                .resideInAPackage("bench..")
+                .resideOutsideOfPackages("broker..", "kafkaclient")
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage("broker..", "kafkaclient", "org.apache.kafka..")

@@ -10,7 +10,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
@@ -41,16 +40,16 @@ class DependencyTest {
         PROCESS("bench.process"),
         SOURCE("bench.source", "sim.runtime", "node"),
         LAUNCH("bench.launch", "bench.source", "bench.process", "sim.service", "node", "kv"),
-        MEASURE("bench.measure", "bench.support", "bench.launch", "bench.process", "node"),
+        MEASURE("tools.measure", "bench.support", "bench.launch", "bench.process", "node"),
         MEASURE_JUDGE(
-                "bench.measure.judge",
+                "tools.measure.judge",
                 "bench.run",
                 "bench.source",
                 "bench.workload",
                 "bench.edn",
                 "bench.checker..",
                 "bench.history"),
-        DIST("bench.dist", "bench.launch", "bench.source", "bench.process", "bench.support", "node"),
+        DIST("tools.dist", "bench.launch", "bench.source", "bench.process", "bench.support", "node"),
         MAELSTROM("bench.maelstrom", "bench.process", "bench.checker"),
         BACKEND("bench.backend", "sim.engine", "sim.event", "sim.runtime", "bench.process", "bench.history", "node"),
         RUN(
@@ -64,12 +63,12 @@ class DependencyTest {
                 "bench.checker.election",
                 "bench.history",
                 "node"),
-        GALLERY("bench.gallery", "bench.run", "bench.source", "bench.workload", "bench.checker", "node"),
+        GALLERY("tools.gallery", "bench.run", "bench.source", "bench.workload", "bench.checker", "node"),
         SCORE(
-                "bench.score",
+                "tools.score",
                 "bench.check",
                 "bench.report",
-                "bench.gallery",
+                "tools.gallery",
                 "bench.run",
                 "bench.source",
                 "bench.workload",
@@ -229,7 +228,7 @@ class DependencyTest {
                 "bench.checker",
                 "sim.fault"),
         PLAY(
-                "bench.play",
+                "play",
                 "bench.regression",
                 "bench.report.html",
                 "bench.explain.graph",
@@ -242,9 +241,9 @@ class DependencyTest {
                 "bench.history",
                 "sim..",
                 "node"),
-        EXERCISE("bench.workshop.exercise", "bench.run"),
+        EXERCISE("workshop.exercise", "bench.run"),
         BROKER_JUDGE(
-                "bench.broker",
+                "brokercheck",
                 "sim.runtime",
                 "bench.check",
                 "bench.edn",
@@ -255,36 +254,29 @@ class DependencyTest {
                 "bench.checker..",
                 "bench.history",
                 "node"),
-        WORKSHOP(
-                "bench.workshop",
-                "bench.workshop.exercise",
-                "bench.support",
-                "bench.report",
-                "bench.run",
-                "bench.source",
-                "node"),
+        WORKSHOP("workshop", "workshop.exercise", "bench.support", "bench.report", "bench.run", "bench.source", "node"),
         SOAK(
-                "bench.soak",
-                "bench.workshop",
-                "bench.workshop.exercise",
+                "tools.soak",
+                "workshop",
+                "workshop.exercise",
                 "bench.check",
                 "bench.run",
                 "bench.workload",
                 "sim.fault",
                 "sim.runtime"),
         WORKSHOP_JUDGE(
-                "bench.workshop.judge",
+                "workshop.judge",
                 "sim.runtime",
                 "bench.launch",
                 "bench.backend",
                 "bench.report.html",
-                "bench.workshop.exercise",
+                "workshop.exercise",
                 "bench.regression",
                 "bench.store",
                 "sim.event",
                 "bench.check",
                 "bench.report",
-                "bench.score",
+                "tools.score",
                 "bench.explain..",
                 "bench.run",
                 "bench.source",
@@ -295,20 +287,20 @@ class DependencyTest {
                 "bench.checker",
                 "node"),
         WATCH(
-                "bench.workshop.watch",
-                "bench.workshop",
-                "bench.workshop.exercise",
-                "bench.workshop.judge",
+                "workshop.watch",
+                "workshop",
+                "workshop.exercise",
+                "workshop.judge",
                 "class bench.check.Program",
                 "bench.process",
                 "bench.regression",
                 "bench.report",
-                "bench.score",
+                "tools.score",
                 "bench.run",
                 "bench.source",
                 "bench.support"),
-        VERBS("bench.cli", "bench..", "sim..", "node"),
-        FORMAT("format");
+        VERBS("cli", "workshop..", "play", "brokercheck", "tools..", "bench..", "sim..", "node"),
+        FORMAT("tools.format");
 
         private final String folder;
         private final List<String> mayUse;
@@ -323,9 +315,12 @@ class DependencyTest {
             "com\\.sun\\.net\\.httpserver\\.|"
                 + "jdk\\.management\\.|java\\.|javax\\.tools\\.|tools\\.jackson\\.|com\\.fasterxml\\.jackson\\.annotation\\.");
 
-    private static final JavaClasses OURS = new ClassFileImporter()
-            .withImportOption(location -> !location.matches(Pattern.compile(".*Test(\\$.*)?\\.class")))
-            .importPackages("node", "kv", "sim", "bench", "format");
+    private static final DescribedPredicate<JavaClass> HAS_RULES = JavaClass.Predicates.resideInAnyPackage(
+                    "node..", "kv..", "sim..", "bench..", "cli..", "workshop..", "play..", "brokercheck..", "tools..")
+            .and(JavaClass.Predicates.resideOutsideOfPackages(
+                    "tools.jackson..", "tools.lint", "tools.install", "tools.benchmark"));
+
+    private static final JavaClasses OURS = SharedClasses.ALL.that(HAS_RULES);
 
     private static DescribedPredicate<JavaClass> in(List<String> names) {
         var folders = names.stream().filter(name -> !name.startsWith("class ")).toArray(String[]::new);
@@ -343,8 +338,7 @@ class DependencyTest {
         return type.getEnclosingClass().map(DependencyTest::outermost).orElse(type);
     }
 
-    private static final DescribedPredicate<JavaClass> NOT_OURS = DescribedPredicate.not(
-            JavaClass.Predicates.resideInAnyPackage("node..", "kv..", "sim..", "bench..", "format.."));
+    private static final DescribedPredicate<JavaClass> NOT_OURS = DescribedPredicate.not(HAS_RULES);
 
     @ParameterizedTest
     @EnumSource
@@ -373,7 +367,7 @@ class DependencyTest {
                 .resideInAnyPackage("bench.run", "bench.history", "bench.checker..")
                 .should()
                 .dependOnClassesThat()
-                .resideInAnyPackage("bench.explain..", "bench.report..", "bench.check", "bench.cli")
+                .resideInAnyPackage("bench.explain..", "bench.report..", "bench.check", "cli")
                 .check(OURS);
     }
 
@@ -389,8 +383,7 @@ class DependencyTest {
 
     @Test
     void packagesFormNoCycle() {
-        slices().matching("sim.(**)").should().beFreeOfCycles().check(OURS);
-        slices().matching("bench.(**)").should().beFreeOfCycles().check(OURS);
+        slices().matching("(**)").should().beFreeOfCycles().check(OURS);
     }
 
     @Test
@@ -403,13 +396,13 @@ class DependencyTest {
     void onlyWhatAPersonSeesUsesOtherLibraries() {
         var others = new TreeMap<String, List<String>>();
         for (var type : OURS) {
-            if (List.of("bench.cli", "bench.report", "bench.launch", "bench.workshop.watch", "format")
+            if (List.of("cli", "bench.report", "bench.launch", "workshop.watch", "tools.format")
                     .contains(type.getPackageName())) continue;
             for (var dependency : type.getDirectDependenciesFromSelf()) {
                 var target = dependency.getTargetClass().getBaseComponentType();
                 if (target.isPrimitive() || !NOT_OURS.test(target)) continue;
                 if (JDK_AND_JACKSON.matcher(target.getName()).lookingAt()) continue;
-                if (type.getName().equals("bench.dist.Zip")) continue;
+                if (type.getName().equals("tools.dist.Zip")) continue;
                 if (outermost(type).getName().equals("bench.run.Arguments")
                         && target.getName().startsWith("picocli.")) continue;
                 others.computeIfAbsent(type.getName(), name -> new ArrayList<>())

@@ -62,9 +62,7 @@ class DeterminismTest {
                     + "|java\\.util\\.stream\\..*\\.parallel(Stream)?"
                     + "|java\\.util\\.Collection\\.parallelStream");
 
-    private static final JavaClasses OURS = new ClassFileImporter()
-            .withImportOption(location -> !location.matches(Pattern.compile(".*Test(\\$.*)?\\.class")))
-            .importPackages("node", "kv", "sim", "bench");
+    private static final JavaClasses OURS = SharedClasses.ALL;
 
     private static JavaClass outermost(JavaClass type) {
         return type.getEnclosingClass().map(DeterminismTest::outermost).orElse(type);
@@ -123,10 +121,9 @@ class DeterminismTest {
      * that it was given where System.out has changed since its command line was made.
      */
     @Test
-    void testsNeitherSleepNorSwapWhatAllShare() throws IOException {
-        var tests = new ClassFileImporter()
-                .withImportOption(location -> location.matches(Pattern.compile(".*Test(\\$.*)?\\.class")))
-                .importPackages(testFolders());
+    void testsNeitherSleepNorSwapWhatAllShare() {
+        var tests = SharedClasses.WITH_TESTS.that(DescribedPredicate.describe(
+                "are tests", type -> outermost(type).getName().endsWith("Test")));
         var forbidden = Pattern.compile("java\\.[\\w.$]*\\.(sleep|setOut|setErr|setIn|setDefault)\\(");
         noClasses()
                 .should()
@@ -136,14 +133,6 @@ class DeterminismTest {
                                 .matcher(call.getTarget().getFullName())
                                 .lookingAt()))
                 .check(tests);
-    }
-
-    private static String[] testFolders() throws IOException {
-        try (var files = Files.list(Path.of("tests"))) {
-            return files.filter(Files::isDirectory)
-                    .map(folder -> folder.getFileName().toString())
-                    .toArray(String[]::new);
-        }
     }
 
     /** Otherwise jqwik tries something else each time, and a failure would come and go. */

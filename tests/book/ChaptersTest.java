@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import bench.gallery.Variant;
 import bench.run.Stage;
 import bench.source.SourceProblem;
 import java.io.IOException;
@@ -19,6 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import site.Course;
 import site.StageScores;
+import tools.gallery.Variant;
 
 /** Every chapter has the same structure, so a reader who knows one can find their way around the others. */
 class ChaptersTest {

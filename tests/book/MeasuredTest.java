@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import bench.cli.Check;
 import bench.report.html.ReportPage;
+import cli.Check;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Writer;

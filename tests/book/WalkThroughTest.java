@@ -3,9 +3,9 @@ package book;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import bench.broker.BrokerProgram;
-import bench.broker.Ports;
 import bench.process.Children;
+import brokercheck.BrokerProgram;
+import brokercheck.Ports;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

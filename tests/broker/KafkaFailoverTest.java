@@ -3,7 +3,7 @@ package broker;
 import static broker.KafkaFixture.awaitSharing;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import bench.broker.LocalCluster;
+import brokercheck.LocalCluster;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import bench.broker.BrokerProgram;
-import bench.broker.LocalCluster;
 import bench.process.Children;
 import broker.raft.Deadline;
+import brokercheck.BrokerProgram;
+import brokercheck.LocalCluster;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -4,15 +4,15 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import bench.broker.Api;
-import bench.broker.LocalCluster;
-import bench.broker.Ports;
 import broker.api.BrokerStatus;
 import broker.api.FatalException;
 import broker.api.PartitionId;
 import broker.core.Export;
 import broker.storage.DataDirectory;
 import broker.storage.Disk;
+import brokercheck.Api;
+import brokercheck.LocalCluster;
+import brokercheck.Ports;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.io.Writer;

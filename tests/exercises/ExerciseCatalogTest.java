@@ -13,9 +13,6 @@ import bench.run.Simulation;
 import bench.run.Stage;
 import bench.workload.Options;
 import bench.workload.Workloads;
-import bench.workshop.ExerciseSource;
-import bench.workshop.exercise.Catalog;
-import bench.workshop.exercise.Exercise;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,6 +26,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import workshop.ExerciseSource;
+import workshop.exercise.Catalog;
+import workshop.exercise.Exercise;
 
 /** The catalog is complete and consistent. {@link ExercisesTest} runs its nodes. */
 final class ExerciseCatalogTest {

@@ -3,12 +3,6 @@ package exercises;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
-import bench.workshop.ExerciseSource;
-import bench.workshop.Setup;
-import bench.workshop.exercise.Catalog;
-import bench.workshop.exercise.Exercise;
-import bench.workshop.judge.Judgement;
-import bench.workshop.judge.StepwiseJudge;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,6 +12,12 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import workshop.ExerciseSource;
+import workshop.Setup;
+import workshop.exercise.Catalog;
+import workshop.exercise.Exercise;
+import workshop.judge.Judgement;
+import workshop.judge.StepwiseJudge;
 
 /** Judges every exercise in a new workspace, exactly as {@code watch} does. */
 @Tag("long")

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import bench.checker.Anomaly;
-import bench.cli.Check;
 import bench.run.Arguments;
 import bench.run.Limits;
 import bench.run.Liveness;
@@ -16,6 +15,7 @@ import bench.run.Simulation;
 import bench.run.Trial;
 import bench.run.Verdict;
 import bench.workload.Workloads;
+import cli.Check;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

@@ -1,5 +1,6 @@
 package launcher;
 
+import bench.process.Script;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
@@ -12,7 +13,6 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import process.Script;
 
 /**
  * A throwaway clone: the real launcher with small sources, an empty home, a PATH that holds standard tools and nothing

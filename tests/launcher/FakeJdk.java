@@ -1,9 +1,9 @@
 package launcher;
 
+import bench.process.Script;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import process.Script;
 
 /** JDKs made of shell scripts: to the launcher they look like real ones, they start at once and tell what they hear. */
 final class FakeJdk {

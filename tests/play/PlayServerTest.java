@@ -1,4 +1,4 @@
-package bench.play;
+package play;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;

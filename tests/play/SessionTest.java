@@ -1,4 +1,4 @@
-package bench.play;
+package play;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;

@@ -2,15 +2,15 @@ package raft;
 
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import bench.cli.Check;
-import bench.workshop.ExerciseSource;
-import bench.workshop.Setup;
-import bench.workshop.exercise.Catalog;
-import bench.workshop.exercise.Exercise;
+import cli.Check;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
+import workshop.ExerciseSource;
+import workshop.Setup;
+import workshop.exercise.Catalog;
+import workshop.exercise.Exercise;
 
 /** A solution of stage 8 in a single file, as a workspace gets it, with changes. Each change must find its text. */
 record EditedSolution(Exercise exercise, String source) {

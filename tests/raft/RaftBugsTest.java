@@ -3,11 +3,7 @@ package raft;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import bench.cli.Check;
-import bench.workshop.ExerciseSource;
-import bench.workshop.Setup;
-import bench.workshop.exercise.Catalog;
-import bench.workshop.exercise.Exercise;
+import cli.Check;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,6 +19,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import tools.jackson.dataformat.toml.TomlMapper;
+import workshop.ExerciseSource;
+import workshop.Setup;
+import workshop.exercise.Catalog;
+import workshop.exercise.Exercise;
 
 /** A plain {@code check} catches the bugs in {@code bugs.toml}. The test prints the run that caught each. */
 @Isolated

@@ -3,7 +3,7 @@ package raft;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import bench.cli.Check;
+import cli.Check;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

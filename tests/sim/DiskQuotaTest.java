@@ -3,7 +3,7 @@ package sim;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import bench.cli.Check;
+import cli.Check;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import bench.cli.Check;
+import cli.Check;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import bench.cli.Check;
+import cli.Check;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

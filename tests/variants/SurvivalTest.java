@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import bench.gallery.Variant;
 import bench.run.Outcome;
 import bench.run.Simulation;
 import bench.run.Stage;
@@ -27,6 +26,7 @@ import sim.event.Event;
 import sim.event.Trace;
 import sim.fault.Fault;
 import sim.service.Services;
+import tools.gallery.Variant;
 
 /**
  * Runs each variant under every fault in its {@code // survives:} header, one fault at a time. The runs are smaller

@@ -6,10 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import bench.explain.ExplanationText;
 import bench.explain.Investigation;
-import bench.gallery.Exhibit;
-import bench.gallery.Gallery;
-import bench.gallery.Gallery.LookAlike;
-import bench.gallery.Variant;
 import bench.run.Arguments;
 import bench.run.Failure;
 import bench.run.Limits;
@@ -31,6 +27,10 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import tools.gallery.Exhibit;
+import tools.gallery.Gallery;
+import tools.gallery.Gallery.LookAlike;
+import tools.gallery.Variant;
 
 /** Each variant is what its header says: right, or wrong in the way that stands there. */
 @Execution(ExecutionMode.CONCURRENT)

@@ -1,10 +1,10 @@
-package bench.workshop;
+package workshop;
 
-import static bench.workshop.Workspaces.exercise;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static workshop.Workspaces.exercise;
 
 import bench.source.NodeSource;
 import bench.source.SourceProblem;

@@ -1,14 +1,14 @@
-package bench.workshop;
+package workshop;
 
-import static bench.workshop.Workspaces.CATALOG;
-import static bench.workshop.Workspaces.COURSE;
-import static bench.workshop.Workspaces.exercise;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static workshop.Workspaces.CATALOG;
+import static workshop.Workspaces.COURSE;
+import static workshop.Workspaces.exercise;
 
 import bench.check.Target;
 import bench.source.NodeSource;
@@ -102,7 +102,7 @@ class SetupTest {
         assertRefused(notes, "is a file");
         assertRefused(notes.resolve("below"), "cannot set up the workspace");
         assertRefused(COURSE, "is part of the course itself");
-        assertRefused(COURSE.resolve("shared/bench/workshop"), "is part of the course itself");
+        assertRefused(COURSE.resolve("shared/workshop"), "is part of the course itself");
         assertEquals(before, Workspaces.snapshot(temp));
     }
 

@@ -1,4 +1,4 @@
-package bench.workshop;
+package workshop;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -6,11 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import bench.run.Stage;
 import bench.source.NodeSource;
 import bench.source.SourceProblem;
-import bench.workshop.exercise.Exercise;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import workshop.exercise.Exercise;
 
 /** A solution that consists of several files reaches the workspace as one. */
 class SingleFileTest {

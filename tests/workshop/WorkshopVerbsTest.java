@@ -1,13 +1,13 @@
-package bench.workshop;
+package workshop;
 
-import static bench.workshop.Workspaces.CATALOG;
-import static bench.workshop.Workspaces.exercise;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static workshop.Workspaces.CATALOG;
+import static workshop.Workspaces.exercise;
 
-import bench.cli.Check;
 import bench.support.ExitCodes;
+import cli.Check;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

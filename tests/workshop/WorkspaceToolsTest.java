@@ -1,14 +1,14 @@
-package bench.workshop;
+package workshop;
 
-import static bench.workshop.Workspaces.CATALOG;
-import static bench.workshop.Workspaces.COURSE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static workshop.Workspaces.CATALOG;
+import static workshop.Workspaces.COURSE;
 
-import bench.cli.Bench;
 import bench.process.Children;
 import bench.support.ExitCodes;
+import cli.Bench;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;

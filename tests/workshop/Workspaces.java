@@ -1,8 +1,6 @@
-package bench.workshop;
+package workshop;
 
 import bench.source.NodeSource;
-import bench.workshop.exercise.Catalog;
-import bench.workshop.exercise.Exercise;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -10,6 +8,8 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import workshop.exercise.Catalog;
+import workshop.exercise.Exercise;
 
 /** Does to a workspace what a learner would. */
 final class Workspaces {

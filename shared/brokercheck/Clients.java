@@ -1,0 +1,27 @@
+package brokercheck;
+
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/** The workload's clients for one cluster, by the id of the broker that each stands for. */
+record Clients(Map<String, LogClient> byBroker) implements AutoCloseable {
+    /** The kind of client that {@code --client} has chosen. */
+    @FunctionalInterface
+    interface Factory {
+        Clients connect(LocalCluster cluster);
+    }
+
+    static Clients http(LocalCluster cluster) {
+        return of(cluster, HttpLogClient::new);
+    }
+
+    static Clients of(LocalCluster cluster, Function<BrokerProcess, LogClient> client) {
+        return new Clients(cluster.brokers().stream().collect(Collectors.toMap(BrokerProcess::id, client)));
+    }
+
+    @Override
+    public void close() {
+        byBroker.values().stream().distinct().forEach(LogClient::close);
+    }
+}

@@ -1,0 +1,65 @@
+package brokercheck;
+
+import bench.process.Children;
+import bench.support.ExitCodes;
+import bench.support.Repository;
+import bench.support.UserError;
+import java.io.File;
+import java.io.IOException;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Builds and loads the client that uses Kafka's library, so that no other check has to download that library. */
+final class KafkaClientLoader implements Clients.Factory {
+    private static final String SCRIPT = "shared/kafkaclient/KafkaLogClient.java";
+    private static final String CLASS = "kafkaclient.KafkaLogClient";
+
+    private final ClassLoader loader;
+
+    KafkaClientLoader() {
+        try {
+            var urls = new ArrayList<URL>();
+            for (String entry : classPath().split(File.pathSeparator)) {
+                urls.add(Path.of(entry).toUri().toURL());
+            }
+            loader = new URLClassLoader(urls.toArray(URL[]::new), LogClient.class.getClassLoader());
+        } catch (IOException e) {
+            Children.requireToLive();
+            throw new UserError(SCRIPT + " could not be built: " + UserError.reason(e), ExitCodes.UNAVAILABLE);
+        }
+    }
+
+    /** The script prints its own class path. */
+    private static String classPath() throws IOException {
+        Path root = Repository.root().toAbsolutePath();
+        var command = new ProcessBuilder(
+                root.resolve("jbang").toString(), "run", root.resolve(SCRIPT).toString());
+        Process process = Children.start(command.redirectError(ProcessBuilder.Redirect.INHERIT));
+        try (var output = process.inputReader()) {
+            List<String> lines = output.readAllLines();
+            if (lines.isEmpty()) {
+                throw new IOException("see the launcher's message above");
+            }
+            return lines.getLast();
+        } finally {
+            Children.kill(List.of(process));
+        }
+    }
+
+    /** A Kafka client finds the leaders itself, so one serves for all brokers. */
+    @Override
+    public Clients connect(LocalCluster cluster) {
+        try {
+            LogClient client = loader.loadClass(CLASS)
+                    .asSubclass(LogClient.class)
+                    .getConstructor(String.class)
+                    .newInstance(cluster.bootstrapServers());
+            return Clients.of(cluster, _ -> client);
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException("cannot create " + CLASS, e);
+        }
+    }
+}

@@ -1,0 +1,68 @@
+package brokercheck;
+
+import static brokercheck.BrokerFault.DAMAGE;
+import static brokercheck.BrokerFault.KILL;
+import static brokercheck.BrokerFault.PARTITION;
+import static brokercheck.BrokerFault.PAUSE;
+import static brokercheck.BrokerFault.RESET;
+import static brokercheck.BrokerFault.SLOW_DISK;
+import static brokercheck.BrokerFault.WIPE;
+
+import java.util.Locale;
+import java.util.Set;
+
+/** What the nemesis does to a healthy cluster before it heals it again: one fault, or several in a certain order. */
+enum Scenario {
+    KILL_LEADER(Family.PROCESS, KILL),
+    PAUSE_LEADER(Family.PROCESS, PAUSE),
+    KILL_ALL(Family.PROCESS, BrokerFault.KILL_ALL),
+    KILL_ONE(Family.PROCESS, KILL),
+    PAUSE_ONE(Family.PROCESS, PAUSE),
+
+    ISOLATE_LEADER(Family.NETWORK_AND_DISK, PARTITION),
+    RESET_CONNECTIONS(Family.NETWORK_AND_DISK, RESET),
+    PARTITION_TWO(Family.NETWORK_AND_DISK, PARTITION),
+    STALL_DISK(Family.NETWORK_AND_DISK, SLOW_DISK),
+
+    FAILOVER_TO_SLOW_FOLLOWER(Family.FAILOVER, KILL, PARTITION, RESET, SLOW_DISK),
+    FAILOVER_OF_NEW_TOPIC(Family.FAILOVER, KILL),
+
+    TRUNCATE_LOG(Family.DAMAGED_DATA, DAMAGE),
+    ZERO_LOG(Family.DAMAGED_DATA, DAMAGE),
+    DELETE_LOG(Family.DAMAGED_DATA, DAMAGE),
+    DELETE_GROUP(Family.DAMAGED_DATA, DAMAGE),
+    FLIP_BYTE(Family.DAMAGED_DATA, DAMAGE),
+
+    WIPE_FOUNDER(Family.LOST_DATA, WIPE),
+    WIPE_ONE(Family.LOST_DATA, WIPE);
+
+    /** A round of a {@link Schedule} takes one scenario from each family, in this order. */
+    enum Family {
+        PROCESS,
+        NETWORK_AND_DISK,
+        FAILOVER,
+        DAMAGED_DATA,
+        LOST_DATA
+    }
+
+    private final Family family;
+    private final Set<BrokerFault> needs;
+
+    Scenario(Family family, BrokerFault... needs) {
+        this.family = family;
+        this.needs = Set.of(needs);
+    }
+
+    Family family() {
+        return family;
+    }
+
+    boolean isAllowedBy(Set<BrokerFault> faults) {
+        return faults.containsAll(needs);
+    }
+
+    @Override
+    public String toString() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+}

@@ -1,0 +1,199 @@
+package cli;
+
+import bench.process.TrialStart;
+import bench.run.Judge;
+import bench.source.Guard;
+import bench.source.SourceProblem;
+import bench.support.ExitCodes;
+import bench.support.Repository;
+import bench.support.Spelling;
+import bench.support.Stdout;
+import bench.support.UserError;
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.util.Locale;
+import java.util.TimeZone;
+import picocli.AutoComplete;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.TypeConversionException;
+import sim.runtime.NodeEnded;
+import sim.runtime.NodeOutput;
+
+/** The verbs. */
+@Command(
+        name = "jbang",
+        description = "Tests distributed systems in a deterministic simulator.",
+        subcommands = {
+            StartCommand.class,
+            TaskCommand.class,
+            HintCommand.class,
+            SolutionCommand.class,
+            ProgressCommand.class,
+            CheckCommand.class,
+            JudgeCommand.class,
+            ClusterCommand.class,
+            DurabilityCommand.class,
+            WatchCommand.class,
+            PlayCommand.class,
+            BinCommand.class,
+            MaelstromCommand.class,
+            BenchNodeCommand.class,
+            BenchStageCommand.class,
+            BenchJudgeCommand.class,
+            BenchWatchCommand.class,
+            GalleryCommand.class,
+            SoakCommand.class,
+            ScoreCommand.class,
+            DistCommand.class,
+            CompileNodeCommand.class,
+            GenerateReferenceCommand.class,
+            AutoComplete.GenerateCompletion.class
+        },
+        mixinStandardHelpOptions = true,
+        synopsisSubcommandLabel = "VERB")
+public final class Bench {
+    static final int PASS = ExitCodes.PASS;
+    static final int FAIL = ExitCodes.FAIL;
+    static final int VACUOUS = ExitCodes.VACUOUS;
+    static final int USAGE = ExitCodes.USAGE;
+    static final int NO_INPUT = ExitCodes.NO_INPUT;
+    static final int UNAVAILABLE = ExitCodes.UNAVAILABLE;
+    static final int SOFTWARE = ExitCodes.SOFTWARE;
+    static final int IO_ERROR = ExitCodes.IO_ERROR;
+
+    /** What help says of them, in picocli's form. */
+    static final String EXIT_CODES = "%nExit codes:%n";
+
+    static final String USAGE_TEXT = "64:bad command line: an unknown stage, file or option, or a value out of range";
+    static final String IO_ERROR_TEXT = "74:an output could not be written, for example because the disk is full";
+
+    private Bench() {}
+
+    public static void main(String[] arguments) {
+        Locale.setDefault(Locale.ROOT); // a simulated node sees these, and must do the same everywhere
+        TimeZone.setDefault(TimeZone.getTimeZone("UTC"));
+        var sink = new Stdout(new FileOutputStream(FileDescriptor.out));
+        var stdout = new PrintWriter(sink, true, System.out.charset());
+        var stderr = new PrintWriter(System.err, true);
+        System.setOut(NodeOutput.stdoutOver(System.err));
+        System.setErr(NodeOutput.stderrOver(System.err));
+        System.setIn(InputStream.nullInputStream()); // a node must not wait for what is not for it
+        var exit = new Exit();
+        exit.refuseOthers(stderr);
+        Thread.setDefaultUncaughtExceptionHandler((thread, problem) -> tellUncaught(problem, stderr));
+        try {
+            int exitCode = commandLine().setOut(stdout).setErr(stderr).execute(arguments);
+            stdout.flush();
+            sink.problem().ifPresent(problem -> stderr.println("stdout cannot be written: " + problem));
+            exit.with(sink.problem().isPresent() && exitCode == PASS ? IO_ERROR : exitCode);
+        } catch (Error e) { // for which picocli has no handler
+            exit.with(tellDefect(e, stderr));
+        }
+    }
+
+    /** A node may have threads of its own, though it should not. */
+    private static void tellUncaught(Throwable problem, PrintWriter err) {
+        var place = Guard.place(problem.getStackTrace());
+        if (place.isEmpty()) tellDefect(problem, err);
+        else if (!(problem instanceof NodeEnded)) // else it has been told
+        err.println("a thread started by a node threw " + problem + ", at "
+                + place.get().getFileName() + ":" + place.get().getLineNumber());
+    }
+
+    /** Says that it was nobody's mistake but ours; or perhaps a node's, since all share the memory. */
+    private static int tellDefect(Throwable problem, PrintWriter err) {
+        if (Judge.isOfMemory(problem)) {
+            err.println("Out of memory (" + (Runtime.getRuntime().maxMemory() >> 20)
+                    + " MB). Check whether a node's state grows without bound, or allow more with"
+                    + " JAVA_TOOL_OPTIONS=-Xmx8g.");
+            return VACUOUS;
+        }
+        try {
+            var file = Files.createTempFile("bench-defect-", ".txt");
+            try (var trace = new PrintWriter(file.toFile())) {
+                problem.printStackTrace(trace);
+            }
+            err.println("This is a bug in the judge, not in your node: " + problem);
+            err.println("Please report it with your command and the stack trace in " + file);
+        } catch (IOException e) {
+            problem.printStackTrace(err);
+        }
+        return SOFTWARE;
+    }
+
+    static CommandLine commandLine() {
+        var bench = new CommandLine(new Bench());
+        withoutVersion(bench);
+        var whole = number("whole number up to " + Integer.MAX_VALUE, Integer::valueOf);
+        var fraction = number("number", Double::valueOf);
+        bench.registerConverter(int.class, whole)
+                .registerConverter(Integer.class, whole)
+                .registerConverter(Long.class, number("whole number up to " + Long.MAX_VALUE, Long::valueOf))
+                .registerConverter(double.class, fraction)
+                .registerConverter(Double.class, fraction);
+        bench.getSubcommands()
+                .get("generate-completion")
+                .getCommandSpec()
+                .usageMessage()
+                .hidden(true); // for shells
+        return bench.setParameterExceptionHandler(Bench::explain)
+                .setExecutionExceptionHandler((problem, command, parsed) -> tell(problem, command.getErr()));
+    }
+
+    private static int tell(Exception problem, PrintWriter err) {
+        int exitCode = switch (problem) {
+            case SourceProblem atFault -> FAIL;
+            case UserError mistake -> mistake.exitCode();
+            case TrialStart.Failure _ -> UNAVAILABLE;
+            default -> SOFTWARE;
+        };
+        if (exitCode == SOFTWARE) return tellDefect(problem, err);
+        err.println(problem.getMessage());
+        return exitCode;
+    }
+
+    /** Picocli would speak of ints and doubles. */
+    private static <N> ITypeConverter<N> number(String kind, ITypeConverter<N> parser) {
+        return word -> {
+            try {
+                return parser.convert(word);
+            } catch (NumberFormatException e) {
+                throw new TypeConversionException("\"" + word + "\" is not a " + kind);
+            }
+        };
+    }
+
+    /** Verbs have no version of their own, though picocli would give them an option for it. */
+    private static void withoutVersion(CommandLine command) {
+        var spec = command.getCommandSpec();
+        var version = spec.findOption("--version");
+        if (version != null) spec.remove(version);
+        command.getSubcommands().values().forEach(Bench::withoutVersion);
+    }
+
+    /** One message, the likely meaning of a slip, and where to read more; not the whole manual. */
+    private static int explain(ParameterException problem, String[] arguments) {
+        var command = problem.getCommandLine();
+        PrintWriter err = command.getErr();
+        if (command.getParent() != null) {
+            err.println(problem.getMessage());
+            CommandLine.UnmatchedArgumentException.printSuggestions(problem, err);
+            err.println("See ./jbang " + command.getCommandName() + " --help");
+            return USAGE;
+        }
+        var known = Repository.verbsAndStages();
+        err.println(
+                arguments.length == 0
+                        ? "a verb is missing."
+                        : "there is no verb or stage \"" + arguments[0] + "\"." + Spelling.hint(arguments[0], known));
+        err.println("Choose one of " + String.join(", ", known) + ". Run ./jbang --all to see what each does.");
+        return USAGE;
+    }
+}

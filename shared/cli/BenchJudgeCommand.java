@@ -1,0 +1,130 @@
+package cli;
+
+import bench.process.Children;
+import bench.source.SourceProblem;
+import bench.support.Repository;
+import bench.support.UserError;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+import tools.measure.CheckComparison;
+import tools.measure.judge.Checkers;
+import tools.measure.judge.Runs;
+import tools.measure.judge.Sheet;
+
+/** Measures the judge: how long it simulates, and how its checkers grow with the history. */
+@Command(
+        name = "bench-judge",
+        description = "Measures the speed and memory use of the simulator and the checkers.",
+        mixinStandardHelpOptions = true,
+        sortOptions = false,
+        usageHelpAutoWidth = true)
+final class BenchJudgeCommand implements Callable<Integer> {
+    private static final List<String> PARTS = Stream.concat(
+                    Runs.STAGES.stream(), Stream.of("registers", "lists", "linearizability", "files"))
+            .toList();
+    private static final int LEAST_OPERATIONS = 1_000;
+    private static final int MOST_OPERATIONS = 1_000_000;
+
+    @Spec
+    private CommandSpec spec;
+
+    @Parameters(
+            arity = "0..*",
+            paramLabel = "PART",
+            description = "Measure only these parts: 3c, 3d, 5c, 6c, registers, lists, linearizability, files.")
+    private List<String> parts = PARTS;
+
+    @Option(names = "--seeds", paramLabel = "N", description = "Number of seeds of 3c to simulate. Default: 1000.")
+    private int seeds = 1_000;
+
+    @Option(
+            names = "--operations",
+            paramLabel = "N",
+            description = "Check histories of 1000, 10000, ... operations, up to this many. Default: 1000000.")
+    private int operations = MOST_OPERATIONS;
+
+    @Option(
+            names = "--seconds",
+            paramLabel = "S",
+            description = "How long to repeat each short task, once to warm up and once to measure. Default: 1.")
+    private double seconds = 1;
+
+    @Option(
+            names = "--here",
+            description = "Measure in this JVM, instead of starting a new one with a 4 GiB heap limit.")
+    private boolean here;
+
+    @Option(
+            names = "--baseline",
+            paramLabel = "COMMIT",
+            description = "Instead of the parts, compare the time and memory of whole check commands with those of this"
+                    + " Git commit.")
+    private String baseline;
+
+    @Option(names = "--runs", paramLabel = "N", description = "Number of runs per command for --baseline. Default: 3.")
+    private int runs = 3;
+
+    @Override
+    public Integer call() throws IOException, InterruptedException, SourceProblem {
+        if (baseline != null) {
+            UserError.unlessBetween("--runs", runs, 1, 99);
+            CheckComparison.print(baseline, runs, spec.commandLine().getOut());
+            return Bench.PASS;
+        }
+        for (var part : parts)
+            if (!PARTS.contains(part))
+                throw new UserError("there is no part \"" + part + "\". The parts are " + String.join(", ", PARTS));
+        UserError.unlessBetween("--seeds", seeds, 1, 1_000_000);
+        UserError.unlessBetween("--operations", operations, LEAST_OPERATIONS, MOST_OPERATIONS);
+        if (!(seconds >= 0 && seconds <= 3600))
+            throw new UserError("--seconds is " + seconds + "; it must be between 0 and 3600");
+        if (!here) return inAJvmOfItsOwn();
+        measure(new Sheet(spec.commandLine().getOut(), seconds));
+        return Bench.PASS;
+    }
+
+    private void measure(Sheet sheet) throws IOException, SourceProblem {
+        var checkers = new Checkers(operations, sheet);
+        for (var part : parts)
+            switch (part) {
+                case "registers" -> checkers.measureRegisters();
+                case "lists" -> checkers.measureLists();
+                case "linearizability" -> checkers.measureLinearizability();
+                case "files" -> checkers.measureFiles();
+                default -> measureRuns(part, sheet);
+            }
+    }
+
+    private void measureRuns(String stage, Sheet sheet) throws SourceProblem {
+        Runs.measure(Repository.root().resolve("challenges"), stage, seeds, sheet);
+    }
+
+    /** Java takes a part of the machine's memory; here it is to be the same everywhere. */
+    private int inAJvmOfItsOwn() throws IOException, InterruptedException {
+        var command = new ArrayList<>(List.of(
+                Children.java().toString(),
+                "-Xmx4g",
+                "-Dbench.root=" + Repository.root(),
+                "-cp",
+                System.getProperty("java.class.path"),
+                Bench.class.getName()));
+        command.addAll(spec.commandLine().getParseResult().originalArgs());
+        command.add("--here");
+        var process = Children.start(new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT));
+        PrintWriter out = spec.commandLine().getOut();
+        for (var lines = process.inputReader(); ; out.flush()) {
+            var line = lines.readLine();
+            if (line == null) return process.waitFor();
+            out.println(line);
+        }
+    }
+}

@@ -1,0 +1,111 @@
+package cli;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import bench.check.Target;
+import bench.launch.Executable;
+import bench.source.SourceProblem;
+import bench.support.UserError;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** Makes programs of nodes: what process mode and Maelstrom run. */
+@Command(
+        name = "bin",
+        description = "Builds an executable, build/bin/STAGE, from a stage's solution or any node file.",
+        exitCodeListHeading = Bench.EXIT_CODES,
+        exitCodeList = {
+            "0:every executable was built",
+            "1:a node does not compile or has no main method",
+            Bench.USAGE_TEXT,
+            Bench.IO_ERROR_TEXT
+        },
+        mixinStandardHelpOptions = true,
+        usageHelpAutoWidth = true)
+final class BinCommand implements Callable<Integer> {
+    private static final int LONGEST_FIRST_LINE_BYTES = 256;
+
+    @Spec
+    private CommandSpec spec;
+
+    @Parameters(
+            arity = "1..*",
+            paramLabel = "STAGE|FILE",
+            description = "A stage, such as 3c, or a .java file with a node.")
+    private List<String> words;
+
+    @Override
+    public Integer call() throws SourceProblem {
+        var targets = words.stream().map(Target::named).toList(); // all mistakes are told before anything is made
+        for (var target : targets) {
+            var executable = make(target.file());
+            spec.commandLine().getOut().println(executable.script());
+            executable
+                    .whyNoCache()
+                    .ifPresent(why -> spec.commandLine()
+                            .getErr()
+                            .println(executable.script()
+                                    + " will start slowly, because Java could not create its start-up cache: " + why));
+        }
+        return Bench.PASS;
+    }
+
+    /**
+     * What starts a node.
+     *
+     * @param node a source file, of which a program is made if there is none yet; or a program in any language
+     * @throws UserError where it is neither
+     * @throws SourceProblem where the source is at fault
+     */
+    static List<String> command(Path node) throws SourceProblem {
+        if (node.toString().isEmpty()) throw new UserError("the name of the program is empty");
+        if (!Files.exists(node)) throw new UserError("there is no program " + node);
+        if (Files.isDirectory(node)) throw new UserError(node + " is a folder; name a program");
+        var program = node.toString().endsWith(".java") ? make(node).script() : node;
+        if (!Files.isExecutable(program)) throw new UserError(node + " is not executable. Run: chmod +x " + node);
+        try {
+            requireInterpreter(program);
+            return List.of(program.toRealPath().toString()); // it is started in another folder
+        } catch (IOException e) {
+            throw new UserError(node + " cannot be read: " + UserError.reason(e));
+        }
+    }
+
+    /** The system would say of a script whose interpreter is not there that the script is not. */
+    private static void requireInterpreter(Path program) throws IOException {
+        if (!Files.isReadable(program)) return; // no script could be run so
+        try (var in = Files.newInputStream(program)) {
+            var line = new String(in.readNBytes(LONGEST_FIRST_LINE_BYTES), ISO_8859_1).split("\n", 2)[0];
+            if (!line.startsWith("#!")) return;
+            if (line.endsWith("\r"))
+                throw new UserError(
+                        program + " has Windows line endings (CRLF), so it cannot be run. Convert them to LF.",
+                        Bench.FAIL);
+            var interpreter = line.substring(2).strip().split("\\s", 2)[0];
+            if (!Files.isExecutable(Path.of(interpreter)))
+                throw new UserError(
+                        program + " names the interpreter " + interpreter
+                                + " in its first line, but that program does not exist",
+                        Bench.FAIL);
+        }
+    }
+
+    private static Executable make(Path file) throws SourceProblem {
+        return make(file, Target.executableOf(file));
+    }
+
+    static Executable make(Path file, Path script) throws SourceProblem {
+        try {
+            return Executable.make(file, script);
+        } catch (IOException e) {
+            throw new UserError(script + " cannot be built: " + UserError.reason(e), Bench.IO_ERROR);
+        }
+    }
+}

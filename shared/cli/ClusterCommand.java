@@ -1,0 +1,190 @@
+package cli;
+
+import bench.process.Children;
+import bench.support.ExitCodes;
+import bench.support.Repository;
+import bench.support.Shell;
+import bench.support.UserError;
+import brokercheck.BrokerProcess;
+import brokercheck.BrokerProgram;
+import brokercheck.ClusterException;
+import brokercheck.LocalCluster;
+import brokercheck.Ports;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** Runs three brokers for the user to experiment with. */
+@Command(
+        name = "cluster",
+        description = "Runs three brokers of stage 7 on 127.0.0.1, until you press Ctrl-C.",
+        exitCodeListHeading = Bench.EXIT_CODES,
+        exitCodeList = {
+            "1:a broker did not start, or all brokers have exited",
+            "64:bad command line",
+            "69:a port is in use, or the broker could not be built"
+        },
+        mixinStandardHelpOptions = true,
+        sortOptions = false,
+        usageHelpAutoWidth = true)
+final class ClusterCommand implements Callable<Integer> {
+    private static final int BROKERS = 3;
+    private static final int MAX_PORT = 65_535;
+    private static final int USUAL_KAFKA_PORT = 9092;
+    private static final List<String> PROFILES = List.of("chatty", "calm");
+    private static final Duration WATCH_INTERVAL = Duration.ofMillis(250);
+
+    @Spec
+    private CommandSpec spec;
+
+    @Option(
+            names = "--port",
+            paramLabel = "N",
+            description = "The HTTP port of n0. The other brokers take the next two. Default: ${DEFAULT-VALUE}.")
+    private int port = 8080;
+
+    @Option(
+            names = "--cluster-port",
+            paramLabel = "N",
+            description = "The membership port of n0. The other brokers take the next two, and Raft listens 1000"
+                    + " above each. Default: ${DEFAULT-VALUE}.")
+    private int clusterPort = 7946;
+
+    @Option(
+            names = "--kafka-port",
+            paramLabel = "N",
+            description = "The Kafka port of n0. The other brokers take the next two. Default: 9092, with a free port"
+                    + " in place of one that is in use.")
+    private Integer kafkaPort;
+
+    @Option(
+            names = "--data-dir",
+            paramLabel = "DIR",
+            description = "Where the brokers keep their data and logs. Default: ${DEFAULT-VALUE}.")
+    private Path directory = Path.of("data", "cluster");
+
+    @Option(
+            names = "--profile",
+            paramLabel = "chatty|calm",
+            description = "How often the background timers fire. Default: ${DEFAULT-VALUE}.")
+    private String profile = PROFILES.getFirst();
+
+    @Override
+    public Integer call() throws InterruptedException {
+        if (!PROFILES.contains(profile)) {
+            throw new UserError("--profile is " + profile + "; it must be " + String.join(" or ", PROFILES));
+        }
+        var ports = withKafka(ports());
+        var program = BrokerProgram.build().withFlags("--profile=" + profile);
+        var out = spec.commandLine().getOut();
+        out.println("Starting " + BROKERS + " brokers. Their data and logs are in " + directory + ".");
+        out.flush();
+        try (var cluster = LocalCluster.start(program, directory, ports)) {
+            introduce(cluster, out);
+            reportExits(cluster, out);
+            throw new UserError("All brokers have exited.", ExitCodes.FAIL);
+        } catch (ClusterException e) {
+            Children.requireToLive(); // after Ctrl-C, the brokers are supposed to be gone
+            throw new UserError(e.getMessage(), ExitCodes.FAIL);
+        }
+    }
+
+    private List<Ports> ports() {
+        UserError.unlessBetween("--port", port, 1, MAX_PORT - (BROKERS - 1));
+        UserError.unlessBetween("--cluster-port", clusterPort, 1, MAX_PORT - (BROKERS - 1) - Ports.RAFT_OFFSET);
+        var ports = IntStream.range(0, BROKERS)
+                .mapToObj(index -> new Ports(port + index, clusterPort + index))
+                .toList();
+        var all = ports.stream().flatMap(each -> each.all().stream()).toList();
+        if (all.stream().distinct().count() < all.size()) {
+            throw new UserError("--port " + port + " and --cluster-port " + clusterPort
+                    + " would give two servers the same port. Move one of them.");
+        }
+        for (var each : ports) {
+            for (int busy : each.inUse()) {
+                throw new UserError(
+                        "port " + busy + " on " + Ports.LOOPBACK + " is not available. Stop the broker or other program"
+                                + " that uses it, or choose other ports with "
+                                + (busy == each.http() ? "--port." : "--cluster-port."),
+                        ExitCodes.UNAVAILABLE);
+            }
+        }
+        return ports;
+    }
+
+    private List<Ports> withKafka(List<Ports> others) {
+        int first = kafkaPort == null ? USUAL_KAFKA_PORT : kafkaPort;
+        UserError.unlessBetween("--kafka-port", first, 1, MAX_PORT - (BROKERS - 1));
+        var ports = new ArrayList<>(others);
+        for (int index = 0; index < BROKERS; index++) {
+            Ports wanted = ports.get(index).withKafka(first + index);
+            boolean isFree = wanted.inUse().isEmpty()
+                    && ports.stream().noneMatch(each -> each.all().contains(wanted.kafka()));
+            if (!isFree && kafkaPort != null) {
+                throw new UserError(
+                        "port " + wanted.kafka() + " on " + Ports.LOOPBACK
+                                + " is not available. Choose other ports with --kafka-port.",
+                        ExitCodes.UNAVAILABLE);
+            }
+            ports.set(
+                    index, isFree ? wanted : wanted.withKafka(Ports.free(ports).kafka()));
+        }
+        return ports;
+    }
+
+    private static void introduce(LocalCluster cluster, PrintWriter out) {
+        out.println();
+        for (var broker : cluster.brokers()) {
+            out.println("  " + broker.id() + "  " + broker.client().url() + "  pid " + broker.pid());
+        }
+        out.printf(
+                """
+
+                Append through one broker, and read through another:
+
+                  curl %s/topics/demo/records \\
+                    -H 'Content-Type: application/json' -d '{"records":[{"value":"hello"}]}'
+                  curl %s/topics/demo/partitions/0/records
+
+                Or read with a Kafka client:
+
+                  kcat -b %s -C -t demo -e
+
+                Ctrl-C stops the brokers, and keeps their data.
+                """,
+                cluster.broker(0).client().url(), cluster.broker(1).client().url(), cluster.bootstrapServers());
+        out.flush();
+    }
+
+    /** Killing a broker is an experiment worth making, so the others keep running. Returns when none is left. */
+    private void reportExits(LocalCluster cluster, PrintWriter out) throws InterruptedException {
+        var running = new ArrayList<>(cluster.brokers());
+        while (!running.isEmpty()) {
+            Thread.sleep(WATCH_INTERVAL);
+            for (var broker : List.copyOf(running)) {
+                var exit = broker.unexpectedExit();
+                if (exit.isPresent()) {
+                    Children.requireToLive();
+                    running.remove(broker);
+                    out.printf("%n%s%nTo restart it, run this in another terminal:%n", exit.get());
+                    out.println("  " + restartCommand(cluster, broker));
+                    out.flush();
+                }
+            }
+        }
+    }
+
+    private String restartCommand(LocalCluster cluster, BrokerProcess broker) {
+        var flags = cluster.flagsOf(broker).stream().map(Shell::quoted).collect(Collectors.joining(" "));
+        return Repository.launcher() + " 7 " + flags + " --profile=" + profile;
+    }
+}

@@ -1,0 +1,69 @@
+package cli;
+
+import bench.report.Excerpt;
+import bench.support.Repository;
+import bench.support.Spelling;
+import bench.support.UserError;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.util.Locale;
+import java.util.Optional;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import workshop.Workspace;
+import workshop.exercise.Catalog;
+import workshop.exercise.Exercise;
+
+/** The arguments that {@code task}, {@code hint} and {@code solution} share: which exercise, in which workspace. */
+final class ExerciseChoice {
+    static final String NO_INPUT_TEXT = "66:the workspace cannot be read";
+
+    @Parameters(
+            index = "0",
+            arity = "0..1",
+            paramLabel = "EXERCISE",
+            description = "An exercise, such as 3c. Default: the current one.")
+    private String id;
+
+    @Option(
+            names = "--workspace",
+            paramLabel = "DIR",
+            description = "The workspace. Default: the one around the working directory, or workshop/.")
+    private Path folder;
+
+    /** @param workspace empty if the learner has none */
+    record Choice(Catalog catalog, Exercise exercise, Optional<Workspace> workspace) {
+        String heading() {
+            return "Exercise " + exercise.id() + ": " + exercise.title();
+        }
+
+        String launcher() {
+            return Excerpt.escaped(workspace.map(Workspace::launcher).orElseGet(Repository::launcher));
+        }
+
+        /** Call this before recording anything, so that the learner hears about a damaged progress file. */
+        void repairProgress(PrintWriter err) {
+            workspace.flatMap(Workspace::repairProgress).map(Excerpt::escaped).ifPresent(err::println);
+        }
+    }
+
+    Choice resolve() {
+        var catalog = Catalog.read(Repository.root());
+        var workspace = folder != null ? Optional.of(Workspace.open(folder, catalog)) : Workspace.find(catalog);
+        if (id != null) {
+            return new Choice(catalog, named(id, catalog), workspace);
+        }
+        var current = workspace
+                .map(Workspace::current)
+                .orElseThrow(() -> new UserError("there is no workspace here, so there is no current exercise. Name"
+                        + " one, such as 3c, or create a workspace with: " + Repository.launcher() + " start"));
+        return new Choice(catalog, current, workspace);
+    }
+
+    private static Exercise named(String id, Catalog catalog) {
+        return catalog.find(id.toLowerCase(Locale.ROOT))
+                .orElseThrow(() -> new UserError("there is no exercise \"" + Excerpt.line(id) + "\"."
+                        + Spelling.hint(id, catalog.ids())
+                        + " The exercises are " + String.join(", ", catalog.ids()) + "."));
+    }
+}

@@ -1,0 +1,160 @@
+package cli;
+
+import bench.check.DecisiveRun;
+import bench.check.NodeCheck;
+import bench.debug.DebugSession;
+import bench.explain.Investigation.Found;
+import bench.regression.TestFile;
+import bench.report.Table;
+import bench.run.Failure;
+import bench.run.Verdict;
+import bench.source.NodeSource;
+import bench.source.Nodes;
+import bench.source.SourceProblem;
+import bench.support.Repository;
+import bench.support.UserError;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import picocli.CommandLine.Option;
+import play.Session;
+
+/** The options of {@code check} that do more with a failure than explain it. */
+final class FailureOptions {
+    private static final String SAVE_TEST = "--save-test";
+    private static final String PLAY = "--play";
+    private static final String DEBUG = "--debug";
+    private static final String DEBUG_PORT = "--debug-port";
+    private static final String NO_FAILURE = "no run failed";
+    private static final int DEFAULT_PORT = 5005;
+    private static final int MAX_PORT = 65_535;
+
+    @Option(
+            names = SAVE_TEST,
+            paramLabel = "OUT",
+            description = "Save a failure as a JUnit test in this new .java file, for test-node, Maven or an IDE.")
+    private Path testPath;
+
+    @Option(
+            names = DEBUG,
+            description = "After shrinking a failure, wait for a debugger on this machine, and replay the shrunk run.")
+    private boolean debug;
+
+    @Option(
+            names = DEBUG_PORT,
+            paramLabel = "PORT",
+            description = "The port on which --debug waits. 0 picks a free one. Default: " + DEFAULT_PORT + ".")
+    private Integer port;
+
+    @Option(names = PLAY, description = "After shrinking a failure, open it in the browser as play does.")
+    private boolean play;
+
+    private Optional<TestFile> testFile = Optional.empty();
+    private Optional<Failure> unshrunk = Optional.empty();
+
+    /** Checks, before anything is compiled, that the run will be one that can be replayed. */
+    void requireSimulation(boolean usesProcesses) {
+        if (port != null && !debug) {
+            throw new UserError(DEBUG_PORT + " sets the port of " + DEBUG + ". Add " + DEBUG + ".");
+        }
+        if (usesProcesses && isAsked()) {
+            throw new UserError(askedOption()
+                    + " replays a run exactly, so it works only in the simulator. Remove --processes and --bin.");
+        }
+    }
+
+    /** Returns one of these options that was given, all of which need the simulator. */
+    Optional<String> simulatorOption() {
+        return isAsked() ? Optional.of(askedOption()) : Optional.empty();
+    }
+
+    private boolean isAsked() {
+        return debug || play || testPath != null;
+    }
+
+    private String askedOption() {
+        if (play) {
+            return PLAY;
+        }
+        return debug ? DEBUG : SAVE_TEST;
+    }
+
+    /** Checks, before anything runs, that the options can be carried out. */
+    void prepare(int targetCount) {
+        if (isAsked() && targetCount != 1) {
+            throw new UserError(askedOption() + " is for a single failure. Name one stage or file.");
+        }
+        testFile = Optional.ofNullable(testPath).map(TestFile::new);
+        if (debug) {
+            UserError.unlessBetween(DEBUG_PORT, port(), 0, MAX_PORT);
+            DebugSession.requireFree(port());
+        }
+    }
+
+    private int port() {
+        return port != null ? port : DEFAULT_PORT;
+    }
+
+    /** Chooses the run to use unless the check goes on to shrink one. */
+    void choose(DecisiveRun run) {
+        if (isAsked() && run.outcome().verdict() == Verdict.FAIL) {
+            unshrunk = Optional.of(new Failure(run.trial(), run.outcome()));
+        }
+    }
+
+    /** Carries out the options once {@code job} has been judged and explained. */
+    void finish(NodeCheck job, Table table) throws SourceProblem {
+        testFile.ifPresent(file -> table.print(saveTest(file, job)));
+        if (debug) {
+            debug(job, table);
+        }
+        if (play) {
+            play(job, table).ifPresent(obstacle -> table.print(List.of("    nothing to play, because " + obstacle)));
+        }
+    }
+
+    /** Returns only if the failure cannot be played, with the reason. */
+    private Optional<String> play(NodeCheck job, Table table) {
+        Optional<Failure> failure = job.explained().map(Found::failure).or(() -> unshrunk);
+        Optional<String> obstacle = failure.isEmpty() ? Optional.of(NO_FAILURE) : TestFile.obstacle(failure.get());
+        if (obstacle.isPresent()) {
+            return obstacle;
+        }
+        if (failure.get().trial().schedule().isPresent()) {
+            return Optional.of("a search orders the messages without giving them times. Use --report to see the run.");
+        }
+        try {
+            PlayCommand.serve(
+                    Session.of(job.target().file(), failure.get()), 0, true, line -> table.print(List.of(line)));
+            return Optional.empty();
+        } catch (UserError e) {
+            return Optional.of(e.getMessage());
+        }
+    }
+
+    private List<String> saveTest(TestFile file, NodeCheck job) {
+        Optional<Failure> shrunk = job.explained().map(Found::failure);
+        Nodes nodes = job.simulated().orElseThrow().nodes();
+        Optional<String> obstacle = unshrunk.isEmpty()
+                ? Optional.of(NO_FAILURE)
+                : file.save(job.target().file(), nodes, unshrunk.get(), shrunk);
+        if (obstacle.isPresent()) {
+            return List.of("    no test was saved, because " + obstacle.get());
+        }
+        return List.of("Saved the failure as a test. To run it: " + TestFile.command(Repository.launcher(), testPath));
+    }
+
+    private void debug(NodeCheck job, Table table) throws SourceProblem {
+        Optional<Failure> failure = job.explained().map(Found::failure).or(() -> unshrunk);
+        Optional<String> obstacle = failure.isEmpty() ? Optional.of(NO_FAILURE) : TestFile.obstacle(failure.get());
+        if (obstacle.isPresent()) {
+            table.print(List.of("    nothing to debug, because " + obstacle.get()));
+            return;
+        }
+        if (job.explained().isEmpty()) {
+            table.print(List.of("    the failing run was not shrunk, so all of it is replayed", ""));
+        }
+        NodeSource source = job.simulated().orElseThrow().source();
+        new DebugSession(port(), line -> table.print(List.of(line))).replay(source, failure.get());
+    }
+}

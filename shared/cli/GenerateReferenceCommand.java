@@ -1,0 +1,28 @@
+package cli;
+
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** Writes the {@link OptionReference}. The book runs this verb when it refreshes its generated files. */
+@Command(
+        name = "generate-reference",
+        description = "Writes the manual's option reference.",
+        hidden = true,
+        mixinStandardHelpOptions = true)
+final class GenerateReferenceCommand implements Runnable {
+    @Spec
+    private CommandSpec spec;
+
+    @Option(names = "--adoc", paramLabel = "OUT", required = true, description = "The AsciiDoc file to write.")
+    private Path adoc;
+
+    @Override
+    public void run() {
+        byte[] reference = OptionReference.of(spec.parent()).getBytes(StandardCharsets.UTF_8);
+        new Output("--adoc", adoc).write(out -> out.write(reference));
+    }
+}

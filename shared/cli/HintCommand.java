@@ -1,0 +1,99 @@
+package cli;
+
+import bench.report.Excerpt;
+import bench.support.UserError;
+import cli.ExerciseChoice.Choice;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** Reveals an exercise's hints one at a time. */
+@Command(
+        name = "hint",
+        description = "Shows an exercise's next hint, and the hint for the anomaly that it last failed with.",
+        exitCodeListHeading = Bench.EXIT_CODES,
+        exitCodeList = {
+            "0:the hint was shown",
+            "64:bad command line: an unknown exercise or option",
+            ExerciseChoice.NO_INPUT_TEXT,
+            Bench.IO_ERROR_TEXT
+        },
+        mixinStandardHelpOptions = true,
+        usageHelpAutoWidth = true)
+final class HintCommand implements Callable<Integer> {
+    @Spec
+    private CommandSpec spec;
+
+    @Mixin
+    private ExerciseChoice arguments;
+
+    @Option(
+            names = {"-n", "--number"},
+            paramLabel = "N",
+            description = "Show the first N hints. Without a workspace, the default is 1.")
+    private Integer number;
+
+    @Override
+    public Integer call() {
+        var choice = arguments.resolve();
+        var hints = choice.exercise().hints();
+        int shown = reveal(choice);
+
+        var out = spec.commandLine().getOut();
+        out.println(choice.heading());
+        for (int i = 0; i < shown; i++) {
+            printSection("Hint " + (i + 1) + " of " + hints.size(), hints.get(i));
+        }
+        lastAnomaly(choice)
+                .filter(anomaly -> !choice.exercise().isSpoiledBy(anomaly, shown))
+                .ifPresent(anomaly -> choice.catalog()
+                        .hintFor(anomaly)
+                        .ifPresent(hint -> printSection("Your last run failed with " + Excerpt.line(anomaly), hint)));
+        out.println();
+        out.println(nextStep(choice, shown));
+        return Bench.PASS;
+    }
+
+    /** Returns how many hints to show, and records that in the workspace if there is one. */
+    private int reveal(Choice choice) {
+        var exercise = choice.exercise();
+        if (number != null) {
+            UserError.unlessBetween("--number", number, 1, exercise.hints().size());
+        }
+        choice.repairProgress(spec.commandLine().getErr());
+        if (number == null) {
+            return choice.workspace()
+                    .map(workspace -> workspace.revealHint(exercise))
+                    .orElse(1);
+        }
+        choice.workspace().ifPresent(workspace -> workspace.recordHintsShown(exercise, number));
+        return number;
+    }
+
+    private static Optional<String> lastAnomaly(Choice choice) {
+        return choice.workspace()
+                .flatMap(workspace ->
+                        workspace.progress().of(choice.exercise().id()).lastAnomaly());
+    }
+
+    private String nextStep(Choice choice, int shown) {
+        var exercise = choice.exercise();
+        if (shown == exercise.hints().size()) {
+            return "That was the last hint. For the solution: " + choice.launcher() + " solution " + exercise.id();
+        }
+        boolean continuesByItself = choice.workspace().isPresent() && number == null;
+        return "For the next hint: " + choice.launcher() + " hint " + exercise.id()
+                + (continuesByItself ? "" : " -n " + (shown + 1));
+    }
+
+    private void printSection(String heading, String text) {
+        var out = spec.commandLine().getOut();
+        out.println();
+        out.println(heading + ":");
+        text.lines().forEach(line -> out.println(("    " + line).stripTrailing()));
+    }
+}

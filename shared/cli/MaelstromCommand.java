@@ -1,0 +1,292 @@
+package cli;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import bench.check.Target;
+import bench.checker.Anomaly;
+import bench.maelstrom.Maelstrom;
+import bench.maelstrom.Results;
+import bench.report.Excerpt;
+import bench.report.StageResult;
+import bench.report.StageResult.Latencies;
+import bench.report.StageResult.Messages;
+import bench.report.Table;
+import bench.run.Arguments;
+import bench.run.DefaultSeeds;
+import bench.run.Limits;
+import bench.run.Outcome;
+import bench.run.ProcessRun;
+import bench.run.Simulation;
+import bench.run.Strictness;
+import bench.run.Trial;
+import bench.source.NodeSource;
+import bench.source.OwnThreads;
+import bench.source.SourceProblem;
+import bench.support.Repository;
+import bench.support.UserError;
+import bench.workload.ElectionWorkload;
+import java.io.FileNotFoundException;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.FileSystemException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+import tools.score.Grid;
+
+/** Lets real Maelstrom judge a stage, and shows its verdict beside the bench's own. */
+@Command(
+        name = "maelstrom",
+        description = "Runs a node under real Maelstrom, and compares its verdict and figures with the judge's.",
+        exitCodeListHeading = Bench.EXIT_CODES,
+        exitCodeList = {
+            "0:every run passed under Maelstrom",
+            "1:a run failed under Maelstrom, or the node does not compile or has no main method",
+            "2:Maelstrom did not reach a verdict",
+            Bench.USAGE_TEXT,
+            "69:Maelstrom is not installed",
+            Bench.IO_ERROR_TEXT
+        },
+        mixinStandardHelpOptions = true,
+        sortOptions = false,
+        usageHelpAutoWidth = true)
+final class MaelstromCommand implements Callable<Integer> {
+    private static final int SIMULATED_SEEDS = 5;
+
+    private static final List<String> COLUMNS = List.of(
+            "Run", "Judge", "Verdict", "Operations", "Messages/op", "Server messages/op", "Latency or lag (ms)");
+
+    private static final String HEADER = "judge        verdict  operations       ok  msgs/op  server msgs/op"
+            + "  latency or lag (ms)                   time (s)";
+
+    @Spec
+    private CommandSpec spec;
+
+    @Parameters(
+            paramLabel = "STAGE|FILE",
+            arity = "1..*",
+            description = "A stage, such as 3c, or a .java file with a node.")
+    private List<String> words;
+
+    @Option(names = "--bin", paramLabel = "PROGRAM", description = "An executable to run as the node, in any language.")
+    private Path program;
+
+    @Option(names = "--adoc", paramLabel = "OUT", description = "Write the results to this file as an AsciiDoc table.")
+    private Path adoc;
+
+    @Mixin
+    private Arguments arguments;
+
+    private final List<List<String>> rows = new ArrayList<>();
+    private PrintWriter out;
+
+    @Override
+    public Integer call() throws SourceProblem {
+        out = spec.commandLine().getOut();
+        var given = Arguments.givenIn(spec.commandLine().getParseResult());
+        var targets = Target.allNamed(words, given);
+        var adocOut = new Output(
+                "--adoc",
+                adoc,
+                targets.stream().map(target -> target.nodeOr(program)).toList());
+        for (var target : targets) requireRuns(target, given);
+        var stamp = Stamp.of(spec);
+        var maelstrom = installed();
+
+        int worst = Bench.PASS;
+        for (var target : targets) {
+            int code = judge(target, given, maelstrom);
+            worst = worst == Bench.FAIL || code == Bench.PASS ? worst : code;
+        }
+        var title = given.isEmpty() ? "The official runs" : "With " + String.join(" ", given);
+        var table = new Grid(title, COLUMNS, rows);
+        adocOut.write(to -> to.write(stamp.above(table.toAsciiDoc()).getBytes(UTF_8)));
+        return worst;
+    }
+
+    private static void requireRuns(Target target, List<String> given) {
+        var trials = target.trials(given);
+        Target.requireMeaning(given, trials);
+        if (!trials.getFirst().options().faults().isEmpty())
+            throw new UserError("Maelstrom injects only --nemesis partition. For other faults, use check.");
+        if (trials.getFirst().options().workload().equals(ElectionWorkload.NAME)) {
+            throw new UserError("Maelstrom has no election workload. Use check, with --processes for real processes.");
+        }
+        if (given.contains(Arguments.DISK_QUOTA)) {
+            throw new UserError("Maelstrom has no " + Arguments.DISK_QUOTA + ". Remove it, or use check.");
+        }
+    }
+
+    private int judge(Target target, List<String> given, Maelstrom maelstrom) throws SourceProblem {
+        var command = BinCommand.command(target.nodeOr(program));
+        boolean canBeSimulated =
+                program == null && OwnThreads.in(NodeSource.read(target.file())).isEmpty();
+        var trials = target.trials(given);
+        int worst = Bench.PASS;
+        for (int i = 0; i < trials.size(); i++) {
+            var arguments = arguments(target, i, given);
+            out.println((rows.isEmpty() ? "" : "\n") + String.join(" ", arguments));
+            out.println(HEADER);
+            out.flush();
+            var more = new ArrayList<>(arguments);
+            more.removeAll(arguments(target, 0, given));
+            more.addFirst(target.name());
+            var run = String.join(" ", more);
+
+            var folder = Repository.root().resolve("build").resolve("maelstrom").resolve(target.name());
+            var log = folder.resolve("run-" + (i + 1) + ".log");
+            var trial = trials.get(i).with(Strictness.OFFICIAL); // so that the three verdicts are comparable
+            var verdict =
+                    show(run, () -> byMaelstrom(maelstrom, command.getFirst(), arguments, trial.limits(), folder, log));
+            show(run, () -> inProcesses(command, target, trial));
+            if (canBeSimulated) show(run, () -> inSimulation(target, trial));
+            int code = verdict.equals("pass") ? Bench.PASS : verdict.equals("fail") ? Bench.FAIL : Bench.VACUOUS;
+            worst = worst == Bench.FAIL || code == Bench.PASS ? worst : code;
+        }
+        return worst;
+    }
+
+    /**
+     * What one of the three says of a run.
+     *
+     * @param okFraction null where there were no operations
+     * @param messages null where there were no operations
+     * @param times latencies or lag
+     * @param notes for the lines below
+     */
+    private record Judgement(
+            String judge,
+            String verdict,
+            long ops,
+            Double okFraction,
+            Messages messages,
+            String times,
+            List<String> notes) {}
+
+    private interface Judge {
+        Judgement judge() throws SourceProblem;
+    }
+
+    /** Prints a line, keeps it for the table, and gives the verdict. */
+    private String show(String run, Judge judge) throws SourceProblem {
+        long beganNanos = System.nanoTime();
+        var it = judge.judge();
+        double wallSeconds = (System.nanoTime() - beganNanos) / 1e9;
+        out.println(String.format(
+                Locale.ROOT,
+                "%-12s %-7s %11d %8s %s  %-39s %6.1f",
+                it.judge(),
+                it.verdict(),
+                it.ops(),
+                it.okFraction() == null ? "" : String.format(Locale.ROOT, "%.4f", it.okFraction()),
+                Table.columns(it.messages()),
+                it.times(),
+                wallSeconds));
+        it.notes().forEach(out::println);
+        out.flush();
+        var messages = it.messages();
+        rows.add(List.of(
+                run,
+                it.judge(),
+                it.verdict(),
+                Long.toString(it.ops()),
+                messages == null ? "" : String.format(Locale.ROOT, "%.2f", messages.all()),
+                messages == null ? "" : String.format(Locale.ROOT, "%.2f", messages.servers()),
+                it.times()));
+        return it.verdict();
+    }
+
+    private static Maelstrom installed() {
+        try {
+            return Maelstrom.find(System.getenv());
+        } catch (FileNotFoundException e) {
+            throw new UserError(e.getMessage(), Bench.UNAVAILABLE);
+        }
+    }
+
+    /** Maelstrom's command line, as the user might type it. */
+    private static List<String> arguments(Target target, int run, List<String> given) {
+        var arguments = new ArrayList<String>();
+        target.stage()
+                .ifPresent(stage -> arguments.addAll(
+                        List.of(stage.runs().get(run).arguments().split(" "))));
+        int quota = arguments.indexOf(Arguments.DISK_QUOTA);
+        if (quota >= 0) {
+            arguments.subList(quota, quota + 2).clear();
+        }
+        arguments.addAll(given);
+        return arguments;
+    }
+
+    private static Judgement byMaelstrom(
+            Maelstrom maelstrom, String node, List<String> arguments, Limits limits, Path folder, Path log) {
+        Results results;
+        try {
+            results = maelstrom.run(Path.of(node), arguments, folder, log);
+        } catch (FileSystemException e) {
+            throw new UserError("Maelstrom's files cannot be written: " + UserError.reason(e), Bench.IO_ERROR);
+        } catch (IOException e) {
+            throw new UserError(e.getMessage(), Bench.VACUOUS);
+        }
+        var anomalies = limits.check(results.serversPerOp(), results.stableLatencyMillis());
+        var verdict = switch (results.valid()) {
+            case "true" -> anomalies.isEmpty() ? "pass" : "fail";
+            case "false" -> "fail";
+            default -> "unknown";
+        };
+        var known = results.stableLatencyMillis();
+        var latencies = known == null ? null : new Latencies(known.p50(), known.p95(), known.p99(), known.max());
+        var notes = notes(anomalies);
+        notes.add("    Maelstrom's results and logs: " + folder.resolve("store").resolve("latest"));
+        return new Judgement(
+                "maelstrom",
+                verdict,
+                results.ops(),
+                results.okFraction(),
+                new Messages(results.allPerOp(), results.serversPerOp()),
+                Table.times(latencies, results.worstLagMillis()),
+                notes);
+    }
+
+    private static Judgement inProcesses(List<String> command, Target target, Trial trial) {
+        var workload = trial.workload();
+        long seed = DefaultSeeds.first(1, List.of(trial)).getFirst();
+        return judgement("processes", target, List.of(ProcessRun.run(command, workload, trial, seed)));
+    }
+
+    private static Judgement inSimulation(Target target, Trial trial) throws SourceProblem {
+        var workload = trial.workload();
+        var nodes = NodeSource.read(target.file()).load();
+        var outcomes = DefaultSeeds.first(SIMULATED_SEEDS, List.of(trial)).stream()
+                .map(seed -> Simulation.run(nodes, workload, trial, seed).withoutHistory())
+                .toList();
+        return judgement("simulation", target, outcomes);
+    }
+
+    private static Judgement judgement(String judge, Target target, List<Outcome> outcomes) {
+        var result = new StageResult(target.name(), target.file().toString(), List.of(outcomes), 0);
+        return new Judgement(
+                judge,
+                result.verdict(),
+                result.ops() / outcomes.size(),
+                result.okFraction(),
+                result.msgsPerOp(),
+                Table.times(result.stableLatencyMs(), result.worstLagMs()),
+                notes(outcomes.stream()
+                        .flatMap(outcome -> outcome.anomalies().stream())
+                        .toList()));
+    }
+
+    private static List<String> notes(List<Anomaly> anomalies) {
+        return anomalies.stream().map(Excerpt::note).collect(Collectors.toCollection(ArrayList::new));
+    }
+}

@@ -1,0 +1,123 @@
+package cli;
+
+import bench.check.Target;
+import bench.support.Browser;
+import bench.support.UserError;
+import java.io.IOException;
+import java.net.BindException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.function.Consumer;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+import play.PlayServer;
+import play.Session;
+
+/** Serves the page on which a user breaks a simulated cluster by hand. */
+@Command(
+        name = "play",
+        description = "Opens a simulated cluster in your browser, where you send the requests and cause the faults.",
+        footer = {"", "To start from a failure that the judge finds, add --play to a check."},
+        exitCodeListHeading = Bench.EXIT_CODES,
+        exitCodeList = {Bench.USAGE_TEXT, "69:the server cannot start"},
+        mixinStandardHelpOptions = true,
+        sortOptions = false,
+        usageHelpAutoWidth = true)
+final class PlayCommand implements Callable<Integer> {
+    /** This leaves the user time to act while a message is on its way. */
+    private static final int DEFAULT_LATENCY_MILLIS = 10;
+
+    /** A node's second client is free while its first waits, and the suggested requests all meet on one key. */
+    private static final List<String> CLIENT_OPTIONS =
+            List.of("--concurrency", "2n", "--key-count", "1", "--max-writes-per-key", "10000");
+
+    private static final int MAX_PORT = 65_535;
+
+    @Spec
+    private CommandSpec spec;
+
+    @Parameters(
+            arity = "1..2",
+            paramLabel = "STAGE|FILE",
+            description =
+                    "A stage, such as 8b, or a .java file with a node. If a file's name does not start with its stage,"
+                            + " name the stage before it.")
+    private List<String> words;
+
+    @Option(
+            names = {"-w", "--workload"},
+            paramLabel = "NAME",
+            description = "The workload, for a file that belongs to no stage.")
+    private String workload;
+
+    @Option(
+            names = "--node-count",
+            paramLabel = "N",
+            description = "Number of nodes, at most " + Session.MAX_NODES + ". Default: the stage's, or 3.")
+    private Integer nodeCount;
+
+    @Option(
+            names = "--latency",
+            paramLabel = "MS",
+            description = "Latency between servers. Default: the stage's, or " + DEFAULT_LATENCY_MILLIS + ".")
+    private Integer latencyMillis;
+
+    @Option(names = "--seed", paramLabel = "K", description = "Decides timeouts and the order of messages. Default: 1.")
+    private Long seed = 1L;
+
+    @Option(names = "--port", paramLabel = "PORT", description = "The port on 127.0.0.1. Default: any free one.")
+    private int port;
+
+    @Option(names = "--no-open", description = "Only print the page's address.")
+    private boolean noOpen;
+
+    @Override
+    public Integer call() {
+        UserError.unlessBetween("--port", port, 0, MAX_PORT);
+        var given = new ArrayList<>(CLIENT_OPTIONS);
+        if (workload != null) {
+            given.addAll(List.of("--workload", workload));
+        }
+        List<Target> targets = Target.allNamed(words, given);
+        Target target = targets.getLast();
+        if (targets.size() > 1
+                && (target.isAnswer() || !targets.getFirst().stage().equals(target.stage()))) {
+            throw new UserError("play shows one cluster. Name one stage, such as 8b, or one file.");
+        }
+        if (nodeCount != null || target.stage().isEmpty()) {
+            given.addAll(List.of("--node-count", String.valueOf(nodeCount == null ? 3 : nodeCount)));
+        }
+        if (latencyMillis != null || target.trials(given).getFirst().options().latencyMillis() == 0) {
+            given.addAll(List.of(
+                    "--latency", String.valueOf(latencyMillis == null ? DEFAULT_LATENCY_MILLIS : latencyMillis)));
+        }
+        var session = new Session(target.file(), target.trials(given).getFirst(), seed);
+        serve(session, port, !noOpen, spec.commandLine().getOut()::println);
+        return Bench.PASS;
+    }
+
+    /** Serves until the process ends or the thread is interrupted. */
+    static void serve(Session session, int port, boolean opensBrowser, Consumer<String> out) {
+        try (var server = new PlayServer(session, port)) {
+            out.accept(server.url());
+            out.accept("The cluster is at that address until you press Ctrl-C. Saving the source reloads it.");
+            if (opensBrowser) {
+                Browser.open(server.url()).ifPresent(problem -> out.accept("Open it yourself: " + problem + "."));
+            }
+            Thread.currentThread().join();
+        } catch (BindException e) {
+            throw new UserError(
+                    "cannot listen on port " + port + ": " + e.getMessage()
+                            + ". Choose another --port, or leave it out.",
+                    Bench.UNAVAILABLE);
+        } catch (IOException e) {
+            throw new UserError("play cannot start: " + UserError.reason(e), Bench.UNAVAILABLE);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

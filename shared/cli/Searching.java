@@ -1,0 +1,151 @@
+package cli;
+
+import bench.check.Target;
+import bench.report.Table;
+import bench.run.Schedule;
+import bench.run.Stage;
+import bench.run.Trial;
+import bench.search.Limit;
+import bench.search.Search;
+import bench.support.UserError;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import node.Node;
+import picocli.CommandLine.Option;
+import sim.fault.Fault;
+
+/** A check that decides what happens next instead of leaving it to chance. */
+final class Searching {
+    private static final long DEFAULT_RUNS = 50_000; // some 20 s on two idle cores
+    private static final double MOST_SECONDS = 86_400;
+
+    @Option(
+            names = "--search",
+            description =
+                    "Explore the possible orders of events in small runs systematically, instead of sampling seeds."
+                            + " With it, --seed selects other client operations.")
+    private boolean search;
+
+    @Option(
+            names = "--time",
+            paramLabel = "SECONDS",
+            description = "How long --search runs per stage. Default: up to " + DEFAULT_RUNS
+                    + " runs, which gives the same result on every machine.")
+    private Double seconds;
+
+    @Option(names = "--schedule", paramLabel = "NAME", description = "With --seed: replay the run that --search found.")
+    private String schedule;
+
+    private volatile Search running;
+    private volatile boolean stopped;
+
+    boolean isAsked() {
+        return search;
+    }
+
+    /** The one that was given; null where none was. */
+    String schedule() {
+        return schedule;
+    }
+
+    /** Returns {@code --search} or {@code --schedule}, if one was given. Both need the simulator. */
+    Optional<String> simulatorOption() {
+        if (search) {
+            return Optional.of("--search");
+        }
+        return schedule == null ? Optional.empty() : Optional.of("--schedule");
+    }
+
+    /**
+     * Looks for options that contradict each other.
+     *
+     * @throws UserError where some do
+     */
+    void require(boolean inProcesses, boolean manySeeds, boolean oneSeed, boolean writesHistory) {
+        if (seconds != null && !search)
+            throw new UserError(
+                    "--time limits a search. Add --search, or use --time-limit to set the length of a run.");
+        if (search && schedule != null)
+            throw new UserError("--schedule replays one run and --search explores many. Use only one of them.");
+        if (schedule != null && !oneSeed)
+            throw new UserError("--schedule needs the --seed that --search printed with it.");
+        if ((search || schedule != null) && inProcesses)
+            throw new UserError((search ? "--search" : "--schedule")
+                    + " controls the order of events, so it works only in the simulator. Remove --processes"
+                    + " and --bin.");
+        if (search && manySeeds)
+            throw new UserError("--search does not use --seeds. Remove it, and use --time to set how long to search.");
+        if (search && writesHistory)
+            throw new UserError(
+                    "--history writes a single run. Search first, then use it with the --seed and --schedule that"
+                            + " --search printed.");
+        if (seconds != null && !(seconds > 0 && seconds <= MOST_SECONDS))
+            throw new UserError("--time is " + seconds + "; it must be above 0 and at most 86400");
+    }
+
+    /**
+     * The runs to make: where there is a schedule, only the one.
+     *
+     * @throws UserError where a search is to strike with what it cannot
+     */
+    List<Trial> runs(Target target, List<Trial> trials) {
+        if (search) requireStriking(target, trials.getFirst().options().faults());
+        if (schedule == null) return trials;
+        try {
+            return List.of(trials.getFirst().with(Schedule.parse(schedule)));
+        } catch (IllegalArgumentException e) {
+            throw new UserError(e.getMessage());
+        }
+    }
+
+    /** Who asks for all faults gets those that there are; in what was seen each has its row. */
+    private static void requireStriking(Target target, Set<Fault> asked) {
+        var all = target.stage().map(Stage::chapter).orElse(Fault.STANDARD);
+        var others =
+                asked.stream().filter(fault -> !Search.FAULTS.contains(fault)).toList();
+        if (asked.equals(all) || others.isEmpty()) return;
+        throw new UserError("--search cannot inject " + words(others) + ". It supports " + words(Search.FAULTS));
+    }
+
+    private static String words(Collection<Fault> faults) {
+        return faults.stream().map(Fault::word).collect(Collectors.joining(", "));
+    }
+
+    /** @param trials of which the first one's operations are drawn, and whose faults strike */
+    Search.Result search(Target target, List<Trial> trials, Supplier<Node> nodes, Long seed, Table table) {
+        var subject = new Search.Subject(nodes, trials.getFirst(), faults(target, trials), seed != null ? seed : 1);
+        var limit =
+                seconds == null ? Limit.ofRuns(DEFAULT_RUNS) : Limit.ofTime(Duration.ofNanos((long) (seconds * 1e9)));
+        long runs = seconds == null ? DEFAULT_RUNS : Table.UNKNOWN;
+        try (var progress = table.progress(target.name() + ", searching", runs)) {
+            running = new Search(subject, limit, progress::step);
+            if (stopped) running.stop();
+            return running.run();
+        }
+    }
+
+    /** Ends the search soon, with what it has seen by then. May be called from any thread. */
+    void stop() {
+        stopped = true;
+        if (running != null) running.stop();
+    }
+
+    /** Those asked for; where none are, all that the stage must survive. */
+    private static Set<Fault> faults(Target target, List<Trial> trials) {
+        var faults = EnumSet.noneOf(Fault.class);
+        for (var trial : trials) {
+            faults.addAll(trial.options().faults());
+            if (trial.options().partition()) faults.add(Fault.PARTITION);
+        }
+        boolean areAsked =
+                trials.stream().anyMatch(trial -> !trial.options().faults().isEmpty());
+        if (!areAsked) target.stage().ifPresent(stage -> faults.addAll(stage.chapter()));
+        return faults;
+    }
+}

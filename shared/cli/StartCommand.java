@@ -1,0 +1,123 @@
+package cli;
+
+import bench.report.Excerpt;
+import bench.support.Repository;
+import bench.support.Shell;
+import bench.support.UserError;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+import workshop.Recovery;
+import workshop.Setup;
+import workshop.Workspace;
+import workshop.exercise.Catalog;
+
+/** Creates the learner's workspace. */
+@Command(
+        name = "start",
+        description = {
+            "Creates your workspace, with a starter for each exercise.",
+            "Run it again to restore missing files. It never overwrites your work."
+        },
+        exitCodeListHeading = Bench.EXIT_CODES,
+        exitCodeList = {
+            "0:the workspace is ready",
+            "64:bad command line, or the folder is in use for something else",
+            ExerciseChoice.NO_INPUT_TEXT,
+            Bench.IO_ERROR_TEXT
+        },
+        mixinStandardHelpOptions = true,
+        usageHelpAutoWidth = true)
+final class StartCommand implements Callable<Integer> {
+    private static final int MAX_FILES_LISTED = 5;
+
+    @Spec
+    private CommandSpec spec;
+
+    @Parameters(
+            arity = "0..1",
+            paramLabel = "DIR",
+            description = "A new or empty folder, or an existing workspace. Default: workshop/.")
+    private Path folder;
+
+    @Override
+    public Integer call() {
+        var result = Setup.run(Repository.root(), chosenFolder());
+        var workspace = result.workspace();
+        if (result.isNew()) {
+            print("Created your workspace in " + workspace.name() + ", with "
+                    + workspace.catalog().exercises().size() + " exercises.");
+        } else {
+            printChanges(result);
+        }
+        try (var verifier = new StepwiseVerifier()) {
+            Recovery.run(workspace, verifier, spec.commandLine().getOut());
+        }
+        printNextSteps(workspace);
+        return Bench.PASS;
+    }
+
+    private Path chosenFolder() {
+        if (folder == null) {
+            return Workspace.find(Catalog.read(Repository.root()))
+                    .map(Workspace::folder)
+                    .orElse(Path.of(Workspace.DEFAULT_FOLDER));
+        }
+        if (folder.toString().isBlank()) {
+            throw new UserError("the name of the folder is empty. Name one, or leave it out to use workshop/.");
+        }
+        return folder;
+    }
+
+    private void printChanges(Setup.Result result) {
+        print("Found your workspace in " + absolute(result.workspace().folder()) + ". Your work was kept.");
+        if (result.isReconnected()) {
+            print("It now uses the course in " + absolute(Repository.root()) + ".");
+        }
+        if (!result.created().isEmpty()) {
+            print("Restored " + listed(result.created()) + ".");
+        }
+        if (!result.replaced().isEmpty()) {
+            print("Updated " + listed(result.replaced()) + " to match the course. The previous versions are in "
+                    + result.backups() + ".");
+        }
+        if (!result.pomAdditions().isEmpty()) {
+            print("");
+            result.pomAdditions().forEach(this::print);
+        }
+    }
+
+    private void printNextSteps(Workspace workspace) {
+        var exercise = workspace.current();
+        print("");
+        print("Next, start the judge. It tests your code each time you save:");
+        print("");
+        if (!workspace.name().equals(".")) {
+            print("    cd " + Shell.quoted(workspace.name()));
+        }
+        print("    ./jbang watch");
+        print("");
+        print("Then edit " + workspace.folder().relativize(workspace.file(exercise)) + " (exercise " + exercise.id()
+                + ": " + exercise.title() + ").");
+        print("For completion and javadoc, open the folder's pom.xml in your IDE.");
+        print("To run the tests in test/ there, or with `mvn test`, first run ./jbang install.");
+    }
+
+    private static Path absolute(Path path) {
+        return path.toAbsolutePath().normalize();
+    }
+
+    private static String listed(List<Path> files) {
+        var names = files.stream().limit(MAX_FILES_LISTED).map(Path::toString).collect(Collectors.joining(", "));
+        return files.size() > MAX_FILES_LISTED ? names + " and " + (files.size() - MAX_FILES_LISTED) + " more" : names;
+    }
+
+    private void print(String line) {
+        spec.commandLine().getOut().println(Excerpt.escaped(line));
+    }
+}

@@ -1,0 +1,134 @@
+package cli;
+
+import bench.check.Program;
+import bench.store.Store;
+import bench.support.UserError;
+import java.io.FileDescriptor;
+import java.io.FileReader;
+import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.ParseResult;
+import picocli.CommandLine.Spec;
+import workshop.Recovery;
+import workshop.Workspace;
+import workshop.judge.ProgramJudge;
+import workshop.judge.Project;
+import workshop.judge.WarmJudge;
+import workshop.watch.JavaSolutions;
+import workshop.watch.ProgramSolutions;
+import workshop.watch.Solutions;
+import workshop.watch.WatchSession;
+
+/** Runs the workshop's loop. */
+@Command(
+        name = "watch",
+        description = "Shows your current exercise, and judges it every time you save it.",
+        exitCodeListHeading = Bench.EXIT_CODES,
+        exitCodeList = {
+            "0:you quit",
+            "64:bad command line: an unknown option",
+            "66:there is no workspace, or its progress file has a newer format",
+            Bench.IO_ERROR_TEXT
+        },
+        mixinStandardHelpOptions = true,
+        usageHelpAutoWidth = true)
+final class WatchCommand implements Callable<Integer> {
+    @Spec
+    private CommandSpec spec;
+
+    @Parameters(
+            arity = "0..*",
+            paramLabel = "DIR",
+            description = "The workspace. Default: the one around the working directory, or workshop/.")
+    private List<String> words = List.of();
+
+    @Option(
+            names = "--plain",
+            description = "Print plain lines and read one command per line. This is the default without a terminal.")
+    private boolean plain;
+
+    @Mixin
+    private ProgramOptions programOptions;
+
+    @Option(
+            names = "--build",
+            paramLabel = "COMMAND",
+            description =
+                    "With --bin: a shell command that builds the program. In it and in --bin, {stage} stands for the"
+                            + " current stage, such as 3c.")
+    private String buildCommand;
+
+    @Option(
+            names = "--sources",
+            paramLabel = "PATH",
+            description = "With --bin: a file or folder to watch. May be repeated. Default: the working directory with"
+                    + " --build, otherwise the files beside the program.")
+    private List<Path> sources = List.of();
+
+    @Override
+    public Integer call() throws InterruptedException {
+        ParseResult command = spec.commandLine().getParseResult();
+        List<String> folders = programOptions.ownWords(command, words);
+        if (programOptions.program().isPresent()) {
+            if (!folders.isEmpty()) {
+                throw new UserError("watch --bin uses the working directory, not " + folders.getFirst()
+                        + ". Arguments for the program go after --.");
+            }
+            programOptions.addArguments(programOptions.trailingWords(command));
+            watchProgram(new Program(programOptions.program().get(), programOptions.arguments()));
+        } else if (buildCommand != null || !sources.isEmpty()) {
+            throw new UserError("--build and --sources are for a program in any language. Name it with --bin.");
+        } else if (folders.size() > 1) {
+            throw new UserError("watch takes one workspace, but " + folders.size() + " are named");
+        } else {
+            watchWorkspace(Workspace.locate(folders.isEmpty() ? null : Path.of(folders.getFirst())));
+        }
+        return Bench.PASS;
+    }
+
+    private void watchWorkspace(Workspace workspace) throws InterruptedException {
+        PrintWriter out = spec.commandLine().getOut();
+        try (var verifier = new StepwiseVerifier()) {
+            Recovery.run(workspace, verifier, out);
+        }
+        try (var judge = new WarmJudge()) {
+            runSession(workspace, new JavaSolutions(workspace, judge));
+        }
+        out.println("Your progress is saved. To continue, run: " + workspace.launcher() + " watch");
+    }
+
+    private void watchProgram(Program program) throws InterruptedException {
+        for (Path source : sources) {
+            if (!Files.exists(source)) {
+                throw new UserError("--sources " + source + " does not exist");
+            }
+        }
+        PrintWriter out = spec.commandLine().getOut();
+        Workspace workspace = Workspace.forProgram();
+        workspace.repairProgress().ifPresent(out::println);
+        var project = new Project(program, Optional.ofNullable(buildCommand));
+        var store = new Store(workspace.folder().resolve("store"));
+        try (var judge = new ProgramJudge(BinCommand::command, store)) {
+            runSession(workspace, new ProgramSolutions(project, sources, judge));
+        }
+        out.println("Your progress is saved in " + workspace.name() + ". To continue, run the same command here.");
+    }
+
+    private void runSession(Workspace workspace, Solutions solutions) throws InterruptedException {
+        PrintWriter out = spec.commandLine().getOut();
+        Optional<WatchSession> onTerminal = plain ? Optional.empty() : WatchSession.onTerminal(workspace, solutions);
+        // System.in is empty, so that a node cannot read from it.
+        onTerminal
+                .orElseGet(() -> WatchSession.plain(workspace, solutions, new FileReader(FileDescriptor.in), out))
+                .run();
+    }
+}

@@ -1,0 +1,57 @@
+package play;
+
+import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import java.util.List;
+
+/** What the page can ask for. Times are microseconds on the history's clock. No command has code or a path. */
+@JsonTypeInfo(use = JsonTypeInfo.Id.SIMPLE_NAME, property = "type")
+sealed interface Command {
+    /** The body of a request: a command, and the time of the page's cursor. */
+    record Timed(long time, Command command) {}
+
+    /** Asks for the latest run, for a page that has just opened or a source that has changed. */
+    record Reload() implements Command {}
+
+    record Judge() implements Command {}
+
+    record StartOver() implements Command {}
+
+    /** A command that continues the run, usually with a changed plan. */
+    sealed interface Edit extends Command {}
+
+    record Advance() implements Edit {}
+
+    /** @param value JSON, or empty */
+    record Request(String node, String operation, String value) implements Edit {}
+
+    record Load(boolean on) implements Edit {}
+
+    record Cut(String node, List<String> others) implements Edit {}
+
+    /** Ends each partition that separates the node from one of the others. */
+    record Heal(String node, List<String> others) implements Edit {}
+
+    record HealAll() implements Edit {}
+
+    record Pause(String node) implements Edit {}
+
+    record Resume(String node) implements Edit {}
+
+    record Crash(String node) implements Edit {}
+
+    record Restart(String node) implements Edit {}
+
+    /** @param message its number in the latest run */
+    record Deliver(int message) implements Edit {}
+
+    record Drop(int message) implements Edit {}
+
+    record Delay(int message) implements Edit {}
+
+    record Duplicate(int message) implements Edit {}
+
+    /** @param action its position in the plan */
+    record Remove(int action) implements Edit {}
+
+    record RemoveLater() implements Edit {}
+}

@@ -1,0 +1,170 @@
+package play;
+
+import bench.history.Operation;
+import bench.support.UserError;
+import bench.workload.Options;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import sim.SentMessage;
+import sim.event.Event;
+import sim.fault.Cut;
+import sim.fault.Effect;
+import sim.fault.Fault;
+import sim.service.Services;
+
+/**
+ * Turns a command into a changed plan.
+ *
+ * @param latest the run that the user is looking at
+ */
+record Editor(Plan plan, Replay latest, Operations<?> operations, Options options, long nowNanos) {
+    private static final long DELAY_NANOS = 1_000_000_000;
+    private static final long COPY_DELAY_NANOS = 50_000_000;
+
+    /** @throws UserError if the command names something that does not exist */
+    Plan apply(Command.Edit command) {
+        return switch (command) {
+            case Command.Advance _ -> plan;
+            case Command.Request(String node, String operation, String value) ->
+                plan.with(new Action.Request(nowNanos, freeThread(node(node)), operations.parse(operation, value)));
+            case Command.Load(boolean on) -> plan.with(new Action.Load(nowNanos, on));
+            case Command.Cut(String node, List<String> others) -> begin(Fault.PARTITION, cut(node(node), others));
+            case Command.Heal(String node, List<String> others) ->
+                plan.ending(nowNanos, effect -> separates(effect, node, others));
+            case Command.HealAll _ -> plan.ending(nowNanos, Cut.class::isInstance);
+            case Command.Pause(String node) -> begin(Fault.PAUSE, new Effect.Pause(node(node)));
+            case Command.Resume(String node) -> plan.ending(nowNanos, new Effect.Pause(node)::equals);
+            case Command.Crash(String node) -> begin(Fault.CRASH, new Effect.Crash(node(node)));
+            case Command.Restart(String node) ->
+                plan.ending(nowNanos, effect -> effect.crashes(node) || effect.equals(new Effect.Pause(node)));
+            case Command.Deliver(int message) -> deliver(message);
+            case Command.Drop(int message) -> changeDelays(message, delays -> delays.subList(0, delays.size() - 1));
+            case Command.Delay(int message) ->
+                changeDelays(message, delays -> withLast(delays, delays.getLast() + DELAY_NANOS));
+            case Command.Duplicate(int message) ->
+                changeDelays(message, delays -> List.of(delays.getFirst(), delays.getLast() + COPY_DELAY_NANOS));
+            case Command.Remove(int action) -> remove(action);
+            case Command.RemoveLater _ -> plan.without(action -> action.timeNanos() > nowNanos);
+        };
+    }
+
+    private String node(String id) {
+        if (!options.nodeIds().contains(id)) {
+            throw new UserError("There is no node \"" + id + "\". The nodes are " + options.nodeIds() + ".");
+        }
+        return id;
+    }
+
+    /** Returns the node's first client that is not waiting for a reply, or else its first client. */
+    private int freeThread(String node) {
+        List<Integer> busy = latest.run().outcome().history().operations().stream()
+                .filter(this::isOpen)
+                .map(operation -> operation.invocation().process() % options.concurrency())
+                .toList();
+        int first = options.nodeIds().indexOf(node);
+        if (first >= options.concurrency()) {
+            throw new UserError(node + " has no client in this run. Choose another node.");
+        }
+        return IntStream.iterate(
+                        first, thread -> thread < options.concurrency(), thread -> thread + options.nodeCount())
+                .filter(thread -> !busy.contains(thread))
+                .findFirst()
+                .orElse(first);
+    }
+
+    private boolean isOpen(Operation<?> operation) {
+        return operation.startNanos() <= nowNanos
+                && (operation.completion() == null || operation.completion().timeNanos() > nowNanos);
+    }
+
+    private Plan begin(Fault kind, Effect effect) {
+        return plan.with(new Action.BeginFault(nowNanos, kind, effect));
+    }
+
+    private Cut cut(String node, List<String> others) {
+        if (others.isEmpty() || others.contains(node)) {
+            throw new UserError("A link joins two different servers. Choose another one than " + node + ".");
+        }
+        return Cut.between(
+                List.of(node),
+                others.stream()
+                        .map(id -> Services.IDS.contains(id) ? id : node(id))
+                        .toList());
+    }
+
+    private static boolean separates(Effect effect, String node, List<String> others) {
+        return effect instanceof Cut cut
+                && others.stream().anyMatch(other -> cut.separates(node, other) || cut.separates(other, node));
+    }
+
+    private Plan remove(int position) {
+        if (position < 0 || position >= plan.actions().size()) {
+            throw new UserError("That action no longer exists. Reload the page.");
+        }
+        return plan.removing(plan.actions().get(position));
+    }
+
+    /** Ends a delay now. The message then takes the network's usual time. */
+    private Plan deliver(int message) {
+        long waitedNanos = Math.max(0, nowNanos - untouched(message).timeNanos());
+        return changeDelays(message, delays -> withLast(delays, Math.min(delays.getLast(), waitedNanos)));
+    }
+
+    private static List<Long> withLast(List<Long> delays, long last) {
+        return Stream.concat(delays.stream().limit(delays.size() - 1L), Stream.of(last))
+                .sorted()
+                .toList();
+    }
+
+    /** A message has one delay for each copy that arrives. */
+    private Plan changeDelays(int message, UnaryOperator<List<Long>> change) {
+        Action.MessageFault untouched = untouched(message);
+        Optional<Action.MessageFault> earlier = plan.all(Action.MessageFault.class).stream()
+                .filter(fault -> fault.timeNanos() == untouched.timeNanos() && fault.skip() == untouched.skip())
+                .filter(fault -> fault.fate().src().equals(untouched.fate().src()))
+                .filter(fault -> fault.fate().dest().equals(untouched.fate().dest()))
+                .findFirst();
+        Effect.Fate fate = earlier.filter(fault -> !fault.fate().delaysNanos().isEmpty())
+                .orElse(untouched)
+                .fate();
+        var changed = new Effect.Fate(fate.src(), fate.dest(), change.apply(fate.delaysNanos()));
+        Plan rest = plan.without(action -> action.equals(earlier.orElse(null)));
+        if (changed.equals(untouched.fate())) {
+            return rest;
+        }
+        Fault kind = switch (changed.delaysNanos().size()) {
+            case 0 -> Fault.LOSS;
+            case 1 -> Fault.REORDERING;
+            default -> Fault.DUPLICATION;
+        };
+        return rest.with(new Action.MessageFault(untouched.timeNanos(), kind, untouched.skip(), changed));
+    }
+
+    /** Returns the fault that selects a message and does nothing to it. */
+    private Action.MessageFault untouched(int message) {
+        List<Event.Sent> all = latest.trace().events().stream()
+                .filter(Event.Sent.class::isInstance)
+                .map(Event.Sent.class::cast)
+                .toList();
+        if (message < 0 || message >= all.size()) {
+            throw new UserError("That message no longer exists. Reload the page.");
+        }
+        Event.Sent sent = all.get(message);
+        String src = sent.content().src();
+        String dest = sent.content().dest();
+        long sentNanos = sent.timeNanos() - latest.run().originNanos();
+        if (sentNanos < latest.run().setUpNanos() || !new SentMessage(sent.content()).isBetweenServers()) {
+            throw new UserError("Faults affect only messages between servers, after the set-up. Choose a later one.");
+        }
+        long skip = all.subList(0, message).stream()
+                .filter(other -> other.timeNanos() == sent.timeNanos())
+                .filter(other -> other.content().src().equals(src)
+                        && other.content().dest().equals(dest))
+                .count();
+        return new Action.MessageFault(
+                sentNanos, Fault.REORDERING, (int) skip, new Effect.Fate(src, dest, List.of(0L)));
+    }
+}

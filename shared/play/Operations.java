@@ -1,0 +1,123 @@
+package play;
+
+import bench.edn.JsonActions;
+import bench.run.Script;
+import bench.support.UserError;
+import bench.workload.Generator;
+import bench.workload.Options;
+import bench.workload.Workload;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.SplittableRandom;
+import node.Json;
+
+/** The clients' operations: those that the user types, examples for the form, and the background load. */
+final class Operations<A> {
+    private static final long LOAD_INTERVAL_NANOS = 100_000_000;
+    private static final int MAX_LOAD = 2_000;
+
+    /** Enough to meet a workload's rare operations. */
+    private static final int SAMPLES = 600;
+
+    /** The log's generator makes no client crash at this time. */
+    private static final long BEFORE_THE_RUN_NANOS = -1;
+
+    /** @param value JSON, or empty */
+    record Example(String operation, String value) {}
+
+    private final Workload<A> workload;
+    private final Options options;
+    private final List<A> samples = new ArrayList<>();
+
+    /** These come from the same generator as the samples, so their values differ. */
+    private final List<A> background = new ArrayList<>();
+
+    Operations(Workload<A> workload, Options options, long seed) {
+        this.workload = workload;
+        this.options = options;
+        Generator<A> generator = workload.generator(options, new SplittableRandom(seed));
+        for (int i = 0; i < SAMPLES; i++) {
+            samples.add(generator.next(i % options.concurrency(), BEFORE_THE_RUN_NANOS));
+        }
+        for (int i = 0; i < MAX_LOAD; i++) {
+            background.add(generator.next(i % options.concurrency(), BEFORE_THE_RUN_NANOS));
+        }
+    }
+
+    /** Returns an example of each operation. Checkers tell writes apart by their values, so it prefers unused ones. */
+    List<Example> examples(Plan plan) {
+        List<Object> used = plan.all(Action.Request.class).stream()
+                .map(Action.Request::operation)
+                .toList();
+        var examples = new ArrayList<Example>();
+        for (String name : workload.notation().names()) {
+            List<A> ofName = samples.stream()
+                    .filter(sample -> nameOf(sample).equals(name))
+                    .toList();
+            if (!ofName.isEmpty()) {
+                A chosen = ofName.stream()
+                        .filter(sample -> !used.contains(sample))
+                        .findFirst()
+                        .orElse(ofName.getFirst());
+                examples.add(new Example(name, JsonActions.write(workload.notation(), chosen)));
+            }
+        }
+        return examples;
+    }
+
+    /** @throws UserError if the workload has no such operation */
+    A parse(String name, String value) {
+        Example example = examples(Plan.EMPTY).stream()
+                .filter(each -> each.operation().equals(name))
+                .findFirst()
+                .orElseThrow(
+                        () -> new UserError("The workload " + workload.name() + " has no operation \"" + name + "\"."));
+        String advice = example.value().isEmpty() ? "Leave it empty." : "Write JSON such as " + example.value() + ".";
+        var misfit = new UserError("That value does not fit " + name + ". " + advice);
+        if (value.isBlank() != example.value().isEmpty()) {
+            throw misfit;
+        }
+        try {
+            return JsonActions.read(workload.notation(), name, value);
+        } catch (IllegalArgumentException e) {
+            throw misfit;
+        }
+    }
+
+    /** Returns, for example, {@code broadcast 7 at n0}. */
+    String describe(Action.Request request) {
+        A operation = workload.notation().actions().cast(request.operation());
+        String call = nameOf(operation) + " " + JsonActions.write(workload.notation(), operation);
+        return call.strip() + " at " + options.nodeIds().get(request.thread() % options.nodeCount());
+    }
+
+    private String nameOf(A operation) {
+        return Json.typeOf(operation.getClass());
+    }
+
+    /** Returns the plan's requests and its load, up to a time. */
+    Script script(Plan plan, long untilNanos) {
+        var cues = new ArrayList<>(load(plan, untilNanos));
+        for (Action.Request request : plan.all(Action.Request.class)) {
+            cues.add(new Script.Cue(request.timeNanos(), request.thread(), request.operation()));
+        }
+        cues.sort(Comparator.comparingLong(Script.Cue::timeNanos));
+        return new Script(cues);
+    }
+
+    private List<Script.Cue> load(Plan plan, long untilNanos) {
+        var cues = new ArrayList<Script.Cue>();
+        List<Action.Load> switches = plan.all(Action.Load.class);
+        for (int i = 0; i < switches.size(); i++) {
+            long endNanos = i + 1 < switches.size() ? switches.get(i + 1).timeNanos() : untilNanos;
+            long timeNanos = switches.get(i).timeNanos();
+            while (switches.get(i).isOn() && timeNanos < endNanos && cues.size() < MAX_LOAD) {
+                int thread = cues.size() % options.concurrency();
+                cues.add(new Script.Cue(timeNanos, thread, background.get(cues.size())));
+                timeNanos += LOAD_INTERVAL_NANOS;
+            }
+        }
+        return cues;
+    }
+}

@@ -1,0 +1,56 @@
+package play;
+
+import bench.explain.graph.FaultPhrases;
+import com.fasterxml.jackson.annotation.JsonRawValue;
+import java.util.List;
+import sim.fault.Act;
+
+/**
+ * The reply to a command. Times are microseconds on the history's clock.
+ *
+ * @param revision changes when the source does, and with each command
+ * @param problem why the source cannot run, or empty
+ * @param run the report's JSON document, or null if no version of the source has compiled
+ * @param from when the nodes were set up
+ * @param until the end of the run so far
+ * @param canAdvance whether there is more after that
+ * @param verdict {@code pass}, {@code fail} or {@code inconclusive}; empty if the run has not been judged
+ */
+record PageState(
+        int revision,
+        String subject,
+        String problem,
+        @JsonRawValue String run,
+        long from,
+        long until,
+        boolean canAdvance,
+        String verdict,
+        List<String> notes,
+        List<Row> actions,
+        List<Operations.Example> examples) {
+    static final long NANOS_PER_MICRO = 1_000;
+
+    /** @param load whether the background load is on after this action */
+    record Row(long time, String text, boolean load) {}
+
+    static List<Row> rows(Plan plan, Operations<?> operations) {
+        return plan.actions().stream()
+                .map(action -> new Row(
+                        action.timeNanos() / NANOS_PER_MICRO,
+                        describe(action, operations),
+                        plan.hasLoadAt(action.timeNanos())))
+                .toList();
+    }
+
+    private static String describe(Action action, Operations<?> operations) {
+        return switch (action) {
+            case Action.Request request -> operations.describe(request);
+            case Action.Load load -> load.isOn() ? "the background load begins" : "the background load ends";
+            case Action.BeginFault fault -> FaultPhrases.begin(new Act(fault.kind(), 0, fault.effect()));
+            case Action.EndFault fault -> FaultPhrases.end(new Act(fault.kind(), 0, fault.effect()));
+            case Action.MessageFault fault ->
+                "a message from " + fault.fate().src() + " to " + fault.fate().dest() + " is "
+                        + FaultPhrases.begin(new Act(fault.kind(), 0, fault.fate()));
+        };
+    }
+}

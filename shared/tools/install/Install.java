@@ -1,0 +1,155 @@
+///usr/bin/env jbang "$0" "$@" ; exit $?
+//JAVA 25+
+//DEPS tools.jackson.core:jackson-databind:3.3.0
+//DEPS info.picocli:picocli:4.7.7
+//DEPS org.webjars.npm:uplot:1.6.30
+//DEPS org.junit.jupiter:junit-jupiter-api:6.1.3
+// Only the compiler needs this one, because a test shows no progress bar:
+//DEPS me.tongfei:progressbar:0.10.2
+//SOURCES *.java
+//SOURCES ../../junit/*.java
+//SOURCES ../../node/*.java
+//SOURCES ../../kv/*.java
+//SOURCES ../../bench/check/*.java
+//SOURCES ../../bench/checker/*.java
+//SOURCES ../../bench/checker/**/*.java
+//SOURCES ../../bench/edn/*.java
+//SOURCES ../../bench/explain/*.java
+//SOURCES ../../bench/explain/**/*.java
+//SOURCES ../../bench/history/*.java
+//SOURCES ../../bench/process/*.java
+//SOURCES ../../bench/regression/*.java
+//SOURCES ../../bench/report/*.java
+//SOURCES ../../bench/report/**/*.java
+//SOURCES ../../bench/run/*.java
+//SOURCES ../../bench/search/*.java
+//SOURCES ../../bench/shrink/*.java
+//SOURCES ../../bench/source/*.java
+//SOURCES ../../bench/store/*.java
+//SOURCES ../../bench/support/*.java
+//SOURCES ../../bench/backend/*.java
+//SOURCES ../../bench/workload/*.java
+//SOURCES ../../sim/*.java
+//SOURCES ../../sim/*/*.java
+//MAIN tools.install.Install
+
+package tools.install;
+
+import bench.source.NodeSource;
+import bench.source.SourceProblem;
+import bench.support.ExitCodes;
+import bench.support.Repository;
+import bench.support.UserError;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** The {@code install} verb. It packs the classes that it runs from, so the sources above decide what is installed. */
+@Command(
+        name = "install",
+        description = {
+            "Installs two Maven artifacts, with their sources: gossip-glomers:kernel:1.0 for writing nodes, and"
+                    + " gossip-glomers:simulator:1.0 for testing them with JUnit.",
+            "Run it again after you update the course."
+        },
+        exitCodeOnInvalidInput = ExitCodes.USAGE,
+        usageHelpAutoWidth = true)
+public final class Install implements Callable<Integer> {
+    @Option(
+            names = "--repository",
+            paramLabel = "DIR",
+            description = "Install into this folder (default: Maven's local repository, usually ~/.m2/repository).")
+    private Path folder;
+
+    @Option(
+            names = {"-h", "--help"},
+            usageHelp = true,
+            description = "Show this help.")
+    private boolean help;
+
+    @Spec
+    private CommandSpec spec;
+
+    public static void main(String[] arguments) {
+        System.exit(commandLine().execute(arguments));
+    }
+
+    /** Returns the verb, ready to execute. */
+    public static CommandLine commandLine() {
+        return new CommandLine(new Install());
+    }
+
+    @Override
+    public Integer call() {
+        try {
+            install();
+            return ExitCodes.PASS;
+        } catch (UserError e) {
+            return fail(e.getMessage(), e.exitCode());
+        } catch (SourceProblem e) {
+            return fail(e.getMessage(), ExitCodes.NO_INPUT);
+        } catch (IOException e) {
+            String advice = ". Make the repository writable, or name another with --repository DIR.";
+            return fail("cannot install: " + UserError.reason(e) + advice, ExitCodes.IO_ERROR);
+        }
+    }
+
+    private int fail(String message, int exitCode) {
+        spec.commandLine().getErr().println(message);
+        return exitCode;
+    }
+
+    private void install() throws IOException, SourceProblem {
+        LocalRepository repository = folder != null
+                ? new LocalRepository(folder)
+                : LocalRepository.ofUser(Path.of(System.getProperty("user.home")), System.getenv());
+        Path shared = Repository.root().resolve("shared").toAbsolutePath();
+        for (Artifact artifact : artifacts(shared)) {
+            Path installed = repository.install(artifact);
+            spec.commandLine().getOut().println("Installed " + artifact.coordinates() + " in " + installed);
+        }
+    }
+
+    private static List<Artifact> artifacts(Path shared) throws IOException, SourceProblem {
+        NodeSource script = NodeSource.read(shared.resolve("install/Install.java"));
+        var kernel = new Artifact(
+                ours("kernel"),
+                "The base class of a node, and clients for Maelstrom's services",
+                List.of(library(script, "jackson-databind")),
+                Contents.of(shared, List.of("node", "kv")));
+        List<String> simulatorFolders = script.directives("SOURCES").stream()
+                .filter(pattern -> pattern.startsWith("../"))
+                .map(pattern -> pattern.substring("../".length(), pattern.indexOf("/*")))
+                .filter(name -> !name.equals("node") && !name.equals("kv"))
+                .distinct()
+                .toList();
+        var simulator = new Artifact(
+                ours("simulator"),
+                "A deterministic simulator for testing distributed systems with JUnit",
+                List.of(
+                        kernel.coordinates(),
+                        library(script, "junit-jupiter-api"),
+                        library(script, "picocli"),
+                        library(script, "uplot")),
+                Contents.of(shared, simulatorFolders));
+        return List.of(kernel, simulator);
+    }
+
+    private static Coordinates ours(String name) {
+        return new Coordinates("gossip-glomers", name, "1.0");
+    }
+
+    private static Coordinates library(NodeSource script, String name) {
+        return script.directives("DEPS").stream()
+                .map(Coordinates::parse)
+                .filter(library -> library.name().equals(name))
+                .findFirst()
+                .orElseThrow();
+    }
+}

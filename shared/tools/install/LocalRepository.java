@@ -1,0 +1,120 @@
+package tools.install;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import bench.support.UserError;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.LocalDateTime;
+import java.util.Map;
+import java.util.Optional;
+import java.util.jar.JarEntry;
+import java.util.jar.JarOutputStream;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import javax.xml.XMLConstants;
+import javax.xml.parsers.DocumentBuilder;
+import javax.xml.parsers.DocumentBuilderFactory;
+import javax.xml.parsers.ParserConfigurationException;
+import org.w3c.dom.Node;
+import org.xml.sax.SAXException;
+import org.xml.sax.helpers.DefaultHandler;
+
+/** A folder with the layout of Maven's local repository. */
+record LocalRepository(Path folder) {
+    private static final Pattern OPTION = Pattern.compile("-Dmaven\\.repo\\.local=(?:\"([^\"]+)\"|(\\S+))");
+    private static final Pattern PLACEHOLDER = Pattern.compile("\\$\\{([^}]*)}");
+
+    /** With a fixed time, the same sources give the same jar. */
+    private static final LocalDateTime ENTRY_TIME = LocalDateTime.of(2000, 1, 1, 0, 0);
+
+    /** Returns the repository that Maven would use: from its options, from the user's settings, or the default. */
+    static LocalRepository ofUser(Path home, Map<String, String> environment) throws IOException {
+        String options = environment.getOrDefault("MAVEN_ARGS", "") + " " + environment.getOrDefault("MAVEN_OPTS", "");
+        Matcher option = OPTION.matcher(options);
+        if (option.find()) {
+            return new LocalRepository(Path.of(option.group(1) != null ? option.group(1) : option.group(2)));
+        }
+        Path settings = home.resolve(".m2/settings.xml");
+        return new LocalRepository(folderIn(settings)
+                .map(text -> Path.of(interpolate(text, home, environment, settings)))
+                .orElse(home.resolve(".m2/repository")));
+    }
+
+    private static Optional<String> folderIn(Path settings) throws IOException {
+        if (!Files.isRegularFile(settings)) {
+            return Optional.empty();
+        }
+        try {
+            DocumentBuilderFactory factory = DocumentBuilderFactory.newInstance();
+            factory.setFeature(XMLConstants.FEATURE_SECURE_PROCESSING, true);
+            DocumentBuilder parser = factory.newDocumentBuilder();
+            parser.setErrorHandler(new DefaultHandler()); // The default one also prints each error.
+            Node element = parser.parse(settings.toFile())
+                    .getElementsByTagName("localRepository")
+                    .item(0);
+            return Optional.ofNullable(element)
+                    .map(found -> found.getTextContent().strip())
+                    .filter(text -> !text.isEmpty());
+        } catch (SAXException | ParserConfigurationException e) {
+            throw unusable(settings, "is not valid XML (" + e.getMessage() + ")");
+        }
+    }
+
+    private static String interpolate(String text, Path home, Map<String, String> environment, Path settings) {
+        return PLACEHOLDER.matcher(text).replaceAll(placeholder -> {
+            String name = placeholder.group(1);
+            String value =
+                    name.equals("user.home") ? home.toString() : environment.get(name.replaceFirst("^env\\.", ""));
+            if (value == null) {
+                throw unusable(settings, "uses " + placeholder.group() + ", which has no value here");
+            }
+            return Matcher.quoteReplacement(value);
+        });
+    }
+
+    private static UserError unusable(Path settings, String problem) {
+        return UserError.ofInput(settings + " " + problem + ". Name your local repository with --repository DIR.");
+    }
+
+    /** Writes the jar, the sources jar and the pom, and returns their folder. */
+    Path install(Artifact artifact) throws IOException {
+        Coordinates coordinates = artifact.coordinates();
+        Path target = Files.createDirectories(folder.resolve(coordinates.group().replace('.', '/'))
+                .resolve(coordinates.name())
+                .resolve(coordinates.version()));
+        String name = coordinates.name() + "-" + coordinates.version();
+        replace(target.resolve(name + ".jar"), jar(artifact.contents().binaries()));
+        replace(target.resolve(name + "-sources.jar"), jar(artifact.contents().sources()));
+        replace(target.resolve(name + ".pom"), artifact.pom().getBytes(UTF_8));
+        return target;
+    }
+
+    private static byte[] jar(Map<String, byte[]> entries) throws IOException {
+        var bytes = new ByteArrayOutputStream();
+        try (var jar = new JarOutputStream(bytes)) {
+            for (Map.Entry<String, byte[]> file : entries.entrySet()) {
+                var entry = new JarEntry(file.getKey());
+                entry.setTimeLocal(ENTRY_TIME);
+                jar.putNextEntry(entry);
+                jar.write(file.getValue());
+            }
+        }
+        return bytes.toByteArray();
+    }
+
+    /** A build that runs meanwhile sees either the old file or the new one. */
+    private static void replace(Path file, byte[] content) throws IOException {
+        Path partial = file.resolveSibling(
+                file.getFileName() + "." + ProcessHandle.current().pid() + ".part");
+        try {
+            Files.write(partial, content);
+            Files.move(partial, file, StandardCopyOption.ATOMIC_MOVE);
+        } finally {
+            Files.deleteIfExists(partial);
+        }
+    }
+}

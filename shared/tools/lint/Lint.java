@@ -1,0 +1,140 @@
+///usr/bin/env jbang "$0" "$@" ; exit $?
+//JAVA 25+
+//DEPS com.puppycrawl.tools:checkstyle:14.4.0
+//DEPS info.picocli:picocli:4.7.7
+// The linted sources are compiled against this script's class path, so it includes their libraries:
+//DEPS com.palantir.javaformat:palantir-java-format:2.103.0
+//DEPS me.tongfei:progressbar:0.10.2
+//DEPS org.apache.commons:commons-compress:1.28.0
+//DEPS org.apache.ratis:ratis-server:3.3.0
+//DEPS org.apache.ratis:ratis-grpc:3.3.0
+//DEPS org.apache.ratis:ratis-metrics-default:3.3.0
+//DEPS io.scalecube:scalecube-cluster:2.7.10
+//DEPS io.projectreactor:reactor-core:3.7.8
+//DEPS io.javalin:javalin:7.3.0
+//DEPS io.micrometer:micrometer-registry-prometheus:1.18.0
+//DEPS org.asciidoctor:asciidoctorj:3.0.1
+//DEPS org.jetbrains.lets-plot:lets-plot-kotlin-jvm:4.5.0
+//DEPS org.jline:jline-terminal:4.6.0
+//DEPS org.jsoup:jsoup:1.24.1
+//DEPS org.junit.jupiter:junit-jupiter-api:6.1.3
+//DEPS org.junit.platform:junit-platform-launcher:6.1.3
+//DEPS org.slf4j:slf4j-nop:2.0.18
+//DEPS org.apache.kafka:kafka-clients:4.4.0
+//DEPS org.webjars.npm:uplot:1.6.30
+//DEPS tools.jackson.core:jackson-databind:3.3.0
+//DEPS tools.jackson.dataformat:jackson-dataformat-toml:3.3.0
+//SOURCES *.java
+//MAIN tools.lint.Lint
+
+package tools.lint;
+
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.concurrent.Callable;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** The {@code lint} verb: selects the files, runs Checkstyle and the compiler on them, and prints the problems. */
+@Command(
+        name = "lint",
+        description = {
+            "Checks Java files with Checkstyle (config/checkstyle.xml). Also compiles those that are not tests with"
+                    + " -Xlint:all, and treats every warning as an error.",
+            "Skips the files listed in config/lint-exempt.txt, and everything outside challenges, docs, shared and"
+                    + " tests. Exits with 1 if it finds a problem."
+        },
+        exitCodeOnInvalidInput = Lint.USAGE)
+public final class Lint implements Callable<Integer> {
+    static final int PROBLEMS_FOUND = 1;
+    static final int USAGE = 64;
+
+    private final Path root;
+
+    @Parameters(paramLabel = "PATH", description = "Java files or folders to check. Default: the whole repository.")
+    private List<Path> paths = List.of();
+
+    @Option(
+            names = {"-h", "--help"},
+            usageHelp = true,
+            description = "Show this help.")
+    private boolean help;
+
+    @Spec
+    private CommandSpec spec;
+
+    Lint(Path root) {
+        this.root = root;
+    }
+
+    public static void main(String[] arguments) {
+        var root = Path.of(System.getProperty("bench.root", ""));
+        System.exit(new CommandLine(new Lint(root)).execute(arguments));
+    }
+
+    @Override
+    public Integer call() {
+        try {
+            return lint(new SourceTree(root.toRealPath()));
+        } catch (LintException e) {
+            spec.commandLine().getErr().println("lint: " + e.getMessage());
+        } catch (IOException e) {
+            spec.commandLine().getErr().println("lint: cannot read a file: " + e);
+        }
+        return USAGE;
+    }
+
+    private int lint(SourceTree tree) throws IOException, LintException {
+        var exemptions = Exemptions.read(tree.root());
+        var selected = paths.isEmpty() ? tree.javaFiles() : namedFiles(tree);
+        var files = selected.stream().filter(file -> !exemptions.covers(file)).toList();
+
+        SortedSet<Problem> problems = new TreeSet<>();
+        if (paths.isEmpty()) {
+            problems.addAll(exemptions.staleEntries());
+        }
+        problems.addAll(StyleCheck.run(tree.root(), files));
+        problems.addAll(new CompilerCheck(tree).run(files));
+
+        PrintWriter out = spec.commandLine().getOut();
+        problems.forEach(problem -> out.println(problem.describe(tree.root())));
+        out.printf(
+                "%s in %s (%d exempt)%n",
+                count(problems.size(), "problem"), count(files.size(), "file"), selected.size() - files.size());
+        return problems.isEmpty() ? 0 : PROBLEMS_FOUND;
+    }
+
+    /** Returns the project's Java files among the command line's paths, and mentions each path that has none. */
+    private List<Path> namedFiles(SourceTree tree) throws IOException, LintException {
+        var all = tree.javaFiles();
+        var named = new TreeSet<Path>();
+        for (var path : paths) {
+            if (!Files.exists(path)) {
+                throw new LintException(path + " does not exist. Name Java files or folders, or nothing to check all.");
+            }
+            var realPath = path.toRealPath();
+            var found = all.stream().filter(file -> file.startsWith(realPath)).toList();
+            if (found.isEmpty()) {
+                spec.commandLine()
+                        .getOut()
+                        .println("Skipped " + path + ": only Java files in challenges, docs, shared and tests are"
+                                + " checked.");
+            }
+            named.addAll(found);
+        }
+        return List.copyOf(named);
+    }
+
+    private static String count(int number, String noun) {
+        return number + " " + noun + (number == 1 ? "" : "s");
+    }
+}

@@ -1,0 +1,64 @@
+package tools.lint;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * A file with the other files that JBang compiles it with. Scripts cannot be compiled all together, because many of
+ * them declare classes with the same name.
+ *
+ * @param sources the file itself, and every file that its {@code //SOURCES} lines name, directly or indirectly
+ */
+record Script(Set<Path> sources) {
+    private static final String SOURCES = "//SOURCES ";
+
+    /** Tells a file that can be run from a part, which may compile only together with a script that uses it. */
+    static boolean isRunnable(Path file) throws IOException {
+        return lines(file).stream().anyMatch(line -> line.startsWith("//MAIN ") || line.startsWith("///usr/bin/env"));
+    }
+
+    static Script of(Path file) throws IOException {
+        var sources = new LinkedHashSet<Path>();
+        var pending = new ArrayDeque<>(List.of(file));
+        while (!pending.isEmpty()) {
+            var next = pending.remove();
+            boolean isNew = sources.add(next);
+            if (isNew) {
+                pending.addAll(namedSources(next));
+            }
+        }
+        return new Script(sources);
+    }
+
+    /**
+     * Leaves out patterns: a node may use them only for the packages in {@code shared}, which are on the source path.
+     * Leaves out missing files too, so that the compiler reports the line that needs them.
+     */
+    private static List<Path> namedSources(Path file) throws IOException {
+        var named = new ArrayList<Path>();
+        for (var line : lines(file)) {
+            if (line.startsWith(SOURCES)) {
+                for (var name : line.substring(SOURCES.length()).strip().split("\\s+")) {
+                    if (!name.contains("*")) {
+                        named.add(file.resolveSibling(name).normalize());
+                    }
+                }
+            }
+        }
+        return named.stream().filter(Files::isRegularFile).toList();
+    }
+
+    /** Tolerates bytes that are not UTF-8, so that the compiler can report them with their line. */
+    private static List<String> lines(Path file) throws IOException {
+        return new String(Files.readAllBytes(file), StandardCharsets.UTF_8)
+                .lines()
+                .toList();
+    }
+}

@@ -1,0 +1,28 @@
+package tools.score;
+
+import bench.run.Outcome;
+import bench.run.ProcessRun;
+import bench.run.Stage;
+import java.util.List;
+
+/**
+ * What the nodes of a stage can do, as processes: clients ask anew as soon as they are answered. The bench asks, carries and
+ * judges on the same processors, so this is a measure for comparing.
+ *
+ * @param outcome whether the answers were right, too
+ * @param operationsPerSecond those that succeeded
+ */
+public record Capacity(Outcome outcome, double operationsPerSecond) {
+    private static final int SECONDS = 10;
+
+    /** What makes a stage's first official run one without pauses. */
+    public static final List<String> DEMAND =
+            List.of("--rate", "100000", "--concurrency", "16n", "--time-limit", String.valueOf(SECONDS));
+
+    /** @param command starts a node */
+    public static Capacity of(List<String> command, Stage stage) {
+        var trial = stage.runs().getFirst().with(DEMAND);
+        var outcome = ProcessRun.untraced(command, trial.workload(), trial, 1);
+        return new Capacity(outcome.withoutHistory(), (double) outcome.stats().oks() / SECONDS);
+    }
+}

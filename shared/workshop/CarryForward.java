@@ -1,0 +1,120 @@
+package workshop;
+
+import bench.support.UserError;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import workshop.JavaText.Type;
+import workshop.exercise.Exercise;
+
+/** Replaces an untouched starter with the learner's own code from the stage that it builds on. */
+public final class CarryForward {
+    private final Workspace workspace;
+
+    public CarryForward(Workspace workspace) {
+        this.workspace = workspace;
+    }
+
+    /** Returns the exercise whose code can be carried into {@code exercise} now, if there is one. */
+    public Optional<Exercise> source(Exercise exercise) {
+        return previous(exercise).filter(workspace::isEdited).filter(_ -> !workspace.isEdited(exercise));
+    }
+
+    /**
+     * Writes the earlier stage's code to the file of {@code exercise}, under the new task's comment. If the starter
+     * extends the earlier solution, the code becomes its {@link BaseClass} instead.
+     *
+     * @return the exercise that the code came from
+     * @throws UserError if there is nothing to carry forward, or if the learner has edited the file
+     */
+    public Exercise apply(Exercise exercise) {
+        var previous = previous(exercise)
+                .orElseThrow(() -> Errors.usage("exercise " + exercise.id()
+                        + " does not build on an earlier one, so there is no code to carry forward."));
+        var from = workspace.file(previous);
+        var to = workspace.file(exercise);
+        if (!workspace.isEdited(previous)) {
+            throw Errors.usage("there is no code of yours in " + from + " to carry forward. Solve exercise "
+                    + previous.id() + " first, or begin with the starter in " + to + ".");
+        }
+        try {
+            var carried = carried(new JavaText(TextFiles.read(from)), previous, exercise);
+            if (workspace.isEdited(exercise)) {
+                throw Errors.usage("you have edited " + to
+                        + ", so it was left as it is. To replace it, move it out of the workspace and try again.");
+            }
+            TextFiles.writeExecutable(to, carried);
+        } catch (IOException e) {
+            throw Errors.output("cannot carry " + from + " forward to " + to, e);
+        }
+        return previous;
+    }
+
+    private Optional<Exercise> previous(Exercise exercise) {
+        return exercise.continues().flatMap(workspace.catalog()::find);
+    }
+
+    private String carried(JavaText code, Exercise previous, Exercise exercise) {
+        var starter = new JavaText(ExerciseSource.starter(exercise));
+        var className = ExerciseSource.className(exercise);
+        var task = starter.javadoc(starter.topLevelType(className).orElseThrow());
+        var node = nodeClass(code, previous);
+
+        var newNames = helperNames(code, starter, previous, exercise);
+        Optional<BaseClass> base = BaseClass.of(starter, className);
+        if (base.isPresent()) {
+            newNames.put(node.name(), base.get().name());
+            var baseCode = code.renamed(newNames).text();
+            var withNewMain = ExerciseSource.withMainClass(baseCode, className);
+            return base.get().replacedBy(new JavaText(withNewMain));
+        }
+        newNames.put(node.name(), className);
+        var renamed = ExerciseSource.renamed(code.withJavadoc(node, task).text(), newNames);
+        return withDirectivesOf(starter.text(), renamed);
+    }
+
+    private Type nodeClass(JavaText code, Exercise previous) {
+        var expected = ExerciseSource.className(previous);
+        return ExerciseSource.mainClass(code.text())
+                .flatMap(code::topLevelType)
+                .or(() -> code.topLevelType(expected))
+                .orElseThrow(() -> Errors.usage("cannot tell which class in " + workspace.file(previous)
+                        + " is the node. Name it " + expected + ", or name it in a //MAIN line."));
+    }
+
+    /**
+     * Gives each top-level helper a name of its own in the new file, because Maven and IDEs compile all exercises
+     * together: {@code Outbox} becomes {@code Outbox3c}, and later {@code Outbox3d}. The starter's records keep their
+     * names, which are the protocol's message types.
+     */
+    private static Map<String, String> helperNames(
+            JavaText code, JavaText starter, Exercise previous, Exercise exercise) {
+        Set<String> protocol = starter.types().stream().map(Type::name).collect(Collectors.toSet());
+        Set<String> taken = code.types().stream().map(Type::name).collect(Collectors.toSet());
+        var newNames = new HashMap<String, String>();
+        for (var type : code.topLevelTypes()) {
+            if (!protocol.contains(type.name())) {
+                var stem = type.name().replaceFirst(previous.stage().id() + "$", "");
+                var prefix = taken.contains(stem) ? type.name() : stem;
+                newNames.put(type.name(), prefix + exercise.stage().id());
+            }
+        }
+        return newNames;
+    }
+
+    /** Adds the starter's {@code //SOURCES} lines that the code lacks, such as the one for the key-value stores. */
+    private static String withDirectivesOf(String starter, String code) {
+        List<String> present = code.lines().map(String::strip).toList();
+        var missing = starter.lines()
+                .filter(line -> line.startsWith("//SOURCES ") && !present.contains(line))
+                .map(line -> line + "\n")
+                .collect(Collectors.joining());
+        int lastDirective = Math.max(0, code.lastIndexOf("\n//SOURCES ") + 1);
+        int insertAt = code.startsWith("//", lastDirective) ? code.indexOf('\n', lastDirective) + 1 : 0;
+        return code.substring(0, insertAt) + missing + code.substring(insertAt);
+    }
+}

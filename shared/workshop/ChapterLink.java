@@ -1,0 +1,24 @@
+package workshop;
+
+import bench.support.Repository;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import workshop.exercise.Exercise;
+
+/** Tells a learner where to read an exercise's chapter. */
+public final class ChapterLink {
+    private ChapterLink() {}
+
+    /** Returns the address of the chapter in the built book, or else the command that shows it in the terminal. */
+    public static String of(Exercise exercise) {
+        String stage = exercise.stage().id();
+        return Stream.of("book", "build/book")
+                .map(folder -> Repository.root().resolve(folder).resolve(stage + ".html"))
+                .filter(Files::isRegularFile)
+                .findFirst()
+                .map(Path::toAbsolutePath)
+                .map(page -> page.normalize().toUri().toString())
+                .orElse(Repository.launcher() + " read " + stage);
+    }
+}

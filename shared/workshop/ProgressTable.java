@@ -1,0 +1,152 @@
+package workshop;
+
+import bench.report.Excerpt;
+import java.io.PrintWriter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import workshop.WorkspaceReport.Row;
+import workshop.WorkspaceReport.State;
+
+/** Prints progress for a terminal. Every cell is escaped, because folder names and reasons come from learners. */
+public final class ProgressTable {
+    private static final String LEGEND = """
+        + passed    s passed, solution seen    ~ changed since it passed
+        o started   x failed when verified     . not started    ? missing\
+        """;
+
+    private final PrintWriter out;
+
+    public ProgressTable(PrintWriter out) {
+        this.out = out;
+    }
+
+    /** Prints one line per exercise. */
+    public void printLearner(WorkspaceReport report) {
+        var lines = new ArrayList<List<String>>();
+        lines.add(List.of("  exercise", "title", "status", "notes"));
+        for (var row : report.exercises()) {
+            var marker = report.current().equals(Optional.of(row.id())) ? "> " : "  ";
+            lines.add(
+                    List.of(marker + row.id(), row.title(), row.status().word().replace('-', ' '), notes(row)));
+        }
+        printAligned(lines, "  ");
+        out.println();
+        out.println(report.passed() + " of " + report.exercises().size() + " exercises passed.");
+        remarks(report).forEach(remark -> out.println(Excerpt.line(remark)));
+    }
+
+    /** Prints one line per learner, and one column per exercise. */
+    public void printClass(List<WorkspaceReport> reports, List<String> exerciseIds) {
+        var lines = new ArrayList<List<String>>();
+        // An id such as 3c-bug takes two lines, which keeps the columns narrow.
+        lines.add(line("", "", "", exerciseIds.stream().map(id -> part(id, 0)).toList()));
+        lines.add(line(
+                "workspace",
+                "passed",
+                "hints",
+                exerciseIds.stream().map(id -> part(id, 1)).toList()));
+        for (var report : reports) {
+            lines.add(learnerLine(report, exerciseIds));
+        }
+        printAligned(lines, " ");
+        out.println();
+        out.println(LEGEND);
+        for (var report : reports) {
+            remarks(report).forEach(remark -> out.println(Excerpt.line(report.folder() + ": " + remark)));
+        }
+    }
+
+    private static List<String> learnerLine(WorkspaceReport report, List<String> exerciseIds) {
+        if (report.error().isPresent()) {
+            return List.of(report.folder(), "error");
+        }
+        var rows = report.exercises();
+        int hints = rows.stream().mapToInt(Row::hintsShown).sum();
+        var symbolsById = rows.stream().collect(Collectors.toMap(Row::id, ProgressTable::symbol));
+        // A learner who works in another language has no find-the-bug exercises.
+        var symbols =
+                exerciseIds.stream().map(id -> symbolsById.getOrDefault(id, "")).toList();
+        return line(report.folder(), report.passed() + "/" + rows.size(), String.valueOf(hints), symbols);
+    }
+
+    private static List<String> line(String folder, String passed, String hints, List<String> exercises) {
+        var cells = new ArrayList<>(List.of(folder, passed, hints));
+        cells.addAll(exercises);
+        return cells;
+    }
+
+    private static String part(String id, int index) {
+        var parts = id.split("-", 2);
+        return index < parts.length ? parts[index] : "";
+    }
+
+    private static String symbol(Row row) {
+        return switch (row.status()) {
+            case PASSED -> row.solutionSeen() ? "s" : "+";
+            case FAILED -> "x";
+            case STARTED -> "o";
+            case CHANGED -> "~";
+            case NOT_STARTED -> ".";
+            case MISSING -> "?";
+        };
+    }
+
+    private static String notes(Row row) {
+        var notes = new ArrayList<String>();
+        if (row.status() == State.CHANGED) {
+            notes.add("passed before the last edit");
+        }
+        row.anomaly().ifPresent(anomaly -> notes.add("last anomaly: " + anomaly));
+        if (row.hintsShown() > 0) {
+            notes.add(row.hintsShown() + (row.hintsShown() == 1 ? " hint" : " hints"));
+        }
+        if (row.solutionSeen()) {
+            notes.add("solution seen");
+        }
+        return String.join(", ", notes);
+    }
+
+    private static List<String> remarks(WorkspaceReport report) {
+        var remarks = new ArrayList<String>();
+        report.error().ifPresent(remarks::add);
+        report.warning().ifPresent(remarks::add);
+        for (var row : report.exercises()) {
+            if (row.status() == State.FAILED) {
+                var verb = row.recordedAsPassed() ? " is recorded as passed, but fails: " : " fails: ";
+                remarks.add(row.id() + verb + summary(row.reason().orElse("")));
+            }
+        }
+        return remarks;
+    }
+
+    /** Returns the first line, and the second too if the first only introduces it. */
+    private static String summary(String reason) {
+        List<String> lines = reason.lines().map(String::strip).limit(2).toList();
+        if (lines.isEmpty()) {
+            return "";
+        }
+        return lines.getFirst().endsWith(":") ? String.join(" ", lines) : lines.getFirst();
+    }
+
+    private void printAligned(List<List<String>> lines, String gap) {
+        var escaped = lines.stream()
+                .map(cells -> cells.stream().map(Excerpt::line).toList())
+                .toList();
+        int[] widths = new int[lines.getFirst().size()];
+        for (var cells : escaped) {
+            for (int column = 0; column < cells.size(); column++) {
+                widths[column] = Math.max(widths[column], cells.get(column).length());
+            }
+        }
+        for (var cells : escaped) {
+            var text = new StringBuilder();
+            for (int column = 0; column < cells.size(); column++) {
+                var cell = cells.get(column);
+                text.append(cell).repeat(' ', widths[column] - cell.length()).append(gap);
+            }
+            out.println(text.toString().stripTrailing());
+        }
+    }
+}

@@ -1,0 +1,30 @@
+package workshop;
+
+import bench.report.Excerpt;
+import java.io.PrintWriter;
+
+/** Rebuilds a damaged or deleted progress file by judging the learner's files again. */
+public final class Recovery {
+    private Recovery() {}
+
+    /** Does nothing if the progress file is complete. An interrupted recovery continues where it stopped. */
+    public static void run(Workspace workspace, Verifier verifier, PrintWriter log) {
+        workspace.repairProgress().map(Excerpt::escaped).ifPresent(log::println);
+        var exercises = workspace.toJudgeAgain();
+        if (!exercises.isEmpty()) {
+            log.println("Judging your files again to rebuild your progress:");
+        }
+        for (var exercise : exercises) {
+            switch (Verification.of(exercise, workspace.file(exercise), verifier)) {
+                case Verification.Accepted(var pass) -> {
+                    workspace.recordPass(exercise, pass);
+                    log.println("    " + exercise.id() + " passed");
+                }
+                case Verification.Rejected(var failure) -> {
+                    workspace.recordFailure(exercise, failure.anomaly());
+                    log.println("    " + exercise.id() + " failed");
+                }
+            }
+        }
+    }
+}

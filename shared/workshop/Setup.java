@@ -1,0 +1,224 @@
+package workshop;
+
+import bench.support.UserError;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import workshop.exercise.Catalog;
+
+/**
+ * Creates a workspace, or brings an existing one up to date.
+ *
+ * <p>The exercises, the example test and {@code pom.xml} belong to the learner, and are written only if they are
+ * missing. The kernel's sources and the launchers are copies that must match the course. If one differs, it is moved to
+ * {@code .workshop/replaced} first, in case the learner edited it.
+ */
+public final class Setup {
+    private static final Path TEMPLATES = Path.of("challenges", "exercises", "workspace");
+    private static final List<Path> KERNEL = List.of(Path.of("shared", "node"), Path.of("shared", "kv"));
+    private static final List<String> COURSE_FOLDERS = List.of("challenges", "docs", "shared", "tests");
+    private static final Pattern SIMULATOR_DEPENDENCY = Pattern.compile("<artifactId>\\s*simulator\\s*<");
+
+    /**
+     * What a run of the setup did. Paths are relative to the workspace.
+     *
+     * @param created the files that were missing
+     * @param replaced the copies of the course's files that were out of date or edited
+     * @param isReconnected whether the workspace pointed to a course in another place
+     * @param pomAdditions lines that tell the learner what the pom needs to run tests; empty if it has that
+     */
+    public record Result(
+            Workspace workspace,
+            boolean isNew,
+            List<Path> created,
+            List<Path> replaced,
+            boolean isReconnected,
+            List<String> pomAdditions) {
+        /** The folder that holds the previous versions of the replaced files. */
+        public Path backups() {
+            return backupFolder(workspace.folder());
+        }
+    }
+
+    private final Path course;
+    private final Path folder;
+    private final Workspace workspace;
+    private final List<Path> created = new ArrayList<>();
+    private final List<Path> replaced = new ArrayList<>();
+
+    private Setup(Path course, Path folder) {
+        this.course = course;
+        this.folder = folder;
+        this.workspace = new Workspace(folder, Catalog.read(course));
+    }
+
+    /**
+     * @param course the top folder of the repository, or of the unpacked archive
+     * @throws UserError if the folder is in use for something else, or cannot be written
+     */
+    public static Result run(Path course, Path folder) {
+        try {
+            return new Setup(course, folder).run();
+        } catch (IOException e) {
+            throw Errors.output("cannot set up the workspace in " + folder, e);
+        }
+    }
+
+    private Result run() throws IOException {
+        requireOutsideCourseSources();
+        boolean isNew = !workspace.exists();
+        if (isNew) {
+            requireEmpty();
+        }
+        workspace.progress(); // Refuses a workspace from a newer course before anything is written.
+
+        // This creates the folder that marks a workspace, so an interrupted setup can be run again.
+        boolean isReconnected = connectToCourse() && !isNew;
+        for (var exercise : workspace.catalog().exercises()) {
+            createIfMissing(workspace.file(exercise), ExerciseSource.starter(exercise));
+            TextFiles.makeExecutable(workspace.file(exercise));
+        }
+        createIfMissing(folder.resolve("pom.xml"), template("pom.xml"));
+        createIfMissing(folder.resolve("test").resolve("ExampleTest.java"), template("example-test.template"));
+        createIfMissing(folder.resolve(".gitignore"), template("gitignore"));
+        refresh(folder.resolve("jbang"), template("jbang"));
+        TextFiles.makeExecutable(folder.resolve("jbang"));
+        refresh(folder.resolve("jbang.cmd"), template("jbang.cmd").replace("\n", "\r\n"));
+        for (var part : KERNEL) {
+            refreshSources(course.resolve(part), folder.resolve(part));
+        }
+        if (workspace.progressFile().contents() instanceof ProgressFile.Missing) {
+            workspace.repairProgress();
+            created.add(Path.of(ProgressFile.NAME));
+        }
+        return new Result(workspace, isNew, List.copyOf(created), List.copyOf(replaced), isReconnected, pomAdditions());
+    }
+
+    /** The pom is the learner's, and may be in any encoding. */
+    private List<String> pomAdditions() throws IOException {
+        Path pom = folder.resolve("pom.xml");
+        boolean hasSimulator = Files.isRegularFile(pom)
+                && SIMULATOR_DEPENDENCY
+                        .matcher(Files.readString(pom, StandardCharsets.ISO_8859_1))
+                        .find();
+        return hasSimulator
+                ? List.of()
+                : template("pom-additions.template").lines().toList();
+    }
+
+    private void requireOutsideCourseSources() throws IOException {
+        var root = course.toRealPath();
+        var target = realPath(folder);
+        boolean isInSources = COURSE_FOLDERS.stream().map(root::resolve).anyMatch(target::startsWith);
+        if (target.equals(root) || isInSources) {
+            throw Errors.usage(workspace.name() + " is part of the course itself. Name another folder, such as "
+                    + course.resolve(Workspace.DEFAULT_FOLDER) + ".");
+        }
+    }
+
+    /** Hidden files are allowed, so that a new Git repository or IDE project can become a workspace. */
+    private void requireEmpty() throws IOException {
+        if (!Files.exists(folder)) {
+            return;
+        }
+        if (!Files.isDirectory(folder)) {
+            throw Errors.usage(folder + " is a file. Name a new or empty folder.");
+        }
+        try (Stream<Path> entries = Files.list(folder)) {
+            if (entries.anyMatch(entry -> !entry.getFileName().toString().startsWith("."))) {
+                throw Errors.usage(workspace.name() + " has other files in it, and is not a workspace. Name a new or"
+                        + " empty folder, such as " + folder.resolve(Workspace.DEFAULT_FOLDER) + ".");
+            }
+        }
+    }
+
+    /**
+     * Tells the workspace's launcher where the course is, and returns whether that changed. The path is relative if the
+     * workspace is inside the course, so that the two can move together.
+     */
+    private boolean connectToCourse() throws IOException {
+        var root = course.toRealPath();
+        var target = realPath(folder);
+        var path = target.startsWith(root) ? target.relativize(root) : root;
+        var link = folder.resolve(Workspace.STATE_FOLDER).resolve("course");
+        if (hasText(link, path + "\n")) {
+            return false;
+        }
+        TextFiles.write(link, path + "\n");
+        return true;
+    }
+
+    private void refreshSources(Path original, Path copy) throws IOException {
+        var names = javaFileNames(original);
+        for (var name : names) {
+            refresh(copy.resolve(name), TextFiles.read(original.resolve(name)));
+        }
+        for (var name : javaFileNames(copy)) {
+            if (!names.contains(name)) {
+                backUp(copy.resolve(name)); // Left from an older kernel, it might no longer compile.
+            }
+        }
+    }
+
+    private void refresh(Path file, String text) throws IOException {
+        createIfMissing(file, text);
+        if (!hasText(file, text)) {
+            backUp(file);
+            TextFiles.write(file, text);
+        }
+    }
+
+    private void createIfMissing(Path file, String text) throws IOException {
+        if (Files.notExists(file, LinkOption.NOFOLLOW_LINKS)) {
+            TextFiles.write(file, text);
+            created.add(folder.relativize(file));
+        }
+    }
+
+    private void backUp(Path file) throws IOException {
+        var relative = folder.relativize(file);
+        TextFiles.setAside(file, backupFolder(folder).resolve(relative));
+        replaced.add(relative);
+    }
+
+    private String template(String name) throws IOException {
+        return TextFiles.read(course.resolve(TEMPLATES).resolve(name));
+    }
+
+    private static Path backupFolder(Path folder) {
+        return folder.resolve(Workspace.STATE_FOLDER).resolve("replaced");
+    }
+
+    /** Compares exactly, because a shell script with Windows line endings does not run. */
+    private static boolean hasText(Path file, String text) throws IOException {
+        var bytes = text.getBytes(StandardCharsets.UTF_8);
+        return Files.isRegularFile(file)
+                && Files.size(file) == bytes.length
+                && Arrays.equals(Files.readAllBytes(file), bytes);
+    }
+
+    private static List<String> javaFileNames(Path directory) throws IOException {
+        try (Stream<Path> entries = Files.list(directory)) {
+            return entries.map(entry -> entry.getFileName().toString())
+                    .filter(name -> name.endsWith(".java") && !name.startsWith("."))
+                    .sorted()
+                    .toList();
+        }
+    }
+
+    /** Resolves symbolic links in the part of {@code path} that exists. */
+    private static Path realPath(Path path) throws IOException {
+        var absolute = path.toAbsolutePath();
+        if (Files.exists(absolute) || absolute.getParent() == null) {
+            return absolute.toRealPath();
+        }
+        return realPath(absolute.getParent()).resolve(absolute.getFileName()).normalize();
+    }
+}

@@ -1,0 +1,93 @@
+package workshop;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.util.UUID;
+
+/** Reads and writes the small text files of a workspace. */
+final class TextFiles {
+    static final int MAX_BYTES = 1 << 20;
+
+    private static final String BYTE_ORDER_MARK = "\uFEFF";
+
+    /** The file can be read, but it is not a small UTF-8 text. */
+    static final class NotTextException extends IOException {
+        private static final long serialVersionUID = 1;
+
+        NotTextException(String message) {
+            super(message);
+        }
+    }
+
+    private TextFiles() {}
+
+    /** Returns the {@link #normalized} text of a UTF-8 file. */
+    static String read(Path file) throws IOException {
+        if (Files.notExists(file)) {
+            throw new NoSuchFileException(file.toString());
+        }
+        if (Files.exists(file) && !Files.isRegularFile(file)) {
+            throw new IOException(file + " is not a regular file"); // Reading a pipe could block for ever.
+        }
+        if (Files.size(file) > MAX_BYTES) {
+            throw new NotTextException(file + " is larger than 1 MB");
+        }
+        try {
+            return normalized(Files.readString(file));
+        } catch (CharacterCodingException e) {
+            throw new NotTextException(file + " is not valid UTF-8 text");
+        }
+    }
+
+    /** Removes a byte order mark, and converts line endings to LF. */
+    static String normalized(String text) {
+        var withoutMark = text.startsWith(BYTE_ORDER_MARK) ? text.substring(1) : text;
+        return withoutMark.replace("\r\n", "\n").replace('\r', '\n');
+    }
+
+    /** Creates or replaces a file atomically: a reader, or a crash, sees the old content or the new one. */
+    static void write(Path file, String text) throws IOException {
+        Files.createDirectories(file.toAbsolutePath().getParent());
+        var temporary = file.resolveSibling("." + UUID.randomUUID() + ".tmp");
+        try {
+            try (var channel = FileChannel.open(temporary, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
+                var bytes = ByteBuffer.wrap(text.getBytes(StandardCharsets.UTF_8));
+                while (bytes.hasRemaining()) {
+                    channel.write(bytes);
+                }
+                channel.force(false);
+            }
+            Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
+        } finally {
+            Files.deleteIfExists(temporary);
+        }
+    }
+
+    static void writeExecutable(Path file, String text) throws IOException {
+        write(file, text);
+        makeExecutable(file);
+    }
+
+    /** Does nothing on a file system without permissions, such as that of a USB stick. */
+    static void makeExecutable(Path file) {
+        file.toFile().setExecutable(true, false);
+    }
+
+    /** Renames a file to {@code target}, or to {@code target-2} and so on if that name is taken. */
+    static Path setAside(Path file, Path target) throws IOException {
+        Files.createDirectories(target.toAbsolutePath().getParent());
+        var free = target;
+        for (int number = 2; Files.exists(free); number++) {
+            free = target.resolveSibling(target.getFileName() + "-" + number);
+        }
+        return Files.move(file, free);
+    }
+}

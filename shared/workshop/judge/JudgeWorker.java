@@ -1,0 +1,160 @@
+package workshop.judge;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import bench.source.Watchdog;
+import java.io.BufferedReader;
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.TimeZone;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import sim.runtime.NodeOutput;
+
+/** The process in which a {@link WarmJudge} runs learners' code. It exits when its stdin is closed. */
+public final class JudgeWorker {
+    private static final long CANCEL_INTERVAL_MILLIS = 10;
+
+    /** Always the same thread, because the compiler keeps its open archives per thread. */
+    private final ExecutorService judging = Executors.newSingleThreadExecutor();
+
+    private final PrintStream replies;
+    private boolean isCancelled;
+
+    /** The {@link #judging} thread while it runs processes. An interrupt ends them, but would harm the compiler. */
+    private Optional<Thread> processRunner = Optional.empty();
+
+    /** Saves an export from judging its submission again. Used on the {@link #judging} thread only. */
+    private Optional<Judged> latest = Optional.empty();
+
+    private record Judged(Submission submission, StepwiseJudge judge) {}
+
+    /** Unwinds the runs of a cancelled submission. */
+    private static final class Cancelled extends Error {
+        private static final long serialVersionUID = 1;
+    }
+
+    private JudgeWorker(PrintStream replies) {
+        this.replies = replies;
+    }
+
+    public static void main(String[] arguments) throws IOException {
+        // A simulated node can see these, and must behave as it does under `check`.
+        Locale.setDefault(Locale.ROOT);
+        TimeZone.setDefault(TimeZone.getTimeZone("UTC"));
+        var requests = new BufferedReader(new InputStreamReader(System.in, UTF_8));
+        var nowhere = new PrintStream(OutputStream.nullOutputStream(), true, UTF_8);
+        System.setIn(InputStream.nullInputStream());
+        System.setOut(NodeOutput.stdoutOver(nowhere));
+        System.setErr(NodeOutput.stderrOver(nowhere));
+        try {
+            new JudgeWorker(new PrintStream(new FileOutputStream(FileDescriptor.out), true, UTF_8)).serve(requests);
+        } finally {
+            Runtime.getRuntime().halt(0); // A node's threads and shutdown hooks must not keep the process alive.
+        }
+    }
+
+    private void serve(BufferedReader requests) throws IOException {
+        Executors.newSingleThreadScheduledExecutor()
+                .scheduleWithFixedDelay(this::stopCancelledRuns, 0, CANCEL_INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
+        for (String line = requests.readLine(); line != null; line = requests.readLine()) {
+            switch (WorkerProtocol.decode(line, WorkerProtocol.Request.class).orElseThrow()) {
+                case WorkerProtocol.Judge request -> {
+                    setCancelled(false);
+                    judging.execute(() -> handle(request));
+                }
+                case WorkerProtocol.Cancel _ -> setCancelled(true);
+            }
+        }
+    }
+
+    private synchronized void setCancelled(boolean cancelled) {
+        isCancelled = cancelled;
+        if (cancelled) {
+            processRunner.ifPresent(Thread::interrupt);
+        }
+    }
+
+    /** Returns whether a cancellation has interrupted this thread. None will from now on. */
+    private synchronized boolean stopInterrupts() {
+        boolean wasInterrupted = isCancelled && processRunner.isPresent();
+        processRunner = Optional.empty();
+        Thread.interrupted();
+        return wasInterrupted;
+    }
+
+    /** Runs repeatedly, because a cancelled submission may start more runs before it notices. */
+    private synchronized void stopCancelledRuns() {
+        if (isCancelled) {
+            Watchdog.cancelAll(new Cancelled());
+        }
+    }
+
+    private void handle(WorkerProtocol.Judge request) {
+        boolean isReusable = false;
+        try {
+            latest = latest.filter(judged ->
+                    request.export().isPresent() && judged.submission().equals(request.submission()));
+            StepwiseJudge judge =
+                    latest.map(Judged::judge).orElseGet(() -> new StepwiseJudge(request.submission(), this::report));
+            workUntilCancelled(judge, request);
+            isReusable = !judge.mayHaveDamagedJvm();
+        } catch (RuntimeException | Error e) {
+            // Not a message, so the WarmJudge quotes it if the verdict or the explanation is missing.
+            replies.println("This may be a bug in the judge: " + e);
+        }
+        setCancelled(false);
+        replies.println(WorkerProtocol.encode(new WorkerProtocol.Idle(isReusable)));
+    }
+
+    private void workUntilCancelled(StepwiseJudge judge, WorkerProtocol.Judge request) {
+        try {
+            if (latest.isEmpty()) {
+                Judgement judgement = judge.judge();
+                report(new JudgeEvent.Judged(judgement));
+                if (request.explains() && judgement instanceof Judgement.Failed) {
+                    List<String> explanation = judge.explain();
+                    report(new JudgeEvent.Explained(explanation, judge.explainedLog()));
+                }
+                latest = Optional.of(new Judged(request.submission(), judge));
+            }
+            request.export().ifPresent(export -> report(write(export, judge)));
+        } catch (Cancelled e) {
+            // Nobody is waiting for the rest.
+        } catch (RuntimeException e) {
+            boolean wasInterrupted = stopInterrupts();
+            if (!wasInterrupted) {
+                throw e;
+            }
+        } finally {
+            stopInterrupts();
+        }
+    }
+
+    private static JudgeEvent write(WorkerProtocol.Export export, StepwiseJudge judge) {
+        return switch (export) {
+            case WorkerProtocol.HtmlFile(String path) -> judge.writeReport(Path.of(path));
+            case WorkerProtocol.JUnitFile(String path) -> judge.saveTest(Path.of(path));
+        };
+    }
+
+    private synchronized void report(JudgeEvent event) {
+        if (isCancelled) {
+            throw new Cancelled();
+        }
+        if (event instanceof JudgeEvent.RunsAsProcesses) {
+            processRunner = Optional.of(Thread.currentThread());
+        }
+        replies.println(WorkerProtocol.encode(new WorkerProtocol.Report(event)));
+    }
+}

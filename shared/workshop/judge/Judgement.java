@@ -1,0 +1,73 @@
+package workshop.judge;
+
+import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** The verdict on a submission. Its texts can quote the node, so escape them before showing them. */
+@JsonTypeInfo(use = JsonTypeInfo.Id.SIMPLE_NAME)
+public sealed interface Judgement {
+    /**
+     * No run failed, and the runs exercised what the stage is about.
+     *
+     * @param runs a sentence for each of the stage's runs that says what was run
+     * @param log the log of the first official run
+     */
+    record Passed(List<String> runs, Map<Figure, Double> figures, List<String> log) implements Judgement {
+        /** Returns the figures by their names in a progress file. */
+        public Map<String, Double> figuresByKey() {
+            var byKey = new TreeMap<String, Double>();
+            figures.forEach((figure, value) -> byKey.put(figure.key(), value));
+            return byKey;
+        }
+    }
+
+    /**
+     * A run failed.
+     *
+     * @param run a sentence that says what was run
+     * @param problems never empty, the most serious first
+     * @param replay the command that repeats the run
+     */
+    record Failed(Step step, String run, List<Problem> problems, String replay, List<String> log) implements Judgement {
+        /** The name of the most serious anomaly. */
+        public String anomaly() {
+            return problems.getFirst().anomaly();
+        }
+    }
+
+    /** No run failed, but one of the stage's runs proved nothing in any seed. */
+    record Inconclusive(String reason, List<String> log) implements Judgement {}
+
+    /** The file cannot be read, does not compile, or has no node that can be constructed. */
+    record NotRunnable(String message) implements Judgement {}
+
+    /** The judge's process ended, or was ended, before it reached a verdict. */
+    record Aborted(String message) implements Judgement {}
+
+    /**
+     * One kind of anomaly in a run.
+     *
+     * @param example describes the first occurrence
+     */
+    record Problem(String anomaly, long count, String example) {}
+
+    /** The first lines that the nodes printed or logged in the run that decided the verdict. */
+    default List<String> log() {
+        return List.of();
+    }
+
+    /** Returns the verdict and its reason in one line. */
+    default String summary() {
+        String text = switch (this) {
+            case Passed _ -> "passed";
+            case Failed failed ->
+                failed.anomaly() + ": " + failed.problems().getFirst().example();
+            case Inconclusive inconclusive -> "inconclusive: " + inconclusive.reason();
+            case NotRunnable notRunnable -> notRunnable.message();
+            case Aborted aborted -> aborted.message();
+        };
+        return text.lines().findFirst().orElse("");
+    }
+}

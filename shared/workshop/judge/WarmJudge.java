@@ -1,0 +1,278 @@
+package workshop.judge;
+
+import bench.source.NodeSource;
+import bench.source.SourceProblem;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import workshop.exercise.Exercise;
+
+/**
+ * Judges one submission at a time in a worker process, which stays alive so that the compiler and the simulator stay
+ * JIT-compiled. Java cannot stop a thread, so a worker that a node may have damaged is killed and replaced.
+ */
+public final class WarmJudge implements AutoCloseable {
+    /** A cancelled run normally stops within milliseconds. One that does not is stuck in the node's code. */
+    private static final Duration CANCEL_GRACE = Duration.ofMillis(1_500);
+
+    /** The compiler cannot be cancelled, and waiting for it is cheaper than starting a cold one. */
+    private static final Duration CANCEL_GRACE_WHILE_COMPILING = Duration.ofSeconds(15);
+
+    /** Ends a node that makes progress, but so slowly that judging would take hours. */
+    private static final Duration MAX_CPU_TIME = Duration.ofMinutes(3);
+
+    private static final long INSPECTION_INTERVAL_MILLIS = 250;
+
+    /** Keeps a replacement worker busy with loading the compiler while the learner reads the verdict. */
+    private static final Submission WARM_UP = new Submission("1", List.of(), "WarmUp.java", """
+        class WarmUp extends node.Node {
+            record Echo(tools.jackson.databind.JsonNode echo) implements node.Request<EchoOk> {}
+
+            record EchoOk(tools.jackson.databind.JsonNode echo) {}
+
+            WarmUp() {
+                on(Echo.class, request -> new EchoOk(request.echo()));
+            }
+        }
+        """);
+
+    private final ScheduledExecutorService inspector = Executors.newSingleThreadScheduledExecutor(
+            Thread.ofPlatform().daemon().name("judge-inspector").factory());
+
+    // Each of these is null while there is none.
+    private WorkerProcess worker;
+    private Job running;
+    private Job waiting;
+
+    private final Queue<Job> waitingExports = new ArrayDeque<>();
+
+    /** A submission and how far it has got. */
+    private static final class Job {
+        final WorkerProtocol.Judge request;
+        final Consumer<JudgeEvent> listener;
+        Duration cpuTimeAtStart = Duration.ZERO;
+        boolean isCompiling;
+        boolean owesVerdict;
+        boolean owesExplanation;
+        boolean owesExport;
+        OptionalLong killAtNanos = OptionalLong.empty();
+
+        Job(Submission submission, boolean explains, Consumer<JudgeEvent> listener) {
+            this(new WorkerProtocol.Judge(submission, explains, Optional.empty()), listener);
+        }
+
+        Job(WorkerProtocol.Judge request, Consumer<JudgeEvent> listener) {
+            this.request = request;
+            this.listener = listener;
+            this.owesExport = request.export().isPresent();
+            this.owesVerdict = !owesExport;
+            this.isCompiling = !owesExport;
+        }
+
+        boolean isCancelled() {
+            return killAtNanos.isPresent();
+        }
+
+        void report(JudgeEvent event) {
+            switch (event) {
+                case JudgeEvent.Progressed progressed -> isCompiling = progressed.step() == Step.COMPILE;
+                case JudgeEvent.RunsAsProcesses _ -> isCompiling = true; // Building the executable comes next.
+                case JudgeEvent.Judged(Judgement judgement) -> {
+                    owesVerdict = false;
+                    owesExplanation = request.explains() && judgement instanceof Judgement.Failed;
+                }
+                case JudgeEvent.Explained _, JudgeEvent.Finished _ -> owesExplanation = false;
+                case JudgeEvent.ReportWritten _, JudgeEvent.TestSaved _, JudgeEvent.NotWritten _ -> owesExport = false;
+            }
+            if (!isCancelled()) {
+                listener.accept(event);
+            }
+        }
+
+        /** Reports the end, and gives {@code reason} in place of anything that is still owed. */
+        void finish(String reason) {
+            if (owesVerdict) {
+                report(new JudgeEvent.Judged(new Judgement.Aborted(reason)));
+            }
+            if (owesExplanation) {
+                report(new JudgeEvent.Explained(List.of("No explanation. " + reason), Optional.empty()));
+            }
+            if (owesExport) {
+                report(new JudgeEvent.NotWritten(reason));
+            }
+            report(new JudgeEvent.Finished());
+        }
+    }
+
+    public WarmJudge() {
+        WorkerProcess.requireStartable();
+        inspector.scheduleWithFixedDelay(this::inspect, 0, INSPECTION_INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
+    }
+
+    /** Judges {@code file} and waits for the verdict. Do not submit anything else meanwhile. */
+    public Judgement judge(Exercise exercise, Path file) {
+        var verdict = new CompletableFuture<Judgement>();
+        try {
+            submit(Submission.of(exercise, NodeSource.read(file)), false, event -> {
+                if (event instanceof JudgeEvent.Judged(Judgement judgement)) {
+                    verdict.complete(judgement);
+                }
+            });
+        } catch (SourceProblem e) {
+            return new Judgement.NotRunnable(e.getMessage());
+        }
+        return verdict.join();
+    }
+
+    /**
+     * Cancels the previous submission, whose listener hears nothing more, and judges this one.
+     *
+     * @param explains whether to explain a failure after reporting it
+     * @param listener is called from any thread, and must not block or call this judge
+     */
+    public synchronized void submit(Submission submission, boolean explains, Consumer<JudgeEvent> listener) {
+        cancel();
+        waiting = new Job(submission, explains, listener);
+        startWaitingJob();
+    }
+
+    /**
+     * Writes the HTML report of the latest submission once that has been judged. If its worker has been replaced since,
+     * the submission is judged again, and the listener hears about that too.
+     */
+    public void writeReport(Submission latest, Path file, Consumer<JudgeEvent> listener) {
+        export(latest, new WorkerProtocol.HtmlFile(file.toAbsolutePath().toString()), listener);
+    }
+
+    /** Saves the failure of the latest submission as a JUnit test, in the way that {@link #writeReport} works. */
+    public void saveTest(Submission latest, Path file, Consumer<JudgeEvent> listener) {
+        export(latest, new WorkerProtocol.JUnitFile(file.toAbsolutePath().toString()), listener);
+    }
+
+    private synchronized void export(Submission latest, WorkerProtocol.Export export, Consumer<JudgeEvent> listener) {
+        waitingExports.add(new Job(new WorkerProtocol.Judge(latest, true, Optional.of(export)), listener));
+        startWaitingJob();
+    }
+
+    /** Cancels the current submission, if there is one. */
+    public synchronized void cancel() {
+        waiting = null;
+        waitingExports.clear();
+        if (running != null && !running.isCancelled()) {
+            Duration grace = running.isCompiling ? CANCEL_GRACE_WHILE_COMPILING : CANCEL_GRACE;
+            running.killAtNanos = OptionalLong.of(System.nanoTime() + grace.toNanos());
+            worker.send(new WorkerProtocol.Cancel());
+        }
+    }
+
+    /** The id of the current worker process, if there is one. */
+    synchronized OptionalLong workerPid() {
+        return worker == null ? OptionalLong.empty() : OptionalLong.of(worker.pid());
+    }
+
+    private void startWaitingJob() {
+        if (running == null && waiting == null) {
+            waiting = waitingExports.poll();
+        }
+        if (running != null || waiting == null) {
+            return;
+        }
+        Job job = waiting;
+        waiting = null;
+        if (worker == null) {
+            try {
+                worker = WorkerProcess.start(new Replies());
+            } catch (IOException e) {
+                job.finish("The judge's process cannot be started: " + e.getMessage());
+                return;
+            }
+        }
+        running = job;
+        job.cpuTimeAtStart = worker.cpuTime();
+        worker.send(job.request);
+    }
+
+    private synchronized void inspect() {
+        if (running == null) {
+            return;
+        }
+        if (running.isCancelled() && System.nanoTime() - running.killAtNanos.getAsLong() > 0) {
+            replaceWorker("The run was cancelled.");
+        } else if (worker.cpuTime().minus(running.cpuTimeAtStart).compareTo(MAX_CPU_TIME) > 0) {
+            replaceWorker("The judge gave up after " + MAX_CPU_TIME.toMinutes() + " minutes of processor time."
+                    + " Look for a handler whose work or messages grow with every operation.");
+        }
+    }
+
+    private void replaceWorker(String reason) {
+        Job ended = running;
+        killWorker();
+        if (ended != null) {
+            ended.finish(reason);
+        }
+        // If even the warm-up fails, another attempt would fail too.
+        if (waiting == null && ended != null && ended.request.submission() != WARM_UP) {
+            waiting = new Job(WARM_UP, false, _ -> {});
+        }
+        startWaitingJob();
+    }
+
+    private void killWorker() {
+        if (worker != null) {
+            worker.kill();
+        }
+        worker = null;
+        running = null;
+    }
+
+    /** Kills the worker and waits until it is gone. */
+    @Override
+    public synchronized void close() {
+        inspector.shutdown();
+        waiting = null;
+        waitingExports.clear();
+        killWorker();
+    }
+
+    /** Ignores what a worker says after it has been replaced. */
+    private final class Replies implements WorkerProcess.Listener {
+        @Override
+        public void onReply(WorkerProcess sender, WorkerProtocol.Reply reply) {
+            synchronized (WarmJudge.this) {
+                if (sender != worker || running == null) {
+                    return;
+                }
+                switch (reply) {
+                    case WorkerProtocol.Report(JudgeEvent event) -> running.report(event);
+                    case WorkerProtocol.Idle idle
+                    when idle.isReusable() -> {
+                        running.finish("The run was cancelled.");
+                        running = null;
+                        startWaitingJob();
+                    }
+                    case WorkerProtocol.Idle _ -> replaceWorker(sender.lastOutput());
+                }
+            }
+        }
+
+        @Override
+        public void onExit(WorkerProcess sender) {
+            synchronized (WarmJudge.this) {
+                if (sender == worker) {
+                    String reason = "The judge's process exited. Check that the node does not end the JVM. ";
+                    replaceWorker((reason + sender.lastOutput()).strip());
+                }
+            }
+        }
+    }
+}

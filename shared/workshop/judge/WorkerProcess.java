@@ -1,0 +1,96 @@
+package workshop.judge;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import bench.process.Children;
+import bench.process.JvmCommand;
+import bench.process.TrialStart;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import tools.jackson.core.JacksonException;
+
+/** A running {@link JudgeWorker}, as its parent sees it. */
+final class WorkerProcess {
+    /** Enough for every stage, and small enough that a leaking node fills it before the machine swaps. */
+    private static final long DEFAULT_MAX_HEAP_BYTES = 2L << 30;
+
+    private final Process process;
+    private final PrintWriter requests;
+    private volatile String lastOutput = "";
+
+    /** Receives a worker's replies, on the thread that reads them. */
+    interface Listener {
+        void onReply(WorkerProcess worker, WorkerProtocol.Reply reply);
+
+        void onExit(WorkerProcess worker);
+    }
+
+    private WorkerProcess(Process process) {
+        this.process = process;
+        this.requests = new PrintWriter(process.outputWriter(UTF_8), true);
+    }
+
+    static WorkerProcess start(Listener listener) throws IOException {
+        var worker = new WorkerProcess(Children.start(new ProcessBuilder(command()).redirectErrorStream(true)));
+        Thread.ofPlatform().daemon().name("judge-replies").start(() -> worker.readReplies(listener));
+        return worker;
+    }
+
+    /** @throws TrialStart.Failure if a worker cannot start in the user's environment */
+    static void requireStartable() {
+        List<String> command = command();
+        TrialStart.require(command.subList(1, command.size()));
+    }
+
+    private static List<String> command() {
+        long maxHeapBytes =
+                Math.min(DEFAULT_MAX_HEAP_BYTES, Runtime.getRuntime().maxMemory());
+        return JvmCommand.likeThisOne(JudgeWorker.class, List.of("-Xmx" + (maxHeapBytes >> 20) + "m"));
+    }
+
+    private void readReplies(Listener listener) {
+        try (BufferedReader lines = process.inputReader(UTF_8)) {
+            for (String line = lines.readLine(); line != null; line = lines.readLine()) {
+                Optional<WorkerProtocol.Reply> reply = WorkerProtocol.decode(line, WorkerProtocol.Reply.class);
+                if (reply.isPresent()) {
+                    listener.onReply(this, reply.get());
+                } else if (!line.contains("Picked up ")) { // The JVM echoes JAVA_TOOL_OPTIONS.
+                    lastOutput = line;
+                }
+            }
+        } catch (IOException | JacksonException e) {
+            // The worker was killed, perhaps in the middle of a line.
+        } finally {
+            if (!Children.areEnding()) { // Ctrl-C ends this process and the worker together.
+                listener.onExit(this);
+            }
+        }
+    }
+
+    /** If the worker has died, the request is lost and the listener hears of the exit. */
+    void send(Record request) {
+        requests.println(WorkerProtocol.encode(request));
+    }
+
+    /** The last line that the worker printed and that was not a reply, or an empty string. */
+    String lastOutput() {
+        return lastOutput;
+    }
+
+    Duration cpuTime() {
+        return process.info().totalCpuDuration().orElse(Duration.ZERO);
+    }
+
+    long pid() {
+        return process.pid();
+    }
+
+    /** Kills the worker and anything that it started, and waits until it is gone. */
+    void kill() {
+        Children.kill(List.of(process));
+    }
+}

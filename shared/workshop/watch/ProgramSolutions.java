@@ -1,0 +1,80 @@
+package workshop.watch;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import workshop.exercise.Exercise;
+import workshop.judge.JudgeEvent;
+import workshop.judge.ProgramJudge;
+import workshop.judge.Project;
+
+/** A project in any language, which is built and run as processes whenever its sources change. */
+public final class ProgramSolutions implements Solutions {
+    /** Walking a tree costs more than looking at one file. */
+    private static final int POLLS_PER_WALK = 5;
+
+    private final Project project;
+    private final List<Path> sources;
+    private final ProgramJudge judge;
+    private SourceWatcher watcher;
+    private long polls;
+    private List<Path> changed = List.of();
+
+    /** @param sources the files and folders to watch; if empty, they depend on whether there is a build command */
+    public ProgramSolutions(Project project, List<Path> sources, ProgramJudge judge) {
+        this.project = project;
+        this.sources = List.copyOf(sources);
+        this.judge = judge;
+    }
+
+    @Override
+    public Path file(Exercise exercise) {
+        return project.forExercise(exercise).program().path();
+    }
+
+    @Override
+    public String instruction(Exercise exercise) {
+        return "Make " + file(exercise) + " solve it. Every change to its sources is judged.";
+    }
+
+    @Override
+    public void watch(Exercise exercise) {
+        boolean isBuilt = project.buildCommand().isPresent();
+        var roots = new ArrayList<>(sources);
+        if (sources.isEmpty()) {
+            // A script's modules lie beside it, but that folder may be as large as a home directory.
+            roots.add(isBuilt ? Path.of("") : file(exercise).resolveSibling(""));
+        }
+        if (!isBuilt) {
+            roots.add(file(exercise));
+        }
+        boolean isRecursive = isBuilt || !sources.isEmpty();
+        watcher = new SourceWatcher(roots, isRecursive ? Integer.MAX_VALUE : 1);
+    }
+
+    @Override
+    public boolean poll() {
+        polls++;
+        changed = polls % POLLS_PER_WALK == 0 ? watcher.poll() : List.of();
+        return !changed.isEmpty();
+    }
+
+    @Override
+    public List<String> describeSave() {
+        String others = changed.size() > 1 ? " and " + (changed.size() - 1) + " more" : "";
+        return List.of("Changed: " + changed.getFirst() + others);
+    }
+
+    @Override
+    public String submit(Exercise exercise, Consumer<JudgeEvent> listener) {
+        Project current = project.forExercise(exercise);
+        judge.submit(exercise, current, listener);
+        return current.program().asOptions();
+    }
+
+    @Override
+    public void writeReport(Exercise exercise, Consumer<JudgeEvent> listener) {
+        judge.writeReport(listener);
+    }
+}

@@ -1,0 +1,382 @@
+package workshop.watch;
+
+import bench.support.UserError;
+import java.io.PrintWriter;
+import java.io.Reader;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import workshop.CarryForward;
+import workshop.Status;
+import workshop.Workspace;
+import workshop.exercise.Exercise;
+import workshop.judge.JudgeEvent;
+import workshop.judge.Judgement;
+
+/**
+ * The workshop's loop: shows the current exercise, judges it on every save, and obeys the learner's keys. One thread
+ * does all of this, and the threads that read keys and the judge's events only queue tasks for it.
+ */
+public final class WatchSession {
+    private final Workspace workspace;
+    private final Solutions solutions;
+    private final Screen screen;
+    private final BlockingQueue<Runnable> tasks = new LinkedBlockingQueue<>();
+
+    private Exercise exercise;
+    private Attempt attempt;
+    private Checklist checklist = Checklist.START;
+    private LivePage livePage = LivePage.NONE;
+    private boolean hasQuit;
+
+    /** The page in view, if a later key or event changes it. */
+    private enum LivePage {
+        NONE,
+        HINTS,
+        AWAITED_EXPLANATION,
+        LOG
+    }
+
+    WatchSession(Workspace workspace, Solutions solutions, Screen screen) {
+        this.workspace = workspace;
+        this.solutions = solutions;
+        this.screen = screen;
+    }
+
+    /** Returns a session that takes over the terminal, or nothing if there is no terminal. */
+    public static Optional<WatchSession> onTerminal(Workspace workspace, Solutions solutions) {
+        return TerminalScreen.open().map(screen -> new WatchSession(workspace, solutions, screen));
+    }
+
+    /** Returns a session that prints plain lines, and reads a command per line. */
+    public static WatchSession plain(Workspace workspace, Solutions solutions, Reader in, PrintWriter out) {
+        return new WatchSession(workspace, solutions, new PlainScreen(in, out));
+    }
+
+    /** Returns when the learner quits. */
+    public void run() throws InterruptedException {
+        try (screen) {
+            screen.start(new Input(), tasks::add);
+            open(workspace.current());
+            long nextPollNanos = System.nanoTime();
+            while (!hasQuit) {
+                Runnable task = tasks.poll(nextPollNanos - System.nanoTime(), TimeUnit.NANOSECONDS);
+                if (task != null) {
+                    perform(task);
+                }
+                if (System.nanoTime() - nextPollNanos >= 0) {
+                    perform(this::judgeIfSaved);
+                    perform(this::reportOtherSaves);
+                    nextPollNanos = System.nanoTime() + SaveWatcher.POLL_INTERVAL.toNanos();
+                }
+            }
+        }
+    }
+
+    /** A problem such as a full disk is shown, and the session goes on so that the learner can fix it. */
+    private void perform(Runnable task) {
+        try {
+            task.run();
+        } catch (UserError e) {
+            screen.showResult();
+            screen.appendResult(List.of(Line.BLANK, Line.failure(e.getMessage())));
+        }
+    }
+
+    private void open(Exercise opened) {
+        solutions.watch(opened);
+        exercise = opened;
+        showHeader();
+        var introduction = new ArrayList<Line>();
+        if (workspace.status(exercise) != Status.PASSED) {
+            introduction.addAll(Pages.task(exercise, solutions.instruction(exercise)));
+            introduction.add(Line.BLANK);
+        }
+        judgeFile(introduction);
+        if (!workspace.isForProgram()) {
+            new CarryForward(workspace).source(exercise).ifPresent(this::offerToCarryForward);
+        }
+    }
+
+    private void offerToCarryForward(Exercise previous) {
+        screen.ask("Begin with your code from " + previous.id() + " instead of the starter?", isWanted -> {
+            if (isWanted) {
+                new CarryForward(workspace).apply(exercise);
+                open(exercise);
+            }
+        });
+    }
+
+    private void switchTo(Exercise chosen) {
+        open(chosen);
+        workspace.select(chosen);
+    }
+
+    private void showHeader() {
+        List<Exercise> exercises = workspace.catalog().exercises();
+        long passed = exercises.stream()
+                .filter(each -> workspace.status(each) == Status.PASSED)
+                .count();
+        String title = "Exercise " + exercise.id() + ": " + exercise.title();
+        screen.showHeader(
+                new Screen.Header(title, solutions.file(exercise).toString(), (int) passed, exercises.size()));
+    }
+
+    private void judgeIfSaved() {
+        if (solutions.poll()) {
+            judgeFile(solutions.describeSave().stream().map(Line::aside).toList());
+        }
+    }
+
+    private void reportOtherSaves() {
+        List<Line> notice = solutions.pollOthers().stream()
+                .flatMap(saved -> Pages.savedElsewhere(solutions.file(saved), saved, exercise).stream())
+                .toList();
+        if (notice.isEmpty()) {
+            return;
+        }
+        if (attempt.judgement().isEmpty()) {
+            screen.appendResult(notice); // After an editor's "save all", a page would hide the coming verdict.
+        } else {
+            livePage = LivePage.NONE;
+            screen.showPage(notice, 0);
+        }
+    }
+
+    private void judgeFile(List<Line> introduction) {
+        livePage = LivePage.NONE;
+        showChecklist(Checklist.START);
+        screen.beginResult(introduction);
+        var submitted = new Attempt(exercise);
+        attempt = submitted;
+        submitted.setFingerprint(solutions.submit(exercise, event -> tasks.add(() -> onEvent(submitted, event))));
+    }
+
+    private void onEvent(Attempt subject, JudgeEvent event) {
+        if (subject != attempt) {
+            return; // The event was queued before a newer save.
+        }
+        switch (event) {
+            case JudgeEvent.Progressed progress -> showChecklist(checklist.after(progress));
+            case JudgeEvent.RunsAsProcesses(String note) -> {
+                attempt.markOwnThreads();
+                screen.appendResult(List.of(Line.plain(note), Line.BLANK));
+            }
+            case JudgeEvent.Judged(Judgement judgement) -> onJudgement(judgement);
+            case JudgeEvent.Explained explained -> onExplanation(explained);
+            case JudgeEvent.ReportWritten _, JudgeEvent.TestSaved _, JudgeEvent.NotWritten _, JudgeEvent.Finished _ -> {
+                // The verdict and the explanation have said everything.
+            }
+        }
+    }
+
+    private void onJudgement(Judgement judgement) {
+        screen.appendResult(VerdictPage.of(exercise, judgement));
+        showChecklist(checklist.with(
+                switch (judgement) {
+                    case Judgement.Passed _ -> Checklist.State.PASSED;
+                    case Judgement.Failed _ -> Checklist.State.EXPLAINING;
+                    default -> Checklist.State.FAILED;
+                }));
+        attempt.conclude(judgement, workspace);
+        if (judgement instanceof Judgement.Passed) {
+            workspace.select(exercise); // Otherwise other verbs would move on before the learner does.
+            if (isSimulated()) {
+                screen.appendResult(List.of(Pages.offerOfCluster()));
+            }
+            screen.appendResult(List.of(Line.success(whatComesNext())));
+        }
+        showHeader();
+        if (livePage == LivePage.LOG) {
+            showLog();
+        }
+    }
+
+    private boolean isSimulated() {
+        return !workspace.isForProgram() && !attempt.hasOwnThreads();
+    }
+
+    private String whatComesNext() {
+        return workspace
+                .nextAfter(exercise)
+                .map(next -> "Press " + Action.NEXT.key() + " for exercise " + next.id() + " (" + next.title() + ").")
+                .orElse("You have passed every exercise. Well done!");
+    }
+
+    private void onExplanation(JudgeEvent.Explained explained) {
+        attempt.explain(explained);
+        screen.appendResult(List.of(Line.BLANK));
+        screen.appendResult(exercise.isFindTheBug() ? Pages.spoilerWarning() : attempt.explanation());
+        if (isSimulated()) {
+            screen.appendResult(List.of(Pages.offerOfCluster(), Pages.offerOfTest()));
+        }
+        showChecklist(checklist.with(Checklist.State.FAILED));
+        if (livePage == LivePage.AWAITED_EXPLANATION) {
+            showExplanation();
+        } else if (livePage == LivePage.LOG && explained.log().isPresent()) {
+            showLog();
+        }
+    }
+
+    private void showChecklist(Checklist updated) {
+        checklist = updated;
+        screen.showChecklist(checklist);
+    }
+
+    private void showExplanation() {
+        if (!attempt.explanation().isEmpty()) {
+            screen.showPage(attempt.explanation(), 0);
+        } else if (attempt.failure().isPresent()) {
+            livePage = LivePage.AWAITED_EXPLANATION;
+            showNotice("The judge is shrinking the failed run. Its explanation will appear here.");
+        } else {
+            showNotice("There is no failed run to explain.");
+        }
+    }
+
+    private void writeReport() {
+        showNotice("The judge is writing the report of this run. Its address will appear here.");
+        Attempt subject = attempt;
+        solutions.writeReport(exercise, event -> tasks.add(() -> onReportEvent(subject, event)));
+    }
+
+    private void onReportEvent(Attempt subject, JudgeEvent event) {
+        if (subject != attempt) {
+            return;
+        }
+        if (event instanceof JudgeEvent.ReportWritten(String file)) {
+            screen.showPage(Pages.report(Path.of(file)), 0);
+        } else if (event instanceof JudgeEvent.NotWritten(String reason)) {
+            showNotice("There is no report. " + reason);
+        }
+    }
+
+    private void saveTest() {
+        if (attempt.failure().isEmpty()) {
+            showNotice("There is no failed run to save as a test.");
+            return;
+        }
+        showNotice("The judge is writing the failure as a test. Its file will appear here.");
+        Attempt subject = attempt;
+        Path file = workspace.newTestFile(exercise);
+        solutions.saveTest(file, event -> tasks.add(() -> onTestEvent(subject, file, event)));
+    }
+
+    private void onTestEvent(Attempt subject, Path file, JudgeEvent event) {
+        if (subject != attempt) {
+            return;
+        }
+        if (event instanceof JudgeEvent.TestSaved) {
+            screen.showPage(Pages.savedTest(file, workspace.launcher()), 0);
+        } else if (event instanceof JudgeEvent.NotWritten(String reason)) {
+            showNotice("No test was saved. " + reason);
+        }
+    }
+
+    private void play() {
+        showNotice("The cluster is starting. Its address will appear here.");
+        solutions.play(exercise, message -> tasks.add(() -> screen.showPage(Pages.cluster(message), 0)));
+    }
+
+    private void showLog() {
+        screen.showPage(attempt.logPage(), 0);
+        livePage = LivePage.LOG;
+    }
+
+    /** Coming back to the hints reveals no new one. Asking again while they are in view does. */
+    private void showHints(boolean wereInView) {
+        int known = workspace.progress().of(exercise.id()).hintsShown();
+        int shown = known == 0 || wereInView ? workspace.revealHint(exercise) : known;
+        var lines = new ArrayList<Line>();
+        attempt.failure()
+                .map(Judgement.Failed::anomaly)
+                .filter(anomaly -> !exercise.isSpoiledBy(anomaly, shown))
+                .ifPresent(anomaly -> workspace
+                        .catalog()
+                        .hintFor(anomaly)
+                        .ifPresent(hint -> lines.addAll(Pages.anomalyHint(anomaly, hint))));
+        int newest = 0;
+        for (int number = 1; number <= Math.min(shown, exercise.hints().size()); number++) {
+            newest = lines.size();
+            lines.addAll(Pages.hint(exercise, number));
+        }
+        lines.add(Pages.afterHints(exercise, shown));
+        screen.showPage(lines, wereInView ? newest : 0);
+        livePage = LivePage.HINTS;
+    }
+
+    private void offerSolution() {
+        if (workspace.status(exercise) == Status.PASSED) {
+            screen.showPage(Pages.solution(exercise), 0);
+            return;
+        }
+        screen.ask("Show the solution? You will learn more if you try the hints first.", isWanted -> {
+            if (isWanted) {
+                screen.showPage(Pages.solution(exercise), 0);
+                workspace.recordSolutionSeen(exercise);
+            }
+        });
+    }
+
+    private void goToNext() {
+        Optional<Exercise> next = workspace.nextAfter(exercise);
+        if (next.isEmpty()) {
+            showNotice("You have passed every other exercise.");
+        } else if (workspace.status(exercise) == Status.PASSED) {
+            switchTo(next.get());
+        } else {
+            screen.ask("Exercise " + exercise.id() + " has not passed yet. Skip it for now?", isWanted -> {
+                if (isWanted) {
+                    switchTo(next.get());
+                }
+            });
+        }
+    }
+
+    private void showList() {
+        List<Screen.Choice> choices = workspace.catalog().exercises().stream()
+                .map(each -> Pages.choice(each, workspace.status(each)))
+                .toList();
+        screen.showList(choices, workspace.catalog().ids().indexOf(exercise.id()));
+    }
+
+    private void showNotice(String text) {
+        screen.showPage(List.of(Line.plain(text)), 0);
+    }
+
+    private final class Input implements Screen.Listener {
+        @Override
+        public void onAction(Action action) {
+            boolean wereHintsInView = livePage == LivePage.HINTS;
+            livePage = LivePage.NONE;
+            switch (action) {
+                case RESULT -> screen.showResult();
+                case TASK -> screen.showPage(Pages.task(exercise, solutions.instruction(exercise)), 0);
+                case HINT -> showHints(wereHintsInView);
+                case EXPLAIN -> showExplanation();
+                case LOG -> showLog();
+                case REPORT -> writeReport();
+                case WRITE_TEST -> saveTest();
+                case CLUSTER -> play();
+                case NEXT -> goToNext();
+                case LIST -> showList();
+                case SOLUTION -> offerSolution();
+                case QUIT -> hasQuit = true;
+            }
+        }
+
+        @Override
+        public void onOpen(String id) {
+            workspace
+                    .catalog()
+                    .find(id)
+                    .ifPresentOrElse(
+                            WatchSession.this::switchTo,
+                            () -> showNotice("There is no exercise \"" + id + "\". Type list to see them all."));
+        }
+    }
+}

@@ -1,0 +1,316 @@
+package bench.explain;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import bench.checker.counter.CounterAction;
+import bench.checker.set.SetAction;
+import bench.explain.finding.Cause;
+import bench.explain.finding.Finding;
+import bench.explain.flow.DataFlow;
+import bench.run.Outcome;
+import bench.run.Script;
+import bench.run.Simulation;
+import bench.run.Trial;
+import bench.source.NodeSource;
+import bench.source.SourceProblem;
+import bench.workload.Workload;
+import bench.workload.Workloads;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import node.Node;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import sim.event.Trace;
+import tools.gallery.Exhibit;
+
+/** Each test breaks the path of a value at one point. The statements of its node start at line 2. */
+class DataFlowTest {
+    private static final String NODE = """
+        import java.time.*; import java.util.*; import node.*; final class Wrong extends Node { Wrong() {
+        %s}
+        %s
+        record Read() implements Request<ReadOk> {}
+        void main() { serve(); } }
+        //MAIN Wrong
+        """;
+
+    private static final String SET = """
+        record Add(long element) implements Request<AddOk> {}
+        record AddOk() {}
+        record ReadOk(Set<Long> value) {}
+        record Copy(long element, int count) implements Notice {}
+        record Above(long cursor) implements Request<ReadOk> {}
+        record Beat(int count) implements Notice {}
+        Set<Long> seen = new TreeSet<>();
+        """;
+
+    private static final String COUNTER = """
+        record Add(long delta) implements Request<AddOk> {}
+        record AddOk() {}
+        record ReadOk(long value) {}
+        kv.Kv<Long> lin = new kv.Kv<>(this, kv.Kv.LIN, Long.class);
+        long sum;
+        """;
+
+    private static final String READ_SET = "on(Read.class, m -> new ReadOk(seen));\n";
+    private static final String READ_KEY = "on(Read.class, m -> new ReadOk(lin.read(\"sum\").orElse(0L)));\n";
+    private static final String SEND_ONCE = """
+        on(Add.class, m -> { seen.add(m.element());
+            peers().forEach(peer -> send(peer, new Copy(m.element(), seen.size()))); return new AddOk(); });
+        """;
+
+    private static final List<Object> ONE_ELEMENT = List.of(new SetAction.Add(0));
+    private static final List<Object> TWO_ADDS = List.of(new CounterAction.Add(1), new CounterAction.Add(1));
+    private static final List<Object> GENERATED = List.of();
+
+    @TempDir
+    private Path directory;
+
+    @Test
+    void findsAValueThatArrivedAndWasNotStored() throws Exception {
+        TracedFailure run = set("--node-count 2", ONE_ELEMENT, SEND_ONCE + """
+            on(Copy.class, (Copy m) -> { if (m.count() > 1) seen.add(m.element()); });
+            """);
+        assertFinding(run.finding(), null, 4, "n1 received 701 in n0's `copy`", "never stored it", "`1 > 1` was false");
+        assertWire(run, null, "n1 received 701 in n0's `copy`", "later n1 replied `[]`");
+    }
+
+    @Tag("long")
+    @ParameterizedTest
+    @CsvSource(delimiter = '~', quoteCharacter = '\'', textBlock = """
+        if (m.element() <= 800) return;                     ~ `701 <= 800` was true
+        if (m.element() / 2.0 < 400) return;                ~ `350.5 < 400.0` was true
+        if (!seen.contains(m.element())) return;            ~ `contains(701)` was false
+        if (id().equals("n1")) return;                      ~ `n1.equals(n1)` was true
+        if (id().compareTo("n0") > 0) return;               ~ `n1.compareTo(n0) > 0` was true
+        Long last = null; if (last == null) return;         ~ `last == null` was true
+        boolean busy = m.count() > 0; if (busy) return;     ~ `busy` was true
+        for (var peer : peers()) if (peer.isEmpty() || m.count() == 2) ~ `1 == 2` was false
+        """)
+    void showsTheBranchThatSkippedAStore(String guard, String decision) throws Exception {
+        String handler = "on(Copy.class, (Copy m) -> { " + guard + " seen.add(m.element()); });\n";
+        TracedFailure run = set("--node-count 2", ONE_ELEMENT, SEND_ONCE + handler);
+        assertFinding(run.finding(), null, 4, "n1 skipped the call of `add` because " + decision + " at line 4");
+    }
+
+    @Test
+    void showsTheBranchThatSkippedASendAndGivesNoAdvice() throws Exception {
+        TracedFailure run = set("--node-count 2", ONE_ELEMENT, """
+            on(Add.class, m -> { seen.add(m.element()); return new AddOk(); });
+            every(Duration.ofSeconds(1), () -> { if (seen.size() < 5) return;
+                seen.forEach(element -> send(peers().getFirst(), new Copy(element, 0))); });
+            """);
+        assertFinding(
+                run.finding(),
+                null,
+                3,
+                "n0 skipped the call of `forEach` at line 4 because `1 < 5` was true at line 3");
+    }
+
+    @Test
+    void showsTheTimerThatHadNotFired() throws Exception {
+        TracedFailure run = set("--node-count 2", ONE_ELEMENT, """
+            on(Add.class, m -> { seen.add(m.element());
+                after(Duration.ofSeconds(300), () -> send(peers().getFirst(), new Copy(m.element(), 0)));
+                return new AddOk(); });
+            """);
+        assertFinding(run.finding(), Cause.LATE_TIMER, 3, "n0 had set a timer of 300.0 s at line 3");
+    }
+
+    @Test
+    void showsTheReadTheOtherWriteAndTheStaleUse() throws Exception {
+        TracedFailure run = counter("--node-count 1 --concurrency 2", TWO_ADDS, """
+            on(Add.class, m -> { long old = sum;
+                sleep(Duration.ofMillis(50));
+                sum = old + m.delta(); return new AddOk(); });
+            on(Read.class, m -> new ReadOk(sum));
+            """);
+        assertFinding(
+                run.finding(),
+                Cause.INTERLEAVED,
+                4,
+                "read `sum` at line 2 and waited at line 3",
+                "Meanwhile n0 changed `sum` from 0 to 10",
+                "went on and changed it from 10 to 100 at line 4");
+    }
+
+    @Test
+    void findsALostUpdateInAStore() throws Exception {
+        TracedFailure run = counter("--node-count 2", TWO_ADDS, """
+            on(Add.class, m -> { long old = lin.read("sum").orElse(0L); sleep(Duration.ofMillis(50));
+                lin.write("sum", old + m.delta()); return new AddOk(); });
+            """ + READ_KEY);
+        assertFinding(run.finding(), Cause.INTERLEAVED_IN_STORE, 3, "read nothing from key `sum`", "from 10 to 100");
+        assertWire(run, Cause.OVERWRITTEN, "n1 changed key `sum` of lin-kv from 10 to 100");
+    }
+
+    @Tag("long")
+    @Test
+    void findsAValueThatWasNeverSent() throws Exception {
+        TracedFailure run = set(
+                "--node-count 2", ONE_ELEMENT, "on(Add.class, m -> { seen.add(m.element()); return new AddOk(); });\n");
+        assertFinding(run.finding(), Cause.NOT_SENT, 2, "no message to n1 contained it");
+        assertWire(run, Cause.NOT_SENT, "n0 received 701");
+    }
+
+    @Tag("long")
+    @Test
+    void findsAValueThatWasDroppedAndNotResent() throws Exception {
+        TracedFailure run = set("--node-count 2 --rate 20 --faults partition", GENERATED, SEND_ONCE + """
+            on(Copy.class, (Copy m) -> { seen.add(m.element()); });
+            """);
+        assertFinding(run.finding(), Cause.NOT_RESENT, 3, "once, the partition dropped it, and no later message");
+        assertWire(run, Cause.NOT_RESENT, "once, the partition dropped it, and no later message");
+    }
+
+    @Tag("long")
+    @Test
+    void doesNotTakeASequenceNumberForAValueNorRuleItOut() throws Exception {
+        TracedFailure run = set("--node-count 2 --rate 20", GENERATED, """
+            on(Add.class, m -> { seen.add(m.element()); return new AddOk(); });
+            int[] beats = {0}; on(Beat.class, (Beat m) -> {});
+            every(Duration.ofMillis(900), () -> {
+                for (int i = 0; i < 9; i++) send(peers().getFirst(), new Beat(beats[0]++)); });
+            """);
+        assertWire(run, null, "the judge did not recognise it in any message");
+    }
+
+    @Tag("long")
+    @Test
+    void doesNotTakeACursorForAnUpdate() throws Exception {
+        TracedFailure run = set("--node-count 2", List.of(new SetAction.Add(0), new SetAction.Add(1)), """
+            on(Add.class, m -> { seen.add(m.element()); return new AddOk(); });
+            on(Above.class, m -> new ReadOk(new TreeSet<>(seen).tailSet(m.cursor(), false)));
+            every(Duration.ofSeconds(1), () -> seen.addAll(rpc(peers().getFirst(),
+                new Above(seen.stream().max(Long::compare).orElse(0L))).value()));
+            """);
+        assertFinding(run.finding(), null, 3, "n0 had 701, but left it out of its reply to n1's `above 702`");
+    }
+
+    @Tag("long")
+    @Test
+    void findsAValueThatWasRemoved() throws Exception {
+        TracedFailure run = set("--node-count 1", ONE_ELEMENT, """
+            on(Add.class, m -> { seen.add(m.element()); return new AddOk(); });
+            every(Duration.ofSeconds(3), () -> seen = new TreeSet<>());
+            """);
+        assertFinding(run.finding(), Cause.OVERWRITTEN, 3, "changed `seen` from [701] to [] in a background task");
+    }
+
+    @Tag("long")
+    @Test
+    void findsAValueThatWasLostInARestart() throws Exception {
+        TracedFailure run = set(
+                "--node-count 1 --rate 20 --faults crash",
+                GENERATED,
+                "on(Add.class, m -> { seen.add(m.element()); return new AddOk(); });\n");
+        assertFinding(run.finding(), Cause.LOST_IN_RESTART, 2, "in `seen` and lost it when it crashed");
+        assertWire(run, Cause.LOST_IN_RESTART, "No message brought it back");
+    }
+
+    @Tag("long")
+    @Test
+    void findsAValueUnderAnotherKey() throws Exception {
+        TracedFailure run = counter("--node-count 1", TWO_ADDS.subList(0, 1), """
+            on(Add.class, m -> { lin.write("total", m.delta()); return new AddOk(); });
+            """ + READ_KEY);
+        assertFinding(run.finding(), null, 3, "in key `total` of lin-kv", "It read `sum`");
+    }
+
+    @Tag("long")
+    @Test
+    void findsAnAddThatWasAppliedTwice() throws Exception {
+        TracedFailure run = counter("--node-count 1", TWO_ADDS, """
+            on(Add.class, m -> { sum += m.delta();
+                if (sum > 10) sum += m.delta(); return new AddOk(); });
+            on(Read.class, m -> new ReadOk(sum));
+            """);
+        assertFinding(run.finding(), Cause.APPLIED_TWICE, 3, "already included the add of 100", "from 110 to 210");
+    }
+
+    @Tag("long")
+    @Test
+    void balancesAStoreWhenAddsCannotBeToldApart() throws Exception {
+        TracedFailure run = counter("--node-count 1 --rate 50 --faults service-timeout", GENERATED, """
+            on(Add.class, m -> retry(() -> { while (true) { long old = lin.read("sum").orElse(0L);
+                if (lin.casOrCreate("sum", old, old + m.delta())) return new AddOk(); } }));
+            """ + READ_KEY);
+        assertWire(run, Cause.APPLIED_TWICE, "but acknowledged adds sum to", "but never got the reply");
+    }
+
+    @Tag("long")
+    @Test
+    void blamesALostUpdateRatherThanAStaleRead() throws Exception {
+        TracedFailure run = counter("--node-count 3 --rate 100", GENERATED, """
+            var seq = new kv.Kv<>(this, kv.Kv.SEQ, Long.class);
+            on(Add.class, m -> { seq.write("sum", seq.read("sum").orElse(0L) + m.delta()); return new AddOk(); });
+            on(Read.class, m -> new ReadOk(seq.read("sum").orElse(0L)));
+            """);
+        assertWire(run, Cause.OVERWRITTEN, "but acknowledged adds sum to", "does not check the old value");
+    }
+
+    private static void assertFinding(Finding finding, Cause cause, int line, String... facts) {
+        assertSays(finding, cause, facts);
+        assertFalse(finding.culprits().isEmpty());
+        assertTrue(finding.lines().stream().limit(2).anyMatch(place -> place.line() == line), finding::toString);
+    }
+
+    private static void assertWire(TracedFailure run, Cause cause, String... facts) {
+        Finding finding = run.fromWire();
+        assertSays(finding, cause, facts);
+        assertEquals(List.of(), finding.lines());
+    }
+
+    private static void assertSays(Finding finding, Cause cause, String... facts) {
+        for (String fact : facts) {
+            assertTrue(finding.statement().contains(fact), finding::statement);
+        }
+        assertEquals(Optional.ofNullable(cause), finding.cause(), finding::statement);
+    }
+
+    private TracedFailure set(String options, List<Object> actions, String statements)
+            throws IOException, SourceProblem {
+        return run("g-set", options, actions, NODE.formatted(statements + READ_SET, SET), "lost");
+    }
+
+    private TracedFailure counter(String options, List<Object> actions, String statements)
+            throws IOException, SourceProblem {
+        return run("g-counter", options, actions, NODE.formatted(statements, COUNTER), "wrong final read");
+    }
+
+    private static <A> Script distinct(Workload<A> workload, Script script) {
+        return script.withActions(workload.withDistinctValues(script.actions(workload)));
+    }
+
+    /** Plays the actions 10 ms apart on alternating threads, or a generated workload if there are none. */
+    private TracedFailure run(String workload, String options, List<Object> actions, String source, String anomalyType)
+            throws IOException, SourceProblem {
+        Trial generated =
+                Exhibit.trials("-w " + workload + " --time-limit 2 " + options).getFirst();
+        List<Script.Cue> cues = IntStream.range(0, actions.size())
+                .mapToObj(i ->
+                        new Script.Cue(i * 10_000_000L, i % generated.options().concurrency(), actions.get(i)))
+                .toList();
+        Trial trial = cues.isEmpty() ? generated : generated.with(distinct(generated.workload(), new Script(cues)));
+        Path file = Files.writeString(directory.resolve("wrong.java"), source);
+        Supplier<Node> nodes = NodeSource.read(file).loadProbed();
+        for (long seed = 1; seed <= 20; seed++) {
+            Trace trace = new Trace();
+            Outcome outcome = Simulation.run(nodes, Workloads.named(workload), trial, seed, trace);
+            if (outcome.failsFor(anomalyType) && outcome.gravest().type().equals(anomalyType)) {
+                return new TracedFailure(outcome.gravest(), outcome, trace, DataFlow::analyse);
+            }
+        }
+        throw new AssertionError("no seed has the anomaly " + anomalyType);
+    }
+}

@@ -1,0 +1,194 @@
+package bench.explain;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import bench.run.Failure;
+import bench.run.Limits;
+import bench.run.Simulation;
+import bench.run.Trial;
+import bench.run.Verdict;
+import bench.source.NodeSource;
+import bench.source.Nodes;
+import bench.source.SourceProblem;
+import bench.workload.Workloads;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.LongStream;
+import node.Node;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import tools.gallery.Exhibit;
+
+/** An investigation shrinks to the same failure, tests its claims, and can be stopped at any time. */
+class InvestigationTest {
+    private static final String NO_RETRY = "tests/gallery/nodes/3c-no-retry.java";
+    private static final String PARTITIONS =
+            "-w broadcast --node-count 5 --rate 10 --time-limit 20 --nemesis partition";
+
+    /** A compiled node and its first failing run. */
+    private record Subject(NodeSource source, Nodes nodes, Failure failure) {
+        static Subject of(String file, String options) throws SourceProblem {
+            return of(file, Exhibit.trials(options).getFirst());
+        }
+
+        static Subject of(String file, Trial trial) throws SourceProblem {
+            NodeSource source = NodeSource.read(Path.of(file));
+            Nodes nodes = source.load();
+            Failure failure = LongStream.rangeClosed(1, 20)
+                    .mapToObj(seed -> Simulation.run(
+                            nodes, Workloads.named(trial.options().workload()), trial, seed))
+                    .filter(outcome -> outcome.verdict() == Verdict.FAIL)
+                    .map(outcome -> new Failure(trial, outcome))
+                    .findFirst()
+                    .orElseThrow();
+            return new Subject(source, nodes, failure);
+        }
+
+        Explanation explain() throws SourceProblem {
+            return explainStoppingAt(Integer.MAX_VALUE).orElseThrow();
+        }
+
+        Optional<Explanation> explainStoppingAt(int run) throws SourceProblem {
+            var runs = new AtomicInteger();
+            var investigation = new AtomicReference<Investigation>();
+            investigation.set(new Investigation(source, nodes, () -> {
+                if (runs.incrementAndGet() == run) {
+                    investigation.get().stop();
+                }
+            }));
+            return investigation.get().investigate("node", failure, "replay").map(Investigation.Found::explanation);
+        }
+    }
+
+    @Test
+    void aFaultIsBlamedAfterTheRunPassedWithoutIt() throws SourceProblem {
+        Explanation explanation = Subject.of(NO_RETRY, PARTITIONS).explain();
+        assertEquals("not resent", explanation.cause());
+        assertEquals(
+                "This run passes without the partition.",
+                explanation.experiments().getFirst());
+    }
+
+    @Test
+    void aRaceIsBlamedAfterTheRunPassedWithoutOverlap() throws SourceProblem {
+        String options = "-w echo --node-count 1 --concurrency 4 --rate 50 --time-limit 1";
+        Explanation explanation =
+                Subject.of("tests/gallery/nodes/1-one-field.java", options).explain();
+        assertEquals("interleaved", explanation.cause());
+        assertTrue(explanation.experiments().contains("This run passes when the operations do not overlap."));
+    }
+
+    @Tag("long")
+    @Test
+    void theTimelineShowsTheDropThatMattersAndNoOther() throws SourceProblem {
+        String options = "-w g-counter --node-count 3 --rate 10 --time-limit 20 --nemesis partition";
+        Explanation explanation =
+                Subject.of("tests/gallery/nodes/4-adds-twice.java", options).explain();
+        List<String> dropped = explanation.events().stream()
+                .filter(line -> line.note().startsWith("dropped"))
+                .map(Explanation.Line::what)
+                .toList();
+        assertEquals(List.of("apply_ok"), dropped);
+    }
+
+    /** The starter also reads stale values, which would take fewer operations to show. */
+    @Tag("long")
+    @Test
+    void aLostUpdateDoesNotShrinkToAStaleRead() throws SourceProblem {
+        String options = "-w g-counter --node-count 3 --rate 100 --time-limit 2";
+        Explanation explanation =
+                Subject.of("challenges/exercises/4-counter.java", options).explain();
+        assertEquals("interleaved in store", explanation.cause());
+    }
+
+    @Tag("long")
+    @Test
+    void divergedReplicasShowTheirOrdersOfWrites() throws SourceProblem {
+        String options =
+                "-w txn-rw-register --node-count 2 --rate 500 --time-limit 1 --consistency-models read-committed";
+        Trial trial = Exhibit.trials(options).getFirst().strict();
+        String why = Subject.of("challenges/exercises/6b-bug-timestamps.java", trial)
+                .explain()
+                .why();
+        assertTrue(why.matches("For key \\d+, n0 stored .*70\\d; n1 stored .*isNewerThan.* was false at line .*"), why);
+    }
+
+    @Tag("long")
+    @Test
+    void equalNumbersThatAreComparedByIdentityComeFirst() throws SourceProblem {
+        String options = "-w broadcast --node-count 2 --rate 200 --time-limit 2";
+        Trial trial = new Trial(Exhibit.trials(options).getFirst().options(), new Limits(0.1, null, null));
+        Explanation explanation = Subject.of("tests/bench/explain/nodes/broadcast-compares-boxed.java", trial)
+                .explain();
+        assertEquals("compared by identity", explanation.cause());
+        assertTrue(explanation.quotes().getFirst().text().contains("=="), explanation::toString);
+    }
+
+    /** A single node has no peers, so its stride is 0 and it repeats its own id. That is another failure. */
+    @Test
+    void aCollisionBetweenNodesKeepsTwoNodes() throws SourceProblem {
+        String options = "-w unique-ids --node-count 3 --rate 20 --time-limit 2";
+        Explanation explanation = Subject.of("tests/bench/explain/nodes/ids-stride-of-peers.java", options)
+                .explain();
+        assertEquals(2, explanation.shrunk().nodes());
+    }
+
+    @Test
+    void aRunWhoseHistoryWasNotKeptGetsTheSameExplanation() throws SourceProblem {
+        Subject subject = Subject.of(NO_RETRY, PARTITIONS);
+        Failure failure = subject.failure();
+        var withoutHistory = new Failure(failure.trial(), failure.outcome().withoutHistory());
+        assertEquals(subject.explain(), new Subject(subject.source(), subject.nodes(), withoutHistory).explain());
+    }
+
+    @Test
+    void stoppedAtOnceItHasNoExplanation() throws SourceProblem {
+        assertEquals(Optional.empty(), Subject.of(NO_RETRY, PARTITIONS).explainStoppingAt(1));
+    }
+
+    @Test
+    void stoppedLaterItShowsTheFactsAndClaimsNoCause() throws SourceProblem {
+        Subject subject = Subject.of(NO_RETRY, PARTITIONS);
+        int allRuns = subject.explain().shrunk().runs();
+        Explanation explanation = subject.explainStoppingAt(allRuns - 5).orElseThrow();
+        assertTrue(explanation.shrunk().inPart());
+        assertTrue(explanation.shrunk().runs() < allRuns);
+        assertFalse(explanation.events().isEmpty());
+        assertEquals(List.of(), explanation.experiments());
+        assertNull(explanation.cause());
+    }
+
+    @Test
+    void stoppedInTheMiddleOfARunItAbandonsThatRun() throws SourceProblem {
+        Subject subject = Subject.of(NO_RETRY, PARTITIONS);
+        int lastRun = subject.explain().shrunk().runs() - 5;
+        var runs = new AtomicInteger();
+        var initialised = new AtomicInteger();
+        var investigation = new AtomicReference<Investigation>();
+        investigation.set(new Investigation(
+                subject.source(),
+                () -> {
+                    if (runs.get() < lastRun) {
+                        return subject.nodes().get();
+                    }
+                    investigation.get().stop();
+                    return new Node() {
+                        {
+                            whenInitialised(initialised::incrementAndGet);
+                        }
+                    };
+                },
+                runs::incrementAndGet));
+
+        var found = investigation.get().investigate("node", subject.failure(), "replay");
+
+        assertEquals(0, initialised.get(), "the run went on");
+        assertTrue(found.orElseThrow().explanation().shrunk().inPart());
+    }
+}

@@ -1,0 +1,146 @@
+package bench.explain;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import bench.explain.experiment.Replays;
+import bench.explain.finding.Cause;
+import bench.explain.finding.Cost;
+import bench.explain.graph.EventGraph;
+import bench.explain.limits.MissedLimit;
+import bench.run.Failure;
+import bench.run.Limits;
+import bench.run.Simulation;
+import bench.run.Trial;
+import bench.source.NodeSource;
+import bench.source.SourceProblem;
+import bench.workload.Workloads;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import sim.event.Trace;
+import tools.gallery.Exhibit;
+
+/** Each node is correct, but sends too many messages or is too slow for one reason. */
+class MissedLimitTest {
+    private static final String RUN = "-w broadcast --node-count 9 --rate 30 --latency 100 --time-limit 2";
+    private static final String BOXED = "tests/bench/explain/nodes/broadcast-compares-boxed.java";
+    private static final Limits FEW_MESSAGES = new Limits(1.0, null, null);
+
+    private static final Pattern SHARE = Pattern.compile("(\\d+\\.\\d) (deliver|are|repeat) ");
+    private static final Pattern DELAY = Pattern.compile("(\\d+) ms (in the network|waiting to be sent|at n)");
+
+    private record Run(NodeSource source, Failure failure, Trace trace) {
+        MissedLimit explain(Trace events) {
+            return MissedLimit.of(
+                    failure, failure.trial(), EventGraph.of(failure.outcome().history(), events));
+        }
+
+        void assertCites(MissedLimit limit, String code) {
+            List<String> text = source.text().lines().toList();
+            boolean isCited = limit.finding().lines().stream()
+                    .distinct()
+                    .limit(5)
+                    .filter(place -> source.file().endsWith(place.file()))
+                    .anyMatch(place -> text.get(place.line() - 1).contains(code));
+            assertTrue(isCited, limit::toString);
+        }
+    }
+
+    @Tag("long")
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', textBlock = """
+        # node                                     | fact                                | line
+        tests/gallery/nodes/broadcast-again-too-soon | the response to the first arrived   | new Deliver(
+        tests/gallery/nodes/broadcast-polls-all      | repeat an earlier message           | rpc(
+        tests/gallery/nodes/3d-grid                | are first sends without a new value | rpc(
+        """)
+    void accountsForEveryMessage(String node, String fact, String line) throws SourceProblem {
+        Run run = run(node + ".java", RUN, FEW_MESSAGES);
+        MissedLimit limit = run.explain(run.trace());
+        assertAccountsForMessages(limit, fact);
+        run.assertCites(limit, line);
+    }
+
+    @Tag("long")
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', textBlock = """
+        # node                                   | fact                    | line
+        tests/gallery/nodes/broadcast-peer-by-peer | It waited longest at    | rpc(
+        tests/gallery/nodes/broadcast-shows-later  | and then                | inbox.add(
+        tests/gallery/nodes/3d-long-batches      | after a timer fired     | new Gossip(
+        challenges/variants/3d-grid              | 0 ms waiting to be sent | rpc(
+        """)
+    void accountsForTheLatency(String node, String fact, String line) throws SourceProblem {
+        Run run = run(node + ".java", RUN, new Limits(null, 100.0, null));
+        MissedLimit limit = run.explain(run.trace());
+        assertTrue(limit.finding().statement().contains(fact), limit::toString);
+        assertEquals(limit.overrun().measured(), sum(DELAY, limit), limit::toString);
+        run.assertCites(limit, line);
+    }
+
+    @Test
+    void citesTheHandlerOfAnAcknowledgementThatHasNoEffect() throws SourceProblem {
+        Run run = run(BOXED, "-w broadcast --node-count 3 --rate 200 --latency 100 --time-limit 2", FEW_MESSAGES);
+        MissedLimit limit = run.explain(run.trace());
+        assertAccountsForMessages(limit, "times; the response to the first arrived after 20");
+        run.assertCites(limit, "==");
+
+        MissedLimit fromWire = run.explain(Wire.of(run.trace()));
+        assertAccountsForMessages(fromWire, limit.finding().statement().split(" For example")[0]);
+        assertTrue(fromWire.finding().lines().isEmpty());
+    }
+
+    @Tag("long")
+    @Test
+    void tracesAShorterRunOfAFloodButCountsTheWholeRun() throws SourceProblem {
+        NodeSource source = NodeSource.read(Path.of(BOXED));
+        var replays = new Replays(source, source.load(), () -> {});
+        Trial whole = trial("-w broadcast --node-count 25 --rate 300 --latency 100 --time-limit 3", FEW_MESSAGES);
+        var failure = new Failure(whole, replays.run(whole, 1, null));
+
+        Trial shorter = MissedLimit.trialToTrace(failure, replays);
+        Trace trace = Trace.withoutStates();
+        var graph = EventGraph.of(replays.run(shorter, 1, trace).history(), trace);
+        MissedLimit limit = MissedLimit.of(failure, shorter, graph);
+
+        assertEquals(1, shorter.options().timeLimit().toSeconds());
+        assertTrue(limit.finding().statement().startsWith("In a shorter sample"), limit::toString);
+        assertEquals(limit.overrun().measured(), sumOfCosts(limit), 1e-9, limit::toString);
+    }
+
+    private static void assertAccountsForMessages(MissedLimit limit, String fact) {
+        assertEquals(Optional.of(Cause.EXCESS_MESSAGES), limit.finding().cause());
+        assertTrue(limit.finding().statement().contains(fact), limit::toString);
+        assertEquals(limit.overrun().measured(), sumOfCosts(limit), 1e-9, limit::toString);
+        assertEquals(limit.overrun().measured(), sum(SHARE, limit), 0.2, limit::toString);
+    }
+
+    private static double sumOfCosts(MissedLimit limit) {
+        return limit.overrun().costs().stream().mapToDouble(Cost::msgsPerOp).sum();
+    }
+
+    private static double sum(Pattern figure, MissedLimit limit) {
+        return figure.matcher(limit.finding().statement())
+                .results()
+                .mapToDouble(match -> Double.parseDouble(match.group(1)))
+                .sum();
+    }
+
+    private static Trial trial(String options, Limits limits) {
+        return new Trial(Exhibit.trials(options).getFirst().options(), limits);
+    }
+
+    private static Run run(String file, String options, Limits limits) throws SourceProblem {
+        NodeSource source = NodeSource.read(Path.of(file));
+        Trial trial = trial(options, limits);
+        Trace trace = Trace.withoutStates();
+        var outcome = Simulation.run(source.loadProbed(), Workloads.named("broadcast"), trial, 1, trace);
+        return new Run(source, new Failure(trial, outcome), trace);
+    }
+}

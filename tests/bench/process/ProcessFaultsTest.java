@@ -1,0 +1,195 @@
+package bench.process;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import bench.checker.Anomaly;
+import bench.run.Arguments;
+import bench.run.Limits;
+import bench.run.Liveness;
+import bench.run.Outcome;
+import bench.run.ProcessFaults;
+import bench.run.ProcessRun;
+import bench.run.Trial;
+import bench.run.Verdict;
+import bench.workload.Options;
+import bench.workload.Workloads;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
+import sim.event.Event;
+import sim.fault.Fault;
+
+/** Faults, liveness and slow starts, with nodes that are real processes. */
+@Isolated
+@Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+class ProcessFaultsTest {
+    @TempDir
+    private Path folder;
+
+    private static Trial trial(String arguments) {
+        return new Trial(Arguments.parse(arguments, List.of()), Limits.NONE);
+    }
+
+    private static Outcome ping(List<String> command, String arguments) {
+        return ProcessRun.run(command, new Ping.Load(), trial("-w echo --rate 100 " + arguments), 1);
+    }
+
+    private static <E extends Event> List<E> events(Outcome outcome, Class<E> type) {
+        return outcome.trace().orElseThrow().events().stream()
+                .filter(type::isInstance)
+                .map(type::cast)
+                .toList();
+    }
+
+    private static List<String> anomalyTypes(Outcome outcome) {
+        return outcome.anomalies().stream().map(Anomaly::type).distinct().toList();
+    }
+
+    /** @param cases more branches for the script's case statement on the message type */
+    private List<String> node(String onEcho, String cases) throws IOException {
+        List<String> command = Script.onEcho(folder, onEcho);
+        Path file = Path.of(command.getLast());
+        Files.writeString(file, Files.readString(file).replace("esac", cases + "\nesac"));
+        return command;
+    }
+
+    @Test
+    void nemesisTakesAListAndKillMeansCrash() {
+        Options options = trial("--nemesis partition,kill,pause --faults loss").options();
+        assertTrue(options.partition());
+        assertEquals(Set.of(Fault.CRASH, Fault.PAUSE), options.nemesisFaults());
+        assertEquals(Set.of(Fault.CRASH, Fault.PAUSE, Fault.LOSS), options.faults());
+        assertEquals(trial("--faults crash"), trial("--faults kill"));
+    }
+
+    @Test
+    void allLeavesOutTheFaultsThatOnlyTheSimulatorHas() {
+        Trial all = ProcessFaults.restrict(trial("--faults all"), List.of("--faults", "all"));
+        assertEquals(
+                EnumSet.complementOf(EnumSet.of(Fault.SLOW, Fault.CLOCK, Fault.POWER_LOSS)),
+                all.options().faults());
+        var refusal = assertThrows(
+                IllegalArgumentException.class,
+                () -> ProcessFaults.restrict(trial("--faults clock"), List.of("--faults", "clock")));
+        assertTrue(refusal.getMessage().startsWith("the fault clock works only in the simulator"));
+    }
+
+    @Test
+    @Tag("long")
+    void aCounterInMemoryRepeatsItsIdsAfterAKill() throws IOException {
+        List<String> node = node(":", "generate) n=$((n + 1)); reply generate_ok \",\\\"id\\\":$n\" ;;");
+        Trial trial = trial("-w unique-ids --node-count 1 --rate 100 --time-limit 5 --nemesis kill");
+        Outcome outcome = ProcessRun.run(node, Workloads.named("unique-ids"), trial, 1);
+        assertEquals(List.of("duplicated"), anomalyTypes(outcome));
+    }
+
+    /** The node exits if any request comes before init, and its peer sends it many. */
+    @Test
+    @Tag("long")
+    void aRestartedNodeGetsInitFirst() throws IOException {
+        String onEcho = "[ -n \"$me\" ] || exit 9; send n0 '\"type\":\"hello\"'; send n1 '\"type\":\"hello\"'; ";
+        List<String> node = node(onEcho + Script.ECHO, "hello) [ -n \"$me\" ] || exit 9 ;;");
+        Outcome outcome = ping(node, "--node-count 2 --time-limit 2 --nemesis kill,pause --nemesis-interval 0.05");
+        assertEquals(List.of(), outcome.anomalies());
+        assertEquals(Verdict.PASS, outcome.verdict());
+        long inits = events(outcome, Event.Sent.class).stream()
+                .filter(sent -> sent.content().type().equals("init_ok"))
+                .count();
+        assertTrue(inits > 4, "only " + inits + " incarnations");
+    }
+
+    @Test
+    @Tag("long")
+    void aKillEndsTheOpenRequestWithAnUnknownOutcome() throws IOException {
+        Outcome outcome = ping(Script.onEcho(folder, ":"), "--node-count 1 --time-limit 1 --nemesis kill");
+        assertEquals(
+                "error 13: the judge killed n0 before it replied",
+                outcome.history().ops().get(1).error());
+        assertTrue(outcome.history().operations().getFirst().isIndefinite());
+    }
+
+    @Test
+    @Tag("long")
+    void everyNetworkFaultAffectsProcesses() throws IOException {
+        String gossip = "send n0 '\"type\":\"hello\"'; send n1 '\"type\":\"hello\"';"
+                + " send lin-tso '\"type\":\"ts\",\"msg_id\":1'; ";
+        Outcome outcome = ping(
+                Script.onEcho(folder, gossip + Script.ECHO),
+                "--node-count 2 --time-limit 3 --faults"
+                        + " partition,one-way,link,loss,duplication,reordering,service-timeout,spike");
+        assertEquals(Verdict.PASS, outcome.verdict(), () -> outcome.opinion().toString());
+        Set<Fault> dropping = EnumSet.noneOf(Fault.class);
+        events(outcome, Event.Lost.class)
+                .forEach(lost -> dropping.add(lost.act().fault()));
+        assertTrue(dropping.containsAll(Set.of(Fault.LOSS, Fault.SERVICE_TIMEOUT)), dropping::toString);
+        Set<Fault> seen = EnumSet.noneOf(Fault.class);
+        events(outcome, Event.Began.class).forEach(began -> seen.add(began.act().fault()));
+        events(outcome, Event.Befell.class)
+                .forEach(befell -> seen.add(befell.act().fault()));
+        assertEquals(EnumSet.range(Fault.PARTITION, Fault.SPIKE), seen);
+    }
+
+    @Test
+    @Tag("long")
+    void aProcessThatStopsReplyingIsUnresponsive() throws IOException {
+        String onEcho = "n=$((n + 1)); if [ $me = n0 ] || [ $n -le 3 ]; then " + Script.ECHO + "; fi";
+        Trial trial = trial("-w echo --node-count 2 --rate 100 --time-limit 2").strict();
+        Outcome outcome = ProcessRun.run(Script.onEcho(folder, onEcho), new Ping.Load(), trial, 1);
+        assertEquals(Liveness.UNRESPONSIVE, outcome.gravest().type());
+        assertTrue(
+                outcome.gravest().text().contains(" at n1 "), outcome.gravest().text());
+    }
+
+    @Test
+    @Tag("long")
+    void aLateInitIsBlamedOnTheMachineIfNodesCompeteForCores() throws IOException {
+        int nodes = Runtime.getRuntime().availableProcessors() + 1;
+        Outcome outcome = ping(Script.node(folder, "while :; do :; done", Script.ECHO), "--node-count " + nodes);
+        assertEquals(List.of("node failure", "busy machine"), anomalyTypes(outcome));
+    }
+
+    @Test
+    @Tag("long")
+    @EnabledOnOs(OS.LINUX)
+    void aPausedNodeDoesNotOutliveAKilledJudge() throws IOException, InterruptedException {
+        Path pipe = folder.resolve("pipe");
+        new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor();
+        String onInit = "{ " + SignalsTest.WRAPPER + "; } > '" + pipe + "'; " + Script.INIT;
+        List<String> node = Script.node(folder, onInit, Script.ECHO);
+        Process judge = new ProcessBuilder(
+                        Children.java().toString(),
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        "-Darguments=--node-count 1 --nemesis pause --nemesis-interval 2",
+                        EndlessBench.class.getName(),
+                        node.getFirst(),
+                        node.getLast())
+                .redirectError(ProcessBuilder.Redirect.INHERIT)
+                .start();
+        try {
+            List<Long> family = Stream.of(Files.readString(pipe).strip().split(" "))
+                    .map(Long::valueOf)
+                    .toList();
+            assertFalse(family.stream().anyMatch(SignalsTest::isDead));
+            SignalsTest.awaitAll(family, SignalsTest::isStopped);
+            judge.destroyForcibly();
+            SignalsTest.awaitAll(family, SignalsTest::isDead);
+        } finally {
+            judge.destroyForcibly();
+        }
+    }
+}

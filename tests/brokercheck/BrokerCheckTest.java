@@ -1,0 +1,131 @@
+package brokercheck;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import bench.process.Children;
+import bench.report.html.ReportPage;
+import bench.run.Outcome;
+import bench.run.Verdict;
+import bench.support.ExitCodes;
+import cli.Check;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import node.Json;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
+
+/** Judges real brokers. */
+@Tag("long")
+@Isolated
+@DisabledOnOs(OS.WINDOWS)
+final class BrokerCheckTest {
+    @TempDir
+    private Path folder;
+
+    @Test
+    void theBrokerPassesUnderFaults() throws IOException {
+        var json = folder.resolve("result.json");
+        var history = folder.resolve("history.edn");
+        var check = Check.run(
+                "check",
+                "7",
+                "--strict",
+                "--time-limit=15",
+                "--nemesis-interval=2",
+                "--json=" + json,
+                "--report=" + folder.resolve("report.html"),
+                "--history=" + history);
+        assertEquals(ExitCodes.PASS, check.exit(), check::toString);
+        assertTrue(check.out().matches("(?s).*\n7 +pass .* during [1-9][0-9]* kill.*"), check::toString);
+
+        var result = Json.MAPPER.readTree(json).path("runs").path(0);
+        assertEquals("pass", result.path("verdict").asString());
+        assertTrue(result.path("msgs_per_op").isNull(), result::toString);
+
+        var report = Json.MAPPER.readTree(ReportPage.dataIn(Files.readString(folder.resolve("report.html"))));
+        assertEquals(result.path("ops").asInt(), report.path("operations").size());
+
+        var judged = Check.run("judge", "kafka", history.toString());
+        assertEquals(ExitCodes.PASS, judged.exit(), judged::toString);
+    }
+
+    /** The first round completes on any machine, and the long interval lets the clients get going before it. */
+    @Test
+    void theBrokerPassesOneRoundOfAllFaults() {
+        var check = Check.run("check", "7", "--strict", "--faults=all", "--time-limit=30", "--nemesis-interval=8");
+        assertEquals(ExitCodes.PASS, check.exit(), check::toString);
+        Stream.of("whole-cluster kill", "partition", "connection reset", "disk stall", "wipe", "damaged replica")
+                .forEach(fault -> assertTrue(check.out().matches("(?s).* [1-9] " + fault + ".*"), check::toString));
+    }
+
+    /** Uses the launcher, whose judge does not have Kafka's library on its class path. */
+    @Test
+    void theBrokerPassesWithKafkasJavaClient() throws IOException, InterruptedException {
+        var command = new ProcessBuilder(
+                "./jbang", "check", "7", "--client=kafka", "--strict", "--time-limit=15", "--rate=50");
+        var check = Children.start(command.redirectErrorStream(true));
+        var output = check.inputReader().readAllAsString();
+        assertEquals(ExitCodes.PASS, check.waitFor(), output);
+        assertTrue(output.matches("(?s).*\n7 +pass .* during [1-9][0-9]* kill.*"), output);
+    }
+
+    @Test
+    void aBrokerThatAcknowledgesBeforeReplicatingFails() throws IOException {
+        var command = List.of(
+                Children.java().toString(),
+                "-cp",
+                System.getProperty("java.class.path"),
+                "broker.EarlyAcknowledgement");
+        var outcome = judge(BrokerProgram.of(command), "--time-limit", "12", "--nemesis-interval", "2");
+        assertTrue(outcome.failsFor("unseen"), outcome.opinion()::toString);
+
+        var kept = keptFolder(outcome);
+        assertTrue(Files.readString(kept.resolve("nemesis.log")).contains("kill n"));
+        assertTrue(Files.readString(kept.resolve("n0.log")).contains("n0 is ready"));
+        var judged = Check.run("judge", "kafka", kept.resolve("history.edn").toString());
+        assertEquals(ExitCodes.FAIL, judged.exit(), judged::toString);
+        RunFolder.delete(kept);
+    }
+
+    @Test
+    void aRunWithoutFaultsIsVacuous() {
+        var outcome = judge(BrokerProgram.build(), "--time-limit", "5", "--nemesis-interval", "1000");
+        assertEquals(Verdict.VACUOUS, outcome.verdict(), outcome.opinion()::toString);
+        assertEquals(BrokerRun.NO_FAULT, outcome.opinion().vacuous());
+    }
+
+    @Test
+    void aBrokerThatDoesNotStartIsANodeFailure() throws IOException {
+        var outcome = judge(BrokerProgram.of(List.of("/bin/sh", "-c", "echo the disk is full; exit 1")));
+        assertEquals(Outcome.NODE_FAILURE, outcome.gravest().type());
+        assertEquals(
+                "n0 exited with code 1: the disk is full", outcome.gravest().text());
+        RunFolder.delete(keptFolder(outcome));
+    }
+
+    @Test
+    void recordsSurviveTheCrashOfEachBroker() {
+        var check = Check.run("durability", "--records=20000");
+        assertEquals(ExitCodes.PASS, check.exit(), check::toString);
+        Stream.of("killed n0", "killed n1", "killed n2", "read back 20,000 of 20,000 acknowledged records")
+                .forEach(line -> assertTrue(check.out().contains(line), check::toString));
+        assertFalse(check.out().contains("fail"), check::toString);
+    }
+
+    private static Outcome judge(BrokerProgram program, String... options) {
+        return BrokerCheck.of(() -> program, List.of(options), false).runOnce(1).orElseThrow();
+    }
+
+    private static Path keptFolder(Outcome outcome) {
+        return Path.of(outcome.log().getFirst().split(": ", 2)[1]);
+    }
+}

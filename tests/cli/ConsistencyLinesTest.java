@@ -1,0 +1,36 @@
+package cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** What {@code check} prints about consistency models. */
+final class ConsistencyLinesTest {
+    private static List<String> linesBelowTheVerdict(Check check) {
+        return check.out().lines().skip(2).toList();
+    }
+
+    @Test
+    void aPassNamesOnlyTheRequestedModel() {
+        var check = Check.shortly("6c", "--rate", "100");
+        check.passes();
+        assertEquals(List.of("    consistency: read-committed holds"), linesBelowTheVerdict(check));
+    }
+
+    @Test
+    void verboseAddsTheOtherModels() {
+        var lines = linesBelowTheVerdict(Check.shortly("6c", "--rate", "100", "--verbose"));
+        assertTrue(lines.contains("    consistency: read-committed holds"), lines::toString);
+        assertTrue(lines.stream().anyMatch(line -> line.startsWith("    all models: ")), lines::toString);
+    }
+
+    @Test
+    void aFailureNamesTheViolatedModelAndClaimsNoOther() {
+        var check = Check.shortly("6c", "--consistency-models", "read-committed,serializable", "--no-story");
+        check.failsWith("    consistency: serializable is violated\n");
+        assertFalse(check.out().contains("read-committed holds"), check.out());
+    }
+}

@@ -1,0 +1,85 @@
+package cli;
+
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A proven violation fails even if Maelstrom accepts it, and {@code --official} gives Maelstrom's verdict. */
+final class ProvenViolationTest {
+    private static final String ACCEPTED = "Maelstrom does not detect this and would accept it.";
+
+    @TempDir
+    private Path folder;
+
+    /** @param transactions separated by semicolons; each is run by a new process after the one before */
+    private Check judge(String transactions, String model, String... options) throws IOException {
+        var text = new StringBuilder();
+        int process = 0;
+        for (var transaction : transactions.split("; ")) {
+            for (var type : new String[] {"invoke", "ok"}) {
+                text.append("{:process %d, :type :%s, :value [%s]}\n".formatted(process, type, transaction));
+            }
+            process++;
+        }
+        var file = Files.writeString(folder.resolve("history.edn"), text);
+        return Check.judge("txn-rw-register", file, withModel(model, options));
+    }
+
+    private static String[] withModel(String model, String... options) {
+        return (String.join(" ", options) + " --consistency-models " + model)
+                .strip()
+                .split(" ");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        [:w 1 1]; [:r 1 1]; [:r 1 9]                    | read-uncommitted    | phantom
+        [:w 1 1]; [:w 1 2]; [:r 1 2]; [:r 1 1]          | strict-serializable | G-single-item-realtime
+        [:w 1 1] [:w 2 1]; [:r 1 1] [:r 2 nil]          | read-atomic         | observed-transaction-vanishes
+        [:w 1 1] [:w 1 2]; [:w 1 3] [:r 1 1] [:w 1 4]; [:r 1 4]  | read-uncommitted | G0 (1): a dirty write
+        [:w 1 1]; [:w 1 3] [:r 1 3] [:r 1 1] [:w 1 4]; [:r 1 4]  | read-uncommitted | G0 (1): a dirty write
+        """)
+    void aViolationThatMaelstromAcceptsFails(String transactions, String model, String anomaly) throws IOException {
+        judge(transactions, model).failsWith(model + " is violated", "\n    " + anomaly, ACCEPTED);
+        var official = judge(transactions, model, "--official");
+        official.passes();
+        assertTrue(official.out().contains("warning: " + anomaly), official.out());
+        assertTrue(official.out().contains("Without --official, the verdict is fail."), official.out());
+    }
+
+    @Test
+    void aViolationThatMaelstromFindsFailsOfficiallyToo() throws IOException {
+        var intermediateRead = "[:w 1 1] [:w 1 2]; [:r 1 1]; [:r 1 9]";
+        var judged = judge(intermediateRead, "read-committed");
+        judged.failsWith("G1b", "phantom");
+        assertFalse(judged.out().contains(ACCEPTED), judged.out());
+        judge(intermediateRead, "read-committed", "--official").failsWith("\n    G1b", "warning: phantom");
+    }
+
+    /** A node that reads past its own write buffer has an internal anomaly, which read uncommitted allows. */
+    @Test
+    void aReadThatIgnoresItsOwnWriteIsNoDirtyWrite() throws IOException {
+        var judged = judge("[:w 1 1]; [:w 1 3] [:r 1 1] [:w 1 4]; [:r 1 4]", "read-uncommitted");
+        judged.passes();
+        assertTrue(judged.out().contains("warning: internal"), judged.out());
+        assertTrue(judged.out().contains("To treat warnings as failures, add --strict."), judged.out());
+    }
+
+    @Test
+    void checkAppliesTheSameRule() {
+        var node = "tests/gallery/nodes/3b-hello.java";
+        Check.shortly(node, "--no-story").failsWith("\n    phantom (", ACCEPTED);
+        Check.run("check", node, "--search", "--no-story").failsWith("phantom", ACCEPTED);
+        var official = Check.shortly(node, "--official");
+        official.passes();
+        assertTrue(official.out().contains("warning: phantom ("), official.out());
+        Check.shortly(node, "--official", "--strict").isRefusedWith("Use only one of them");
+    }
+}

@@ -1,0 +1,57 @@
+package cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import node.Json;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** {@code score} as a user calls it. */
+final class ScoreCommandTest {
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        score 3z                             | there is no stage "3z"
+        score --compare 4                    | takes two different solutions
+        score --compare 4,4                  | takes two different solutions
+        score --compare 4,4-in-memmory       | has no solution "4-in-memmory"
+        score 3d --compare 4,4-in-memory     | leave out 3d
+        score --keep --compare 4,4-in-memory | leave out --compare
+        score --sweep nodes=2..5             | name the stage
+        """)
+    void whatCannotBeScoredIsRefusedBeforeAnythingIsPrinted(String words, String reason) {
+        Check.run(words.split(" ")).isRefusedWith(reason);
+    }
+
+    @Test
+    void whatTwoAnswersDifferByIsInTheFilesToo(@TempDir Path folder) throws IOException {
+        var json = folder.resolve("scores.json");
+        var markdown = folder.resolve("scores.md");
+        var words = "score --compare 3b,3b-grid --seeds 1 --fault-seeds 1 --json " + json + " --markdown " + markdown;
+        var check = Check.run(words.split(" "));
+        check.passes();
+        assertTrue(check.out().contains("3b-grid against 3b"), check::toString);
+        assertTrue(Files.readString(markdown).contains("## 3b-grid against 3b"));
+        assertTrue(Json.MAPPER
+                .readTree(Files.readString(json))
+                .at("/deltas/percent/server messages")
+                .isNumber());
+    }
+
+    @Test
+    void theSameSeedsGiveTheSameBytes(@TempDir Path folder) throws IOException {
+        var file = folder.resolve("scores.json");
+        String[] words = {"score", "3a", "--seeds", "2", "--fault-seeds", "1", "--json", file.toString()};
+        Check.run(words).passes();
+        var once = Files.readString(file);
+        Files.delete(file);
+        Check.run(words).passes();
+        assertTrue(once.contains("\"3a\""), once);
+        assertEquals(once, Files.readString(file));
+    }
+}

@@ -1,0 +1,127 @@
+package cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What {@code jbang run} would refuse is judged all the same, and told beside the verdict. */
+final class StockJBangTest {
+    private static final String KERNEL = "//SOURCES ../../shared/node/*.java";
+
+    @TempDir(factory = InsideTheClone.class)
+    private Path folder;
+
+    /** A whole program: stage 1's answer, for the temporary folder. */
+    private static String echo() throws IOException {
+        return Files.readString(Path.of("challenges/1.java")).replace("//SOURCES ../shared/node/*.java", KERNEL);
+    }
+
+    private void warnsOf(String text, String refusal) throws IOException {
+        var file = Check.source(folder, "1-mine.java", text);
+        var check = Check.shortly(file.toString());
+        check.passes();
+        var warning = "    warning: jbang run fails (1): " + refusal.replace("FILE", file.toString()) + "\n";
+        var hint = "    To treat warnings as failures, add --strict.\n";
+        assertTrue(check.out().endsWith(warning + hint), check.out());
+    }
+
+    @Test
+    void aProgramIsNotWarnedOf() throws IOException {
+        var check = Check.shortly(Check.source(folder, "1-mine.java", echo()).toString());
+        check.passes();
+        assertFalse(check.out().contains("warning"), check.out());
+    }
+
+    @Test
+    void noKernelOrNoneWhereItIsSaidToBe() throws IOException {
+        var refusal = "FILE needs the line " + KERNEL;
+        warnsOf(echo().replace(KERNEL, ""), refusal);
+        warnsOf(echo().replace(KERNEL, "//SOURCES ../shared/node/*.java"), refusal);
+        warnsOf(echo().replace("node/*.java", "node/Node.java"), refusal);
+    }
+
+    /** From its own folder to the kernel's, and it is judged by the clients of the stores that it uses as well. */
+    @Test
+    void aFileOfTheCloneIsToldTheShortWay() throws IOException {
+        var mine = Files.createTempDirectory(Files.createDirectories(Path.of("build")), "mine");
+        var file = mine.resolve("4-mine.java");
+        try {
+            Files.writeString(
+                    file, Files.readString(Path.of("challenges/4.java")).replace("//SOURCES ", "// "));
+            var check = Check.shortly(file.toString());
+            var warning =
+                    "    warning: jbang run fails (2): " + file + " needs the line //SOURCES ../../shared/node/*.java\n"
+                            + "        " + file + " needs the line //SOURCES ../../shared/kv/*.java\n";
+            assertTrue(check.out().contains(warning), check.out());
+        } finally {
+            Files.delete(file);
+            Files.delete(mine);
+        }
+    }
+
+    @Test
+    void anotherJava() throws IOException {
+        int ours = Runtime.version().feature();
+        for (var other : new String[] {"99+", "99", "21"})
+            warnsOf(
+                    echo().replace("//JAVA 25+", "//JAVA " + other),
+                    "FILE says //JAVA " + other + ", but this is Java " + ours + "; write //JAVA 25+");
+    }
+
+    @Test
+    void noMainMethod() throws IOException {
+        warnsOf(
+                echo().replace("void main()", "void start()").replace("serve();", ""),
+                "FILE has no main method: its node needs void main() { serve(); }");
+    }
+
+    @Test
+    void aMainMethodThatDoesNotServe() throws IOException {
+        warnsOf(
+                echo().replace("serve();", ""),
+                "FILE never calls serve(), so the program would exit immediately. A node needs void main() { serve();"
+                        + " }");
+    }
+
+    @Test
+    void failsWhereWarningsDo() throws IOException {
+        var file = Check.source(folder, "3d-mine.java", Files.readString(Path.of("challenges/3d.java")));
+        var check = Check.shortly(file.toString(), "--strict", "--node-count", "3");
+        check.failsWith("    jbang run fails (1): ", "no explanation: the problem is in the source file");
+        assertEquals(1, check.out().split("jbang run fails", -1).length - 1, check.out());
+    }
+
+    /** Java 25 puts the classes of such a file into one that has the file's name. */
+    @Test
+    void aCompactSourceFileIsAProgramWhereItsNameCouldBeAClasss() throws IOException {
+        var text = KERNEL + "\n" + """
+            import node.Node;
+            import node.Request;
+
+            record Echo(String echo) implements Request<EchoOk> {}
+
+            record EchoOk(String echo) {}
+
+            class EchoNode extends Node {
+                EchoNode() {
+                    on(Echo.class, m -> new EchoOk(m.echo()));
+                }
+            }
+
+            void main() {
+                new EchoNode().serve();
+            }
+            """;
+        var check = Check.shortly(Check.source(folder, "compact.java", text).toString(), "--workload", "echo");
+        check.passes();
+        assertFalse(check.out().contains("warning"), check.out());
+        Check.shortly(Check.source(folder, "1-compact.java", text).toString())
+                .hasNoNodeWith("1-compact.java has a method or a field outside any class", "extends Node");
+    }
+}

@@ -1,0 +1,99 @@
+package cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** {@code check} judges a Java node with threads of its own as processes, without being asked to. */
+class ThreadedNodeTest {
+    private static final String ECHO = " return new EchoOk(m.echo());";
+    private static final String ASYNC = "java.util.concurrent.CompletableFuture.runAsync(() -> {});";
+
+    @TempDir
+    private Path folder;
+
+    /** The nodes are kept as text, so that they stay exactly as a newcomer would write them. */
+    private String broadcastNode(String name, String copy) throws IOException {
+        String text = Files.readString(Path.of("tests/cli/nodes", name + ".txt"));
+        return Check.source(folder, copy, text).toString();
+    }
+
+    private static void assertOneNote(Check check, String cause, String remedy) {
+        assertEquals(
+                "note: " + cause + ", so the judge runs this node as real processes, in real time. You lose exact"
+                        + " replay, shrinking and source lines in explanations. To get them back, " + remedy + ".",
+                check.err().strip());
+    }
+
+    @Tag("long")
+    @ParameterizedTest
+    @CsvSource({"3b-completable-future, 22", "3c-scheduled-executor, 17"})
+    void everydayBroadcastPasses(String name, int line) throws IOException {
+        String file = broadcastNode(name, name + ".java");
+
+        var check = Check.run("check", file, "--seeds", "1", "--time-limit", "8", "--nemesis-interval", "2");
+
+        assertEquals(Bench.PASS, check.exit(), check::toString);
+        assertOneNote(check, name + ".java:" + line + " starts its own threads", "use go() or every() instead");
+    }
+
+    @Tag("long")
+    @Test
+    void broadcastThatNeverRetriesFailsUnderPartitions() throws IOException {
+        String file = broadcastNode("3b-completable-future", "3c-no-retry.java");
+
+        var check = Check.run("check", file, "--seeds", "1", "--time-limit", "8", "--nemesis-interval", "2");
+
+        assertEquals(Bench.FAIL, check.exit(), check::toString);
+        assertTrue(check.out().contains("lost"), check.out());
+    }
+
+    @Tag("long")
+    @Test
+    void onlyTheFileWithThreadsLeavesTheSimulator() throws IOException {
+        String handler = "java.util.List.of(1, 2).parallelStream().forEach(i -> {}); return new EchoOk(\"wrong\");";
+
+        var check =
+                Check.shortly("2", "--no-story", Check.echoNode(folder, handler).toString());
+
+        assertEquals(Bench.FAIL, check.exit(), check::toString);
+        assertTrue(check.out().contains("mismatch"), check.out());
+        assertEquals(
+                1,
+                check.out().lines().filter(line -> line.contains("results: ")).count(),
+                check.out());
+        assertOneNote(
+                check,
+                "1-test.java:" + Check.HANDLER_LINE + " uses a parallel stream",
+                "use a sequential stream, whose order is deterministic");
+    }
+
+    @Test
+    void futureOnTheNodesOwnLoopStaysInTheSimulator() throws IOException {
+        String handler = "java.util.concurrent.CompletableFuture.runAsync(() -> {}, this::go);" + ECHO;
+
+        var check = Check.shortly(Check.echoNode(folder, handler).toString());
+
+        check.passes();
+        assertFalse(check.out().contains("results: "), check.out());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"--search", "--debug", "--play"})
+    void optionThatNeedsTheSimulatorNamesTheLineToChange(String option) throws IOException {
+        Check.run("check", Check.echoNode(folder, ASYNC + ECHO).toString(), option)
+                .isRefusedWith(
+                        option + " works only in the simulator",
+                        "1-test.java:" + Check.HANDLER_LINE + " starts its own threads; use go() or every() instead");
+    }
+}

@@ -1,0 +1,57 @@
+package cli;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** When a warning is told, and when it is more than that. */
+final class WarningsTest {
+    @Test
+    void areToldAlsoWhereNoFaultStruck() {
+        var check = Check.run(
+                "check tests/gallery/nodes/4-counts-pending-twice.java --node-count 1 --seed 1 --official".split(" "));
+        assertEquals(Bench.VACUOUS, check.exit(), check::toString);
+        assertTrue(check.out().contains("warning: impossible read"), check::toString);
+    }
+
+    @Test
+    void areToldBesideASearch() {
+        var check = Check.run(
+                "check challenges/variants/6c-nothing-shared.java --time-limit 1 --search --time 0.1".split(" "));
+        assertTrue(check.out().contains("warning: nothing-shared"), check::toString);
+    }
+
+    /** The bench knows its clone by a property, so this one has a process of its own. */
+    @Tag("long")
+    @ParameterizedTest
+    @ValueSource(strings = {"--no-story", "--processes"})
+    void aHazardFailsAnAnswerAndNoOtherFile(String option, @TempDir Path clone)
+            throws IOException, InterruptedException {
+        var node = Check.echoNode(clone, "System.getenv(); return new EchoOk(m.echo());");
+        Check.shortly(node.toString()).passes();
+        Files.move(node, Files.createDirectory(clone.resolve("challenges")).resolve("1.java"));
+        var bench = new ProcessBuilder(
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        "-Dbench.root=" + clone,
+                        Bench.class.getName(),
+                        "check",
+                        "1",
+                        option)
+                .redirectErrorStream(true)
+                .start();
+        var told = new String(bench.getInputStream().readAllBytes(), UTF_8);
+        assertEquals(Bench.FAIL, bench.waitFor(), told);
+        assertTrue(told.contains("1.java:" + Check.HANDLER_LINE + " depends on the machine"), told);
+    }
+}

@@ -1,0 +1,211 @@
+package tools.gallery;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import bench.checker.Checker;
+import bench.source.NodeSource;
+import bench.source.SourceProblem;
+import bench.workload.Workloads;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+import tools.gallery.Gallery.LookAlike;
+
+/** Each wrong node is caught for what is wrong with it, and a right one beside it is not. */
+@Execution(ExecutionMode.CONCURRENT)
+final class GalleryTest {
+    private static final Path ROOT = Path.of("");
+    private static final int SEEDS_OF_LOOK_ALIKES = 10; // as in `./jbang gallery`
+
+    private static final Path CHECKERS = Path.of("shared", "bench", "checker");
+
+    /** Where a checker counts a case of an anomaly: the first argument has its type, or one of two. */
+    private static final Pattern COUNTED = Pattern.compile(
+            "\\b(?:Tally\\.(?:fails|violates)|(?:Tally|Anomaly)\\.warns|note|noteBeyond|noteCaseOfSingle|warn)"
+                    + "\\(\\s*([^,;)]*\"[^,;)]*)");
+
+    private static final Pattern LITERAL = Pattern.compile("\"([^\"]+)\"");
+
+    private static final Pattern NAMED_NODE = Pattern.compile("tests/gallery/nodes/[\\w-]+");
+
+    static List<Exhibit> exhibits() throws SourceProblem {
+        return Gallery.exhibits(ROOT);
+    }
+
+    static Collection<LookAlike> lookAlikes() throws SourceProblem {
+        return Gallery.lookAlikes(exhibits());
+    }
+
+    @Tag("long")
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("exhibits")
+    void isCaught(Exhibit exhibit) {
+        for (var each : Gallery.show(exhibit))
+            assertTrue(each.isCaught(), () -> "not " + each.claim() + ", but " + each.text());
+    }
+
+    @Tag("long")
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("lookAlikes")
+    void isClean(LookAlike lookAlike) {
+        var clearance = Gallery.clear(lookAlike, SEEDS_OF_LOOK_ALIKES, 1, () -> {});
+        assertTrue(clearance.isClean(), clearance.alarm());
+    }
+
+    /** What no node can be caught for twice, and why. */
+    private static final Map<String, String> UNCAUGHT = Map.of(
+            "cycle-search-timeout", "no run of seconds has a component of so many ways; a test of the search has one");
+
+    @Test
+    void everyAnomalyOfACheckerHasTwoNodes() throws SourceProblem {
+        var caught = new TreeMap<String, Set<String>>(); // the nodes, by checker and anomaly
+        for (var workload : Workloads.names()) {
+            var checker = checker("-w " + workload);
+            for (var anomaly : checker.anomalies())
+                if (!UNCAUGHT.containsKey(anomaly)) caught.put(of(checker, anomaly), new TreeSet<>());
+        }
+        for (var exhibit : Gallery.exhibits(ROOT))
+            for (var claim : exhibit.claims())
+                caught.computeIfPresent(of(checker(exhibit.run()), claim.anomaly()), (name, nodes) -> {
+                    nodes.add(String.valueOf(exhibit.file().getFileName()));
+                    return nodes;
+                });
+        caught.values().removeIf(nodes -> nodes.size() >= 2);
+        assertEquals(Map.of(), caught);
+    }
+
+    private static Checker<?> checker(String run) {
+        var options = Exhibit.trials(run).getFirst().options();
+        return Workloads.named(options.workload()).checker(options);
+    }
+
+    private static String of(Checker<?> checker, String anomaly) {
+        return checker.getClass().getSimpleName() + ": " + anomaly;
+    }
+
+    /** What checkers count is what they say that they may find. */
+    @Test
+    void everyAnomalyIsClaimed() throws IOException {
+        var claimed = new TreeSet<String>();
+        for (var workload : Workloads.names())
+            claimed.addAll(checker("-w " + workload).anomalies());
+        claimed.removeIf(type -> type.startsWith("G") && !type.matches("G1[abc]")); // cycles are named by their kind
+        claimed.remove("G1c-realtime");
+        var counted = new TreeSet<String>();
+        try (var files = Files.walk(CHECKERS)) {
+            for (var file : files.filter(Files::isRegularFile).toList()) {
+                var calls = COUNTED.matcher(Files.readString(file));
+                while (calls.find())
+                    LITERAL.matcher(calls.group(1)).results().forEach(literal -> counted.add(literal.group(1)));
+            }
+        }
+        counted.removeAll(Set.of("G0", "G1c-realtime"));
+        assertEquals(claimed, counted);
+    }
+
+    /** A node without a header is a look-alike, or a test names it: most such nodes are cases of BlameTest. */
+    @Test
+    void everyNodeIsUsed() throws SourceProblem, IOException {
+        var unused = new TreeSet<Path>();
+        try (var files = Files.list(Gallery.nodes(ROOT))) {
+            files.filter(Files::isRegularFile).forEach(unused::add);
+        }
+        for (var exhibit : exhibits()) {
+            unused.remove(exhibit.file());
+            unused.remove(exhibit.lookAlike());
+        }
+        for (var test : testsAndTheirTables()) {
+            NAMED_NODE
+                    .matcher(Files.readString(test))
+                    .results()
+                    .forEach(name -> unused.remove(Path.of(name.group() + ".java")));
+        }
+        assertEquals(Set.of(), unused);
+    }
+
+    private static List<Path> testsAndTheirTables() throws IOException {
+        try (var files = Files.walk(Path.of("tests"))) {
+            return files.filter(file -> file.toString().matches(".*(Test\\.java|\\.txt)"))
+                    .toList();
+        }
+    }
+
+    @Test
+    void everyNodeIsShort() throws SourceProblem {
+        for (var exhibit : Gallery.exhibits(ROOT))
+            for (var file : Set.of(exhibit.file(), exhibit.lookAlike()))
+                if (file.startsWith(Gallery.nodes(ROOT)))
+                    assertTrue(NodeSource.read(file).text().lines().count() <= 85, () -> file + " is long");
+    }
+
+    /** What it has not passed on by then is not lost by the mistake that it is there for. */
+    @Test
+    void aNodeThatEndsTheRunIsCaughtForNothingElse(@TempDir Path root) throws IOException, SourceProblem {
+        var file = Gallery.nodes(root).resolve("x.java");
+        Files.createDirectories(file.getParent());
+        Files.writeString(file, """
+            // run: 3c
+            // caught for: lost
+            // seeds: 3
+            import java.util.*;
+            import node.*;
+            /** A mistake. */
+            final class A extends Node {
+                record Topology() implements Request<TopologyOk> {}
+                record TopologyOk() {}
+                record Broadcast(int message) implements Request<BroadcastOk> {}
+                record BroadcastOk() {}
+                record Read() implements Request<ReadOk> {}
+                record ReadOk(Set<Integer> messages) {}
+                final Set<Integer> seen = new TreeSet<>();
+                A() {
+                    on(Topology.class, m -> new TopologyOk());
+                    on(Broadcast.class, m -> { seen.add(m.message()); return new BroadcastOk(); });
+                    on(Read.class, m -> { if (seen.size() > 3) System.exit(1); return new ReadOk(seen); });
+                }
+                void main() { serve(); }
+            }
+            """);
+        var shown = Gallery.show(Gallery.exhibits(root).getFirst()).getFirst();
+        assertFalse(shown.isCaught());
+        assertTrue(shown.text().startsWith("node failure: ") && !shown.text().contains("lost"), shown::text);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        // run: 3z                               | 2 | "// run: 3z"
+        // run: 3c --rate much                   | 2 | "// run: 3c --rate much"
+        // run: 3c;// seeds: 5                   | 2 | there is no "// caught for:" for it
+        // run: 3c;// caught for: lost           | 2 | there is no "// seeds:" for it
+        // caught for: lost                      | 2 | it must follow a "// run:"
+        // run: 3c;// told: lost                 | 3 | it must follow the anomaly that it describes
+        // run: 3c;// seeds: 201                 | 3 | it must be between 1 and 200
+        // run: 3c;// caught for: a;// told: (   | 4 | it is not a valid regular expression
+        """)
+    void tellsWhichLineOfAHeaderIsWrong(String header, int line, String what, @TempDir Path root) throws IOException {
+        var file = Gallery.nodes(root).resolve("x.java");
+        Files.createDirectories(file.getParent());
+        Files.writeString(file, "/** A mistake. */\n" + header.replace(";", "\n") + "\n");
+        var problem = assertThrows(SourceProblem.class, () -> Gallery.exhibits(root));
+        assertTrue(problem.getMessage().startsWith(file + ":" + line + ": "), problem::getMessage);
+        assertTrue(problem.getMessage().contains(what), problem::getMessage);
+    }
+}

@@ -1,0 +1,138 @@
+package tools.install;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import bench.process.Children;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Builds the project of docs/testing.adoc with Maven, breaks it as the page does, and compares the failures. */
+@Tag("long")
+@DisabledOnOs(OS.WINDOWS)
+class MavenProjectTest {
+    private static final Path EXAMPLE = Path.of("tests/twophase");
+    private static final Pattern SHOWN_FAILURE =
+            Pattern.compile("^\\[source\\.failure,console]\n----\n(.*?)^----$", Pattern.MULTILINE | Pattern.DOTALL);
+    private static final Pattern REPORT = Pattern.compile("Report: (file:\\S+)");
+
+    @TempDir
+    Path temp;
+
+    private Path repository;
+
+    /** Our artifacts go to a repository of the test's own. It links to the user's for plugins and libraries. */
+    @BeforeEach
+    void install() throws IOException {
+        repository = Files.createDirectory(temp.resolve("repository"));
+        Path home = Path.of(System.getProperty("user.home"));
+        for (Path group : list(LocalRepository.ofUser(home, System.getenv()).folder())) {
+            if (!group.endsWith("gossip-glomers")) {
+                Files.createSymbolicLink(repository.resolve(group.getFileName()), group.toAbsolutePath());
+            }
+        }
+        var output = new StringWriter();
+        var writer = new PrintWriter(output, true);
+        int exit = Install.commandLine().setOut(writer).setErr(writer).execute("--repository", repository.toString());
+        assertEquals(0, exit, output::toString);
+    }
+
+    /** JUnit would print a warning for each link that it deletes. */
+    @AfterEach
+    void deleteLinks() throws IOException {
+        for (Path group : list(repository)) {
+            if (Files.isSymbolicLink(group)) {
+                Files.delete(group);
+            }
+        }
+    }
+
+    @Test
+    void aProjectOfOnesOwnGetsTheFailuresThatThePageShows() throws IOException, InterruptedException {
+        Path project = copyExample();
+        Path test = project.resolve("src/test/java/twophase/TwoPhaseCommitTest.java");
+        Files.writeString(
+                test,
+                Files.readString(test)
+                        .replace("DurableNode::new", "TwoPhaseNode::new")
+                        .replace("DurableNode.class", "ImpatientNode.class"));
+
+        String output = mavenTest(project);
+
+        assertTrue(output.contains("Failures: 3, Errors: 0"), output);
+        List<String> shown = SHOWN_FAILURE
+                .matcher(Files.readString(Path.of("docs/testing.adoc")))
+                .results()
+                .map(listing -> listing.group(1))
+                .toList();
+        assertEquals(2, shown.size());
+        for (String part : String.join("...", shown).split("\\.\\.\\.")) {
+            assertTrue(words(output).contains(words(part)), () -> "the page shows\n" + part + "\nbut got\n" + output);
+        }
+        List<Path> reports = REPORT.matcher(output)
+                .results()
+                .map(report -> Path.of(URI.create(report.group(1))))
+                .distinct()
+                .toList();
+        assertEquals(3, reports.size(), output);
+        for (Path report : reports) {
+            assertTrue(Files.isSameFile(project.resolve("target/simulation-reports"), report.getParent()));
+            assertTrue(Files.readString(report).contains("class TwoPhaseNode"), report + " lacks the source");
+        }
+    }
+
+    private Path copyExample() throws IOException {
+        Path project = temp.resolve("my project");
+        for (Path file : list(EXAMPLE)) {
+            String name = file.getFileName().toString();
+            String sources = name.endsWith("Node.java") ? "src/main/java/twophase" : "src/test/java/twophase";
+            Path folder = name.equals("pom.xml") ? project : project.resolve(sources);
+            Files.copy(file, Files.createDirectories(folder).resolve(name));
+        }
+        return project;
+    }
+
+    private String mavenTest(Path project) throws IOException, InterruptedException {
+        Path output = temp.resolve("output.txt");
+        var builder = new ProcessBuilder("mvn", "--batch-mode", "-Dmaven.repo.local=" + repository, "test")
+                .directory(project.toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(output.toFile());
+        builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
+        Process maven = Children.start(builder);
+        try {
+            assertTrue(maven.waitFor(4, TimeUnit.MINUTES), "Maven hangs");
+            return Files.readString(output);
+        } finally {
+            Children.kill(List.of(maven));
+        }
+    }
+
+    private static String words(String text) {
+        return text.strip().replaceAll("\\s+", " ");
+    }
+
+    private static List<Path> list(Path folder) throws IOException {
+        if (!Files.isDirectory(folder)) {
+            return List.of();
+        }
+        try (Stream<Path> files = Files.list(folder)) {
+            return files.toList();
+        }
+    }
+}

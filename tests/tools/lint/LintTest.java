@@ -1,0 +1,183 @@
+package tools.lint;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import picocli.CommandLine;
+
+/** Runs the {@code lint} verb, with the project's rules, on small repositories. */
+class LintTest {
+    private static final String MISSING_BRACES = "class Sample { void run(int n) { if (n > 0) return; } }";
+    private static final String RAW_TYPE = "class Sample { java.util.List values; }";
+
+    private Path root;
+
+    private record Result(int exitCode, String output) {
+        void assertPasses() {
+            assertEquals(0, exitCode, output);
+        }
+
+        void assertFailsWith(String... texts) {
+            assertEquals(Lint.PROBLEMS_FOUND, exitCode, output);
+            for (var text : texts) {
+                assertTrue(output.contains(text), output);
+            }
+        }
+    }
+
+    @BeforeEach
+    void createRepository(@TempDir Path folder) throws IOException {
+        root = folder.resolve("a repository");
+        write("config/checkstyle.xml", Files.readString(Path.of("config/checkstyle.xml")));
+        exempt();
+    }
+
+    private Path write(String name, String... lines) throws IOException {
+        var file = root.resolve(name);
+        Files.createDirectories(file.getParent());
+        return Files.write(file, List.of(lines));
+    }
+
+    private void exempt(String... lines) throws IOException {
+        write("config/lint-exempt.txt", lines);
+    }
+
+    private Result lint(Path... paths) {
+        var output = new StringWriter();
+        var writer = new PrintWriter(output);
+        var arguments = Stream.of(paths).map(Path::toString).toArray(String[]::new);
+        int exitCode =
+                new CommandLine(new Lint(root)).setOut(writer).setErr(writer).execute(arguments);
+        return new Result(exitCode, output.toString().replace('\\', '/').strip());
+    }
+
+    @Test
+    void aCleanFilePassesAndLeavesNoClassFile() throws IOException {
+        var file = write("shared/Sample.java", "class Sample {}");
+        assertEquals(new Result(0, "0 problems in 1 file (0 exempt)"), lint());
+        try (var files = Files.list(file.getParent())) {
+            assertEquals(List.of(file), files.toList());
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        NeedBraces          | class Sample { void run(int n) { if (n > 0) return; } }
+        OneStatementPerLine | class Sample { void run(int n) { n++; n++; } }
+        InnerAssignment     | class Sample { int run(int n) { return n = 1; } }
+        MethodName          | class Sample { void Run() {} }
+        AvoidStarImport     | import java.util.*; class Sample {}
+        UnusedImports       | import java.util.List; class Sample {}
+        """)
+    void aNewTestThatBreaksARuleFails(String rule, String source) throws IOException {
+        write("tests/area/Sample.java", "", source);
+        lint().assertFailsWith("tests/area/Sample.java:2: ", "[" + rule + "]");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"shared/Sample.java", "docs/site/Sample.java", "challenges/9z.java"})
+    void aNewSourceWithACompilerWarningFails(String name) throws IOException {
+        write(name, RAW_TYPE);
+        lint().assertFailsWith(name + ":1: found raw type", "[javac]");
+    }
+
+    @Test
+    void aTestMayHaveCompilerWarnings() throws IOException {
+        write("tests/area/Sample.java", RAW_TYPE);
+        lint().assertPasses();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {MISSING_BRACES, RAW_TYPE})
+    void anExemptFilePasses(String source) throws IOException {
+        write("shared/Sample.java", source);
+        exempt("\ufeff# saved on Windows\r", "shared/Sample.java\r");
+        assertEquals(new Result(0, "0 problems in 0 files (1 exempt)"), lint());
+    }
+
+    @Test
+    void aScriptMayUseTheClassOfAnExemptScriptThatHasWarnings() throws IOException {
+        write("challenges/9a.java", "//MAIN Sample", RAW_TYPE);
+        write("challenges/variants/9a-new.java", "//SOURCES ../9a.java", "//MAIN New", "class New extends Sample {}");
+        exempt("challenges/9a.java");
+        lint().assertPasses();
+    }
+
+    @Test
+    void scriptsMayRepeatAClassNameAndUseSharedPackages() throws IOException {
+        write("shared/base/Base.java", "package base;", "public class Base {}");
+        for (var name : List.of("challenges/9a.java", "challenges/9b.java")) {
+            write(
+                    name,
+                    "///usr/bin/env jbang \"$0\" \"$@\" ; exit $?",
+                    "//SOURCES ../shared/base/*.java",
+                    "class Sample extends base.Base {}");
+        }
+        lint().assertPasses();
+    }
+
+    @Test
+    void aPartIsCompiledWithAScriptThatUsesIt() throws IOException {
+        write("challenges/9a.java", "//SOURCES parts/Part.java", "//MAIN Sample", "class Sample {}");
+        var part = write("challenges/parts/Part.java", "class Part extends Sample {", "java.util.List values;", "}");
+        lint(part).assertFailsWith("challenges/parts/Part.java:2: found raw type", "1 problem in 1 file");
+    }
+
+    @Test
+    void anErrorInAnExemptFileCannotHideWarnings() throws IOException {
+        write("challenges/9a.java", "class Broken extends Missing {}");
+        write("challenges/9b.java", "//SOURCES 9a.java", RAW_TYPE);
+        exempt("challenges/9a.java");
+        lint().assertFailsWith("challenges/9a.java:1: cannot find symbol");
+    }
+
+    @Test
+    void aSyntaxErrorFailsAndTheOtherFilesAreStillChecked() throws IOException {
+        write("tests/area/Broken.java", "class Broken { int x = ; }");
+        write("tests/area/Sample.java", MISSING_BRACES);
+        lint().assertFailsWith("tests/area/Broken.java:1: ", "[NeedBraces]", "2 problems in 2 files");
+    }
+
+    @Test
+    void aLearnersFolderIsNotChecked() throws IOException {
+        var file = write("mine/Sample.java", MISSING_BRACES);
+        lint().assertPasses();
+        var named = lint(file);
+        named.assertPasses();
+        assertTrue(named.output().startsWith("Skipped "), named.output());
+    }
+
+    @Test
+    void onlyTheNamedFilesAreChecked() throws IOException {
+        var bad = write("tests/area/Sample.java", MISSING_BRACES);
+        var good = write("tests/area/Good.java", "class Good {}");
+        lint(good).assertPasses();
+        lint(bad.getParent()).assertFailsWith("1 problem in 2 files");
+    }
+
+    @Test
+    void anExemptionForAMissingFileFails() throws IOException {
+        exempt("# a comment", "shared/Gone.java");
+        lint().assertFailsWith("config/lint-exempt.txt:2: Gone.java does not exist");
+    }
+
+    @Test
+    void aMissingPathIsAUsageError() {
+        var result = lint(root.resolve("Missing.java"));
+        assertEquals(Lint.USAGE, result.exitCode());
+        assertTrue(result.output().contains("Missing.java does not exist"), result.output());
+    }
+}

@@ -1,0 +1,61 @@
+package workshop.watch;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.nio.file.Path;
+import java.util.Optional;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import workshop.exercise.Catalog;
+import workshop.exercise.Exercise;
+import workshop.judge.Figure;
+import workshop.judge.Judgement;
+import workshop.judge.StepwiseJudge;
+
+class ScoreboardTest {
+    private static final Path COURSE = Path.of("").toAbsolutePath();
+    private static final Catalog CATALOG = Catalog.read(COURSE);
+
+    private static Exercise exercise(String id) {
+        return CATALOG.find(id).orElseThrow();
+    }
+
+    @Test
+    void existsExactlyForTheExercisesThatMakeTheOfficialRun() {
+        for (Exercise exercise : CATALOG.exercises()) {
+            assertEquals(
+                    exercise.options().isEmpty(),
+                    Scoreboard.of(exercise, COURSE).isPresent(),
+                    exercise.id());
+        }
+    }
+
+    @Test
+    void recordIsCorrectAndCheaperThanTheReference() {
+        Scoreboard board = Scoreboard.of(exercise("3d"), COURSE).orElseThrow();
+        Scoreboard.Entry best = board.best().orElseThrow();
+
+        assertEquals("3d", board.reference().name());
+        assertEquals("pass", best.verdict());
+        assertTrue(best.figures().get(Figure.SERVER_MESSAGES)
+                < board.reference().figures().get(Figure.SERVER_MESSAGES));
+    }
+
+    @Test
+    void isAbsentWithoutMeasuredData(@TempDir Path emptyCourse) {
+        assertEquals(Optional.empty(), Scoreboard.of(exercise("3d"), emptyCourse));
+    }
+
+    @Test
+    @Tag("long")
+    void referenceSolutionGetsExactlyTheReferenceFigures() {
+        Exercise exercise = exercise("3c");
+
+        var passed = assertInstanceOf(Judgement.Passed.class, StepwiseJudge.judge(exercise, exercise.solution()));
+
+        assertEquals(Scoreboard.of(exercise, COURSE).orElseThrow().reference().figures(), passed.figures());
+    }
+}
