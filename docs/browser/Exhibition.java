@@ -1,5 +1,10 @@
+//SOURCES ../../shared/bench/process/Children.java
+//SOURCES ../../shared/bench/process/Launcher.java
+
 package browser;
 
+import bench.process.Children;
+import bench.process.Launcher;
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.BrowserType;
 import com.microsoft.playwright.Playwright;
@@ -75,13 +80,8 @@ record Exhibition(Path book, Playwright playwright, Browser browser) implements 
     static Path build(Path root) throws IOException, InterruptedException, Closed {
         requireChromium();
         var book = root.resolve("build/exhibition");
-        boolean isWindows = System.getProperty("os.name").startsWith("Windows");
-        var launcher = root.resolve(isWindows ? "jbang.cmd" : "jbang").toString();
-        int exit = new ProcessBuilder(launcher, "book", "--out", book.toString())
-                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                .redirectError(ProcessBuilder.Redirect.INHERIT)
-                .start()
-                .waitFor();
+        int exit = Children.run(new Launcher(root).builder("book", "--out", book.toString()))
+                .exitCode();
         if (exit != 0) throw new Closed("the book cannot be built", FAILED);
         return book;
     }

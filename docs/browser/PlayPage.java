@@ -1,5 +1,7 @@
 package browser;
 
+import bench.process.Children;
+import bench.process.Launcher;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.AriaRole;
 import java.io.IOException;
@@ -15,14 +17,11 @@ final class PlayPage implements AutoCloseable {
     private final String url;
 
     PlayPage(Path root, Page page, String... arguments) {
-        var command = new ArrayList<>(List.of(root.resolve("jbang").toString(), "play", "--no-open"));
+        var command = new ArrayList<>(List.of("play", "--no-open"));
         command.addAll(List.of(arguments));
         this.page = page;
         try {
-            server = new ProcessBuilder(command)
-                    .redirectError(ProcessBuilder.Redirect.INHERIT)
-                    .start();
-            Runtime.getRuntime().addShutdownHook(new Thread(server::destroy));
+            server = Children.start(new Launcher(root).builder(command));
             url = server.inputReader().readLine();
             if (url == null) {
                 throw new IOException(String.join(" ", command) + " printed no address");
@@ -65,5 +64,6 @@ final class PlayPage implements AutoCloseable {
         page.navigate("about:blank");
         server.destroy();
         server.onExit().join();
+        Children.kill(List.of(server));
     }
 }

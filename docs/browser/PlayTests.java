@@ -2,6 +2,8 @@ package browser;
 
 import static browser.Visitor.require;
 
+import bench.process.Children;
+import bench.process.Launcher;
 import browser.Visitor.Wrong;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.ColorScheme;
@@ -91,13 +93,9 @@ final class PlayTests {
 
     private void requireTestResult(Path test, int exitCode, String text) throws Wrong {
         try {
-            Process process = new ProcessBuilder(root.resolve("jbang").toString(), "test-node", test.toString())
-                    .redirectErrorStream(true)
-                    .start();
-            String output = process.inputReader().readAllAsString();
-            require(
-                    process.onExit().join().exitValue() == exitCode && output.contains(text),
-                    "test-node printed " + output);
+            Children.Finished run = Children.run(
+                    new Launcher(root).builder("test-node", test.toString()).redirectErrorStream(true));
+            require(run.exitCode() == exitCode && run.output().contains(text), "test-node printed " + run.output());
         } catch (IOException e) {
             throw new Wrong("cannot run test-node: " + e);
         }

@@ -8,13 +8,14 @@
 
 package browser;
 
+import bench.process.Children;
+import bench.process.Launcher;
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.ColorScheme;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -98,14 +99,7 @@ final class ReadmePictures {
 
     /** What a reader sees who types it. */
     private String console() throws IOException, InterruptedException {
-        var command = new ArrayList<>(List.of("./jbang"));
-        command.addAll(COMMAND);
-        var process = new ProcessBuilder(command).directory(root.toFile()).start();
-        process.getOutputStream().close();
-        try (var lines = process.inputReader()) {
-            var text = "$ " + String.join(" ", command) + "\n" + lines.readAllAsString();
-            process.waitFor();
-            return text.strip();
-        }
+        String output = Children.run(new Launcher(root).builder(COMMAND)).output();
+        return "$ ./jbang " + String.join(" ", COMMAND) + "\n" + output.stripTrailing();
     }
 }

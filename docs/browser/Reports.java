@@ -1,5 +1,7 @@
 package browser;
 
+import bench.process.Children;
+import bench.process.Launcher;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,16 +20,10 @@ final class Reports {
     static Path make(Path root, String name, List<String> arguments) throws IOException, InterruptedException {
         Path page = Files.createDirectories(root.resolve("build/reports")).resolve(name + ".html");
         Files.deleteIfExists(page);
-        boolean isWindows = System.getProperty("os.name").startsWith("Windows");
-        var command = new ArrayList<>(
-                List.of(root.resolve(isWindows ? "jbang.cmd" : "jbang").toString(), "check", "--report=" + page));
+        var command = new ArrayList<>(List.of("check", "--report=" + page));
         command.addAll(arguments);
-        Process check = new ProcessBuilder(command)
-                .directory(root.toFile())
-                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                .redirectError(ProcessBuilder.Redirect.INHERIT)
-                .start();
-        int exitCode = check.waitFor();
+        int exitCode = Children.run(new Launcher(root).builder(command).directory(root.toFile()))
+                .exitCode();
         if (Files.notExists(page)) {
             throw new IOException(String.join(" ", command) + " wrote no report, and exited with code " + exitCode);
         }

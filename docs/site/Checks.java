@@ -1,5 +1,7 @@
 package site;
 
+import bench.process.Children;
+import bench.process.Launcher;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -80,29 +82,16 @@ final class Checks {
     List<String> run(List<String> words, List<String> outputOptions, int maxExitCode) throws IOException {
         out.println("./jbang " + String.join(" ", words));
         out.flush();
-        boolean isWindows = System.getProperty("os.name").startsWith("Windows");
-        Path launcher = root.resolve(isWindows ? "jbang.cmd" : "jbang").toAbsolutePath();
-        var command = new ArrayList<>(List.of(launcher.toString()));
-        command.addAll(words);
-        command.addAll(outputOptions);
-        Process process = new ProcessBuilder(command)
-                .directory(root.toAbsolutePath().toFile())
-                .redirectErrorStream(true)
-                .start();
-        process.getOutputStream().close();
-        try (var reader = process.inputReader()) {
-            List<String> output = reader.lines().toList();
-            int exitCode = process.waitFor();
-            if (exitCode > maxExitCode) {
-                throw failure(words, "exited with code " + exitCode, output);
-            }
-            return output;
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IOException("interrupted", e);
-        } finally {
-            process.destroy();
+        ProcessBuilder command = new Launcher(root)
+                .builder(Stream.concat(words.stream(), outputOptions.stream()).toList());
+        Children.Finished verb =
+                Children.run(command.directory(root.toAbsolutePath().toFile()).redirectErrorStream(true));
+        Children.requireToLive();
+        List<String> output = verb.output().lines().toList();
+        if (verb.exitCode() > maxExitCode) {
+            throw failure(words, "exited with code " + verb.exitCode(), output);
         }
+        return output;
     }
 
     private static BrokenBook failure(List<String> words, String problem, List<String> output) {

@@ -1,5 +1,6 @@
 package site;
 
+import bench.process.Children;
 import bench.support.Colour;
 import java.io.IOException;
 import java.util.List;
@@ -46,7 +47,7 @@ final class ReadCommand implements Callable<Integer> {
                 .redirectError(ProcessBuilder.Redirect.INHERIT);
         command.environment().putIfAbsent("LESS", "FRX"); // colours, and no more than the text where it fits
         try {
-            var process = command.start();
+            var process = Children.startDetached(command);
             try (var out = process.outputWriter()) {
                 out.write(text);
             } catch (IOException e) {

@@ -1,6 +1,7 @@
 package brokercheck;
 
 import bench.process.Children;
+import bench.process.Launcher;
 import bench.support.ExitCodes;
 import bench.support.Repository;
 import bench.support.UserError;
@@ -38,19 +39,13 @@ public record BrokerProgram(
             throw new UserError(
                     "there is no " + script() + ". Stage 7 needs a clone of the repository.", ExitCodes.UNAVAILABLE);
         }
-        var launcher = Repository.root()
-                .resolve(IS_WINDOWS ? "jbang.cmd" : "jbang")
-                .toAbsolutePath()
-                .toString();
+        var launcher = new Launcher(Repository.root());
         var script = script().toAbsolutePath().toString();
-        var builder = new ProcessBuilder(launcher, "build", script)
-                .redirectOutput(Redirect.DISCARD)
-                .redirectError(Redirect.INHERIT);
-        if (exitCodeOf(builder) != 0) {
+        if (exitCodeOf(launcher.builder("build", script).redirectOutput(Redirect.DISCARD)) != 0) {
             Children.requireToLive();
             throw new UserError(script() + " could not be built.", ExitCodes.UNAVAILABLE);
         }
-        return of(List.of(launcher, "run", script));
+        return of(launcher.builder("run", script).command());
     }
 
     /** Runs {@code command} with the standard heap. A broker that fills its heap exits, so that it is noticed. */
@@ -89,18 +84,9 @@ public record BrokerProgram(
     /** Runs a short-lived command to its end. */
     static int exitCodeOf(ProcessBuilder builder) {
         try {
-            var process = Children.start(builder);
-            try {
-                return process.waitFor();
-            } finally {
-                Children.kill(List.of(process));
-            }
+            return Children.run(builder).exitCode();
         } catch (IOException e) {
             throw new ClusterException("cannot run " + builder.command().getFirst() + ": " + e.getMessage(), e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new ClusterException(
-                    "interrupted while waiting for " + builder.command().getFirst(), e);
         }
     }
 }

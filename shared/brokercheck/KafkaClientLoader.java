@@ -1,6 +1,7 @@
 package brokercheck;
 
 import bench.process.Children;
+import bench.process.Launcher;
 import bench.support.ExitCodes;
 import bench.support.Repository;
 import bench.support.UserError;
@@ -35,18 +36,13 @@ final class KafkaClientLoader implements Clients.Factory {
     /** The script prints its own class path. */
     private static String classPath() throws IOException {
         Path root = Repository.root().toAbsolutePath();
-        var command = new ProcessBuilder(
-                root.resolve("jbang").toString(), "run", root.resolve(SCRIPT).toString());
-        Process process = Children.start(command.redirectError(ProcessBuilder.Redirect.INHERIT));
-        try (var output = process.inputReader()) {
-            List<String> lines = output.readAllLines();
-            if (lines.isEmpty()) {
-                throw new IOException("see the launcher's message above");
-            }
-            return lines.getLast();
-        } finally {
-            Children.kill(List.of(process));
+        ProcessBuilder script =
+                new Launcher(root).builder("run", root.resolve(SCRIPT).toString());
+        List<String> lines = Children.run(script).output().lines().toList();
+        if (lines.isEmpty()) {
+            throw new IOException("see the launcher's message above");
         }
+        return lines.getLast();
     }
 
     /** A Kafka client finds the leaders itself, so one serves for all brokers. */

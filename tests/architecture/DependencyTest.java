@@ -188,7 +188,7 @@ class DependencyTest {
                 "bench.checker",
                 "bench.history",
                 "node"),
-        SUPPORT("bench.support", "node"),
+        SUPPORT("bench.support", "bench.process", "node"),
         STORE("bench.store", "bench.backend", "bench.run", "sim.event", "bench.workload", "bench.edn", "bench.history"),
         CHECK(
                 "bench.check",

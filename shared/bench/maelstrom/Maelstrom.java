@@ -74,25 +74,16 @@ public record Maelstrom(Path program) {
         var command = new ArrayList<>(
                 List.of(program.toString(), "test", "--bin", node.toRealPath().toString()));
         command.addAll(withoutAnEmptyNemesis(arguments));
-        var process = Children.start(new ProcessBuilder(command)
+        var finished = Children.run(new ProcessBuilder(command)
                 .directory(folder.toFile())
-                .redirectInput(ProcessBuilder.Redirect.from(new File("/dev/null")))
                 .redirectErrorStream(true)
                 .redirectOutput(output.toFile()));
-        try {
-            process.waitFor();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IOException("interrupted while Maelstrom was running", e);
-        } finally {
-            Children.kill(List.of(process));
-        }
         var results = latest.resolve("results.edn");
         if (Files.exists(results)) return Results.parse(Files.readString(results));
         var printed = Files.readString(output, StandardCharsets.ISO_8859_1);
         if (printed.contains(DISK_FULL)) throw new FileSystemException(folder.toString(), null, DISK_FULL);
         throw new IOException(
-                "Maelstrom exited with code " + process.exitValue() + " and left no results. The end of its output:\n"
+                "Maelstrom exited with code " + finished.exitCode() + " and left no results. The end of its output:\n"
                         + tail(printed) + "\nThe full output is in " + output);
     }
 

@@ -75,6 +75,30 @@ public final class Children {
         return process;
     }
 
+    /** A process that has exited. Its output is empty if it was redirected. */
+    public record Finished(int exitCode, String output) {}
+
+    /** Runs a command without input until it exits, and then kills whatever it has left running. */
+    public static Finished run(ProcessBuilder builder) throws IOException {
+        Process process = start(builder);
+        try (var output = process.inputReader(StandardCharsets.UTF_8)) {
+            process.getOutputStream().close();
+            String text = output.readAllAsString();
+            return new Finished(process.waitFor(), text);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IOException(
+                    "interrupted while waiting for " + builder.command().getFirst(), e);
+        } finally {
+            kill(List.of(process));
+        }
+    }
+
+    /** Starts a program that is the user's to close, such as a browser or a pager. It may outlive this JVM. */
+    public static Process startDetached(ProcessBuilder builder) throws IOException {
+        return builder.start();
+    }
+
     private static PrintStream startWatcher() throws IOException {
         if (!Files.isExecutable(SHELL)) return new PrintStream(OutputStream.nullOutputStream());
         var shell = new ProcessBuilder(SHELL.toString(), "-c", WATCHER.formatted(MARKS_BEGIN))

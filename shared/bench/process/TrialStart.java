@@ -1,6 +1,5 @@
 package bench.process;
 
-import java.io.BufferedReader;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,18 +38,13 @@ public final class TrialStart {
     }
 
     private static void run(List<String> command) throws IOException {
-        Process java = Children.start(new ProcessBuilder(command).redirectErrorStream(true));
-        try (BufferedReader output = java.inputReader()) {
-            List<String> lines = output.readAllLines();
-            int exitCode = java.onExit().join().exitValue();
-            if (exitCode != 0 && !Children.areEnding()) {
-                throw new Failure(lines.stream()
-                        .filter(TrialStart::isReason)
-                        .findFirst()
-                        .orElse("it exited with code " + exitCode));
-            }
-        } finally {
-            Children.kill(List.of(java));
+        Children.Finished java = Children.run(new ProcessBuilder(command).redirectErrorStream(true));
+        if (java.exitCode() != 0 && !Children.areEnding()) {
+            throw new Failure(java.output()
+                    .lines()
+                    .filter(TrialStart::isReason)
+                    .findFirst()
+                    .orElse("it exited with code " + java.exitCode()));
         }
     }
 

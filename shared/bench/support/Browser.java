@@ -1,5 +1,6 @@
 package bench.support;
 
+import bench.process.Children;
 import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
@@ -20,10 +21,9 @@ public final class Browser {
                 ? List.of("rundll32", "url.dll,FileProtocolHandler", url)
                 : List.of(system.startsWith("mac") ? "open" : "xdg-open", url);
         try {
-            Process opening = new ProcessBuilder(command)
+            Process opening = Children.startDetached(new ProcessBuilder(command)
                     .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                    .redirectError(ProcessBuilder.Redirect.DISCARD)
-                    .start();
+                    .redirectError(ProcessBuilder.Redirect.DISCARD));
             boolean hasFailed = opening.waitFor(WAIT_SECONDS, TimeUnit.SECONDS) && opening.exitValue() != 0;
             return hasFailed ? Optional.of(command.getFirst() + " found no browser") : Optional.empty();
         } catch (IOException e) {

@@ -2,7 +2,6 @@ package tools.benchmark;
 
 import bench.process.Children;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,22 +18,17 @@ record TcpSample(Map<String, Long> sentBytes) {
     private static final Pattern SOCKET = Pattern.compile("\\d+\\s+\\d+\\s+(\\S+)\\s+(\\S+)\\s.*\\bbytes_sent:(\\d+)");
 
     /** Samples both ends of every connection to one of these ports on this machine. */
-    static TcpSample of(List<Integer> ports) throws IOException, InterruptedException {
+    static TcpSample of(List<Integer> ports) throws IOException {
         String filter = ports.stream()
                 .map(port -> "sport = :" + port + " or dport = :" + port)
                 .collect(Collectors.joining(" or ", "( ", " )"));
         var command =
                 new ProcessBuilder("ss", "--tcp", "--info", "--numeric", "--oneline", "state", "established", filter);
-        Process ss = Children.start(command.redirectErrorStream(true));
-        try {
-            String output = new String(ss.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-            if (ss.waitFor() != 0) {
-                throw new IOException("ss failed: " + output.strip());
-            }
-            return parse(output);
-        } finally {
-            Children.kill(List.of(ss));
+        Children.Finished ss = Children.run(command.redirectErrorStream(true));
+        if (ss.exitCode() != 0) {
+            throw new IOException("ss failed: " + ss.output().strip());
         }
+        return parse(ss.output());
     }
 
     private static TcpSample parse(String output) {

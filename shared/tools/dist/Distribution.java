@@ -2,6 +2,7 @@ package tools.dist;
 
 import bench.launch.NodeJar;
 import bench.process.Children;
+import bench.process.Launcher;
 import bench.source.NodeSource;
 import bench.source.SourceProblem;
 import bench.support.ExitCodes;
@@ -112,12 +113,8 @@ public final class Distribution implements Closeable {
     /** The book is a script of its own, with libraries that the judge does not have. */
     private void addBook(Zip zip) throws IOException, InterruptedException {
         Path book = work.resolve("book");
-        String launcher = System.getProperty("os.name").startsWith("Windows") ? "jbang.cmd" : "jbang";
-        Process builder =
-                Children.start(new ProcessBuilder(root.resolve(launcher).toString(), "book", "--out", book.toString())
-                        .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                        .redirectError(ProcessBuilder.Redirect.INHERIT));
-        if (builder.waitFor() != 0) {
+        ProcessBuilder builder = new Launcher(root).builder("book", "--out", book.toString());
+        if (Children.run(builder).exitCode() != 0) {
             throw new UserError("The book does not build, so no archive was written.", ExitCodes.FAIL);
         }
         try (Stream<Path> files = Files.list(book)) {

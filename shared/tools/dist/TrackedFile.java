@@ -4,7 +4,6 @@ import bench.process.Children;
 import bench.support.ExitCodes;
 import bench.support.UserError;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -51,17 +50,15 @@ record TrackedFile(String name, boolean executable) {
         return new TrackedFile(line.substring(line.indexOf('\t') + 1), line.startsWith(EXECUTABLE_MODE));
     }
 
-    private static String index(Path root) throws IOException, InterruptedException {
+    private static String index(Path root) {
         ProcessBuilder command = new ProcessBuilder("git", "ls-files", "--stage", "-z")
                 .directory(root.toFile())
                 .redirectError(ProcessBuilder.Redirect.DISCARD);
-        Process git;
         try {
-            git = Children.start(command);
+            Children.Finished git = Children.run(command);
+            return git.exitCode() == 0 ? git.output() : "";
         } catch (IOException e) {
             throw new UserError("dist needs git to list the course's files. Install git.", ExitCodes.UNAVAILABLE);
         }
-        String listing = new String(git.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        return git.waitFor() == 0 ? listing : "";
     }
 }

@@ -1,19 +1,16 @@
 package tools.measure;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import bench.process.Children;
 import bench.support.Repository;
 import bench.support.UserError;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 
 /** This repository as of another commit, so that one run of a benchmark can show what a change gains or costs. */
 public record Checkout(String commit, Path folder) {
     /** Checks {@code commit} out in {@code folder}. A checkout that is there already is reused, with its builds. */
-    public static Checkout of(String commit, Path folder) throws IOException, InterruptedException {
+    public static Checkout of(String commit, Path folder) throws IOException {
         var checkout = new Checkout(commit, folder.toAbsolutePath());
         String repository = Repository.root().toAbsolutePath().toString();
         String clone = checkout.folder.toString();
@@ -32,23 +29,19 @@ public record Checkout(String commit, Path folder) {
     }
 
     /** Builds a script, which is given relative to the checkout, and returns its path. */
-    public Path build(String script) throws IOException, InterruptedException {
+    public Path build(String script) throws IOException {
         Path path = folder.resolve(script);
         run(launcher().toString(), "build", path.toString());
         return path;
     }
 
-    private String run(String... command) throws IOException, InterruptedException {
-        Process process = Children.start(new ProcessBuilder(command).redirectErrorStream(true));
-        try {
-            String output = new String(process.getInputStream().readAllBytes(), UTF_8).strip();
-            if (process.waitFor() != 0) {
-                throw new UserError("--baseline " + commit + " cannot be built (" + output
-                        + "). Give a commit of this repository that has what is to be measured.");
-            }
-            return output;
-        } finally {
-            Children.kill(List.of(process));
+    private String run(String... command) throws IOException {
+        Children.Finished finished = Children.run(new ProcessBuilder(command).redirectErrorStream(true));
+        String output = finished.output().strip();
+        if (finished.exitCode() != 0) {
+            throw new UserError("--baseline " + commit + " cannot be built (" + output
+                    + "). Give a commit of this repository that has what is to be measured.");
         }
+        return output;
     }
 }

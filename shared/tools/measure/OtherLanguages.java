@@ -74,15 +74,11 @@ public final class OtherLanguages {
 
     private static boolean succeeds(List<String> command) {
         try {
-            var process = Children.start(new ProcessBuilder(command)
-                    .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                    .redirectError(ProcessBuilder.Redirect.DISCARD));
-            return process.waitFor() == 0;
+            return Children.run(new ProcessBuilder(command).redirectErrorStream(true))
+                            .exitCode()
+                    == 0;
         } catch (IOException e) {
             return false; // it is not there
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return false;
         }
     }
 }

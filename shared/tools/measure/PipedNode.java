@@ -119,8 +119,8 @@ final class PipedNode implements AutoCloseable {
     double residentMegabytes() throws IOException {
         var status = Path.of("/proc", String.valueOf(process.pid()), "status");
         if (Files.exists(status)) return kilobytes(Files.readAllLines(status), "VmRSS:") / 1024;
-        var ps = new ProcessBuilder("ps", "-o", "rss=", "-p", String.valueOf(process.pid())).start();
-        return kilobytes(ps.inputReader().readAllLines(), "") / 1024;
+        var ps = new ProcessBuilder("ps", "-o", "rss=", "-p", String.valueOf(process.pid()));
+        return kilobytes(Children.run(ps).output().lines().toList(), "") / 1024;
     }
 
     private static double kilobytes(List<String> lines, String label) {
