@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.tools.Diagnostic;
@@ -35,7 +34,7 @@ public final class Compilation {
     private static final int ERRORS_SHOWN = 5;
 
     /** What came of the sources that were compiled: a story needs those of a check again, the gallery needs some many times. */
-    private static final Map<List<NodeSource>, Map<String, byte[]>> COMPILED = new ConcurrentHashMap<>();
+    private static final SourceCache<Map<String, byte[]>> COMPILED = new SourceCache<>(512);
 
     private static final JavaCompiler COMPILER = ToolProvider.getSystemJavaCompiler();
 
@@ -50,17 +49,17 @@ public final class Compilation {
      * @throws SourceProblem with the compiler's messages, each with its file and line
      */
     public static Map<String, byte[]> of(NodeSource source) throws SourceProblem {
-        if (source.compiled().isPresent()) {
-            return source.compiled().get().classes();
+        return ofNode(source.withCompanions());
+    }
+
+    /** @param sources a node, followed by its companions */
+    static Map<String, byte[]> ofNode(List<NodeSource> sources) throws SourceProblem {
+        var compiled = sources.getFirst().compiled();
+        if (compiled.isPresent()) {
+            return compiled.get().classes();
         }
-        var sources = new ArrayList<>(List.of(source));
-        sources.addAll(source.companions());
-        var known = COMPILED.get(sources);
-        if (known != null) return known;
         for (var each : sources) checkDependencies(each);
-        var classes = of(sources, classPath());
-        COMPILED.put(List.copyOf(sources), classes);
-        return classes;
+        return COMPILED.get(sources, () -> of(sources, classPath()));
     }
 
     /** Compiles exactly these sources, against any class path. */

@@ -43,6 +43,11 @@ public record NodeSource(Path file, String text, Optional<CompiledNode> compiled
 
     private static final long MAX_COMPANION_BYTES = 16 << 20;
 
+    /** Classes that are used again keep their JIT-compiled code and their JSON codecs. */
+    private static final SourceCache<Nodes> LOADED = new SourceCache<>(64);
+
+    private static final SourceCache<Nodes> PROBED = new SourceCache<>(16);
+
     public NodeSource(Path file, String text) {
         this(file, text, Optional.empty());
     }
@@ -103,6 +108,10 @@ public record NodeSource(Path file, String text, Optional<CompiledNode> compiled
         return found.values().stream().skip(1).toList();
     }
 
+    List<NodeSource> withCompanions() throws SourceProblem {
+        return Stream.concat(Stream.of(this), companions().stream()).toList();
+    }
+
     private void addWithCompanions(Map<Path, NodeSource> found) throws SourceProblem {
         if (found.putIfAbsent(file.toAbsolutePath().normalize(), this) != null) return; // two may name each other
         var lines = text.lines().toList();
@@ -143,12 +152,16 @@ public record NodeSource(Path file, String text, Optional<CompiledNode> compiled
      * @throws SourceProblem where it does not compile, or holds no node
      */
     public Nodes load() throws SourceProblem {
-        return load(Compilation.of(this), false, true);
+        var sources = withCompanions();
+        return LOADED.get(sources, () -> load(Compilation.ofNode(sources), false, true));
     }
 
     /** As {@link #load()}, which has tried this source out, but the nodes tell of each of their steps: see {@link Probe}. */
     public Nodes loadProbed() throws SourceProblem {
-        return load(Compilation.of(this), true, false);
+        var sources = withCompanions();
+        Nodes probed = PROBED.get(sources, () -> load(Compilation.ofNode(sources), true, false));
+        // Static initialisers are probed too, so a trace would differ if an earlier caller had already run them.
+        return new Nodes(probed.reloader().get(), probed.reloader(), probed.hazards());
     }
 
     /** Loads the class files of a source that has been tried out elsewhere. None of its code runs before the run does. */

@@ -39,12 +39,14 @@ final class Statics {
             "Ljava/util/regex/Pattern;");
 
     private final Map<String, ClassModel> models; // by descriptor
+    private final ConstantInitialisers initialisers;
 
     private Statics(Collection<byte[]> classes) {
         models = classes.stream()
                 .map(bytes -> ClassFile.of().parse(bytes))
                 .collect(Collectors.toMap(
                         model -> model.thisClass().asSymbol().descriptorString(), Function.identity()));
+        initialisers = new ConstantInitialisers(models);
     }
 
     /** Whether there is one that is not certain to stay as it is: of an interface or an array that is not known. */
@@ -57,7 +59,12 @@ final class Statics {
                 .flatMap(model -> model.fields().stream())
                 .filter(field ->
                         has(field, AccessFlag.STATIC) && !has(field, AccessFlag.SYNTHETIC)) // javac's never change
-                .anyMatch(field -> !statics.stays(field, Set.of()));
+                .anyMatch(field -> !statics.stays(field, Set.of()) && !statics.isSetToConstant(field));
+    }
+
+    private boolean isSetToConstant(FieldModel field) {
+        return has(field, AccessFlag.FINAL)
+                && initialisers.createsOnlyConstants(field.parent().orElseThrow());
     }
 
     /** Whether a static initialiser may read a clock or draw a random number. Then even a constant differs by node. */
@@ -68,6 +75,8 @@ final class Statics {
         return methods.stream().anyMatch(Statics::usesSubstitute)
                 && methods.stream()
                         .filter(method -> method.methodName().equalsString(ConstantDescs.CLASS_INIT_NAME))
+                        .filter(method -> !initialisers.createsOnlyConstants(
+                                method.parent().orElseThrow()))
                         .anyMatch(method ->
                                 usesSubstitute(method) || instructions(method).anyMatch(this::mayRunNodeCode));
     }
