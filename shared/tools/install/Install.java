@@ -117,15 +117,15 @@ public final class Install implements Callable<Integer> {
     }
 
     private static List<Artifact> artifacts(Path shared) throws IOException, SourceProblem {
-        NodeSource script = NodeSource.read(shared.resolve("install/Install.java"));
+        NodeSource script = NodeSource.read(shared.resolve("tools/install/Install.java"));
         var kernel = new Artifact(
                 ours("kernel"),
                 "The base class of a node, and clients for Maelstrom's services",
                 List.of(library(script, "jackson-databind")),
                 Contents.of(shared, List.of("node", "kv")));
         List<String> simulatorFolders = script.directives("SOURCES").stream()
-                .filter(pattern -> pattern.startsWith("../"))
-                .map(pattern -> pattern.substring("../".length(), pattern.indexOf("/*")))
+                .filter(pattern -> pattern.startsWith("../../"))
+                .map(pattern -> pattern.substring("../../".length(), pattern.indexOf("/*")))
                 .filter(name -> !name.equals("node") && !name.equals("kv"))
                 .distinct()
                 .toList();
