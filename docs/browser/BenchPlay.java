@@ -5,15 +5,18 @@
 //RUNTIME_OPTIONS -XX:TieredStopAtLevel=1
 //SOURCES Exhibition.java
 //SOURCES PlayPage.java
+//SOURCES ../../shared/tools/measure/kit/*.java
 //MAIN browser.BenchPlay
 
 package browser;
 
 import com.microsoft.playwright.Page;
+import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Locale;
 import java.util.stream.DoubleStream;
+import tools.measure.kit.LiveTable;
+import tools.measure.kit.Samples;
 
 /** Measures how soon {@code play} answers an action: {@code ./jbang run docs/browser/BenchPlay.java}. */
 final class BenchPlay {
@@ -21,6 +24,8 @@ final class BenchPlay {
     private static final List<Integer> SIMULATED_SECONDS = List.of(2, 20);
     private static final int REPETITIONS = 11;
     private static final int GOAL_MILLIS = 100;
+    private static final LiveTable TABLE = new LiveTable(
+            new PrintWriter(System.out), "%s after %2d s: median %4.0f ms, max %4.0f ms, median/goal %.2f");
 
     /** Sends a request, and returns the milliseconds until the frame after the server's reply has been painted. */
     private static final String TIMED_REQUEST = """
@@ -55,19 +60,10 @@ final class BenchPlay {
             for (int second = 1; second <= SIMULATED_SECONDS.getLast(); second++) {
                 play.press("Skip 1 s");
                 if (SIMULATED_SECONDS.contains(second)) {
-                    double[] millis = DoubleStream.generate(() -> ((Number) page.evaluate(TIMED_REQUEST)).doubleValue())
-                            .limit(REPETITIONS)
-                            .sorted()
-                            .toArray();
-                    double median = millis[REPETITIONS / 2];
-                    System.out.printf(
-                            Locale.ROOT,
-                            "%s after %2d s: median %4.0f ms, max %4.0f ms, median/goal %.2f%n",
-                            stage,
-                            second,
-                            median,
-                            millis[REPETITIONS - 1],
-                            median / GOAL_MILLIS);
+                    DoubleStream requests =
+                            DoubleStream.generate(() -> ((Number) page.evaluate(TIMED_REQUEST)).doubleValue());
+                    var millis = new Samples(requests.limit(REPETITIONS));
+                    TABLE.print(stage, second, millis.median(), millis.max(), millis.median() / GOAL_MILLIS);
                 }
             }
         }

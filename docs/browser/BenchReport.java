@@ -6,26 +6,32 @@
 //RUNTIME_OPTIONS -XX:TieredStopAtLevel=1
 //SOURCES Exhibition.java
 //SOURCES Reports.java
+//SOURCES ../../shared/tools/measure/kit/*.java
 //MAIN browser.BenchReport
 
 package browser;
+
+import static tools.measure.kit.Grid.number;
 
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.SelectOption;
 import java.io.IOException;
+import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
+import tools.measure.kit.Grid;
+import tools.measure.kit.LiveTable;
+import tools.measure.kit.Samples;
 
 /** Measures how fast the HTML report of a long run opens and responds. */
 @Command(
@@ -100,23 +106,15 @@ public final class BenchReport implements Callable<Integer> {
                 figures = measure(exhibition.browser(), report);
             }
         }
-        String title = String.format(
-                Locale.ROOT,
+        String title = number(
                 "%s, in a page of %d MB, on %d cores",
                 figures.substring(figures.lastIndexOf('·') + 2),
                 Math.round(Files.size(report) / 1e6),
                 Runtime.getRuntime().availableProcessors());
-        System.out.println(title + "\n"
-                + rows("%-36s median %5.0f ms, max %5.0f ms, goal %4d ms%n").stripTrailing());
+        Grid table = print(title);
         if (adoc != null) {
-            Files.writeString(adoc, """
-                // ./jbang bench-report --adoc %s
-                .%s
-                [%%autowidth,options="header"]
-                |===
-                |Action |Median (ms) |Max (ms) |Goal (ms)
-                %s|===
-                """.formatted(adoc, title, rows("|%s |%.0f |%.0f |%d\n")));
+            String heading = "// ./jbang bench-report --adoc %s\n.%s\n[%%autowidth,options=\"header\"]\n";
+            Files.writeString(adoc, heading.formatted(adoc, title) + table.asciiDocCells());
         }
         return 0;
     }
@@ -151,14 +149,16 @@ public final class BenchReport implements Callable<Integer> {
         millis.computeIfAbsent(name, _ -> new ArrayList<>()).add(longest);
     }
 
-    private String rows(String format) {
-        var rows = new StringBuilder();
-        millis.forEach((name, samples) -> {
-            List<Double> sorted = samples.stream().sorted().toList();
-            int goal = name.equals(OPEN) ? OPEN_GOAL_MILLIS : RESPONSE_GOAL_MILLIS;
-            rows.append(
-                    String.format(Locale.ROOT, format, name, sorted.get(sorted.size() / 2), sorted.getLast(), goal));
+    private Grid print(String title) {
+        System.out.println(title);
+        var table = new LiveTable(new PrintWriter(System.out), "%-36s median %5s ms, max %5s ms, goal %4s ms");
+        var rows = new ArrayList<List<String>>();
+        millis.forEach((name, values) -> {
+            Samples samples = Samples.of(values, Double::doubleValue);
+            String goal = String.valueOf(name.equals(OPEN) ? OPEN_GOAL_MILLIS : RESPONSE_GOAL_MILLIS);
+            rows.add(List.of(name, number("%.0f", samples.median()), number("%.0f", samples.max()), goal));
+            table.print(rows.getLast().toArray());
         });
-        return rows.toString();
+        return new Grid(title, List.of("Action", "Median (ms)", "Max (ms)", "Goal (ms)"), rows);
     }
 }

@@ -39,7 +39,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
-import tools.benchmark.Baseline;
 import tools.benchmark.BrokerService;
 import tools.benchmark.Comparison;
 import tools.benchmark.Comparison.Contender;
@@ -49,6 +48,7 @@ import tools.benchmark.LogService;
 import tools.benchmark.Report;
 import tools.benchmark.Scratch;
 import tools.benchmark.TuningStudy;
+import tools.measure.Checkout;
 
 /**
  * The {@code bench-broker} verb. It lives outside {@code shared}, with the class that starts Kafka, so that no other
@@ -222,7 +222,10 @@ public final class BenchBroker implements Callable<Integer> {
         }
         if (baseline != null) {
             // Every commit serves HTTP, but not every commit serves Kafka's protocol.
-            BrokerProgram other = Baseline.build(baseline, checkout);
+            Checkout old = Checkout.of(baseline, checkout.resolve("baseline"));
+            String script = old.build("challenges/7.java").toString();
+            BrokerProgram other =
+                    BrokerProgram.of(old.launcher().builder("run", script).command());
             starters.put(Contender.OURS_OVER_HTTP, folder -> BrokerService.start(ours, folder));
             starters.put(Contender.BASELINE, folder -> BrokerService.start(other, folder));
         }

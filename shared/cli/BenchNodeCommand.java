@@ -1,5 +1,7 @@
 package cli;
 
+import static tools.measure.kit.Grid.number;
+
 import bench.launch.Executable;
 import bench.process.Children;
 import bench.source.SourceProblem;
@@ -10,7 +12,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.concurrent.Callable;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
@@ -21,6 +22,7 @@ import picocli.CommandLine.Spec;
 import tools.measure.Contender;
 import tools.measure.Contender.Round;
 import tools.measure.OtherLanguages;
+import tools.measure.kit.LiveTable;
 
 /** Measures a node as a process, beside other ways to run one. */
 @Command(
@@ -34,6 +36,13 @@ final class BenchNodeCommand implements Callable<Integer> {
     private static final String ROW = "%-10s %8.2f %6s %9.2f %6s %9.0f %6s %9.0f %6s %10.0f %6s";
     private static final String HEADER =
             "node         start (s)      25 at once (s)     memory (MB)  after echoes (MB)   echoes per second";
+
+    private static final List<ToDoubleFunction<Round>> FIGURES = List.of(
+            Round::startSeconds,
+            Round::startAllSeconds,
+            Round::startedMegabytes,
+            Round::usedMegabytes,
+            Round::echoesPerSecond);
 
     @Spec
     private CommandSpec spec;
@@ -57,7 +66,8 @@ final class BenchNodeCommand implements Callable<Integer> {
             for (var contender : contenders) measure(contender);
         }
         out.println(HEADER);
-        for (var contender : contenders) out.println(row(contender, contenders.getFirst()));
+        var table = new LiveTable(out, ROW);
+        contenders.forEach(contender -> table.print(row(contender, contenders.getFirst())));
         out.println("Medians of " + rounds + " rounds; x is the ratio to the first row. Memory includes shared pages.");
         return Bench.PASS;
     }
@@ -82,24 +92,12 @@ final class BenchNodeCommand implements Callable<Integer> {
         return contenders;
     }
 
-    private static String row(Contender contender, Contender first) {
-        return String.format(
-                Locale.ROOT,
-                ROW,
-                contender.name(),
-                contender.median(Round::startSeconds),
-                ratio(contender, first, Round::startSeconds),
-                contender.median(Round::startAllSeconds),
-                ratio(contender, first, Round::startAllSeconds),
-                contender.median(Round::startedMegabytes),
-                ratio(contender, first, Round::startedMegabytes),
-                contender.median(Round::usedMegabytes),
-                ratio(contender, first, Round::usedMegabytes),
-                contender.median(Round::echoesPerSecond),
-                ratio(contender, first, Round::echoesPerSecond));
-    }
-
-    private static String ratio(Contender contender, Contender first, ToDoubleFunction<Round> figure) {
-        return String.format(Locale.ROOT, "x%.2f", contender.median(figure) / first.median(figure));
+    private static Object[] row(Contender contender, Contender first) {
+        var cells = new ArrayList<Object>(List.of(contender.name()));
+        for (ToDoubleFunction<Round> figure : FIGURES) {
+            cells.add(contender.median(figure));
+            cells.add(number("x%.2f", contender.median(figure) / first.median(figure)));
+        }
+        return cells.toArray();
     }
 }

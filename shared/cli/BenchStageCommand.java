@@ -1,6 +1,7 @@
 package cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static tools.measure.kit.Grid.number;
 
 import bench.check.Target;
 import bench.report.Excerpt;
@@ -8,6 +9,7 @@ import bench.run.Stage;
 import bench.source.SourceProblem;
 import bench.support.Repository;
 import bench.support.UserError;
+import bench.workload.KafkaWorkload;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -23,9 +25,10 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 import tools.measure.LongLog;
+import tools.measure.kit.Grid;
+import tools.measure.kit.LiveTable;
 import tools.score.Capacity;
 import tools.score.Entrant;
-import tools.score.Grid;
 
 /** Measures what a stage's answers serve as processes, beside each other. */
 @Command(
@@ -72,8 +75,7 @@ final class BenchStageCommand implements Callable<Integer> {
         var stage = Target.named(id)
                 .stage()
                 .orElseThrow(() -> new UserError(id + " does not belong to a stage. Name a stage, such as 5c."));
-        if (longLog
-                && !stage.runs().getFirst().with(List.of()).options().workload().equals("kafka"))
+        if (longLog && !(stage.runs().getFirst().with(List.of()).workload() instanceof KafkaWorkload))
             throw new UserError("--long-log needs a stage that keeps logs, such as 5c; " + id + " keeps none");
         if (longLog && !programs.isEmpty())
             throw new UserError("--long-log measures only the stage's solution. Remove " + programs.getFirst());
@@ -88,16 +90,17 @@ final class BenchStageCommand implements Callable<Integer> {
         var commands = commands(stage);
         var rows = new ArrayList<List<String>>();
         var out = spec.commandLine().getOut();
-        out.println(String.format("%-28s %-8s %14s", "node", "verdict", "ops per second"));
+        var table = new LiveTable(out, "%-28s %-8s %14s  %s");
+        table.print("node", "verdict", "ops per second", "");
         Capacity.of(commands.firstEntry().getValue(), stage); // whoever came first would meet a bench that is slow yet
         double first = 0;
         for (var name : commands.keySet()) {
             var capacity = Capacity.of(commands.get(name), stage);
             if (first == 0) first = capacity.operationsPerSecond();
             var verdict = capacity.outcome().verdict().name().toLowerCase(Locale.ROOT);
-            var served = String.format(Locale.ROOT, "%.0f", capacity.operationsPerSecond());
-            var ratio = String.format(Locale.ROOT, "x%.2f", capacity.operationsPerSecond() / first);
-            out.println(String.format("%-28s %-8s %14s  %s", name, verdict, served, ratio));
+            var served = number("%.0f", capacity.operationsPerSecond());
+            var ratio = number("x%.2f", capacity.operationsPerSecond() / first);
+            table.print(name, verdict, served, ratio);
             capacity.outcome().anomalies().stream().map(Excerpt::note).forEach(out::println);
             out.flush();
             rows.add(List.of(name, verdict, served, ratio));
@@ -142,7 +145,7 @@ final class BenchStageCommand implements Callable<Integer> {
                         log.lagMillis(),
                         log.unreadMegabytes(),
                         log.readMegabytes())
-                .map(figure -> String.format(Locale.ROOT, "%,.0f", figure.doubleValue()))
+                .map(figure -> number("%,.0f", figure.doubleValue()))
                 .toList();
     }
 

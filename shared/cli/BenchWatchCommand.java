@@ -1,30 +1,29 @@
 package cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static tools.measure.kit.Grid.number;
 
 import bench.process.Children;
 import bench.process.JvmCommand;
 import bench.run.Stage;
 import bench.support.ExitCodes;
+import bench.support.Folders;
 import bench.support.Repository;
 import bench.support.UserError;
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.concurrent.Callable;
-import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
-import tools.score.Grid;
+import tools.measure.kit.Grid;
+import tools.measure.kit.Stopwatch;
 import workshop.ExerciseSource;
 import workshop.Setup;
 import workshop.Workspace;
@@ -73,9 +72,7 @@ final class BenchWatchCommand implements Callable<Integer> {
             adocOut.write(
                     to -> to.write(Stamp.of(spec).above(table.toAsciiDoc()).getBytes(UTF_8)));
         } finally {
-            try (Stream<Path> files = Files.walk(scratch)) {
-                files.sorted(Comparator.reverseOrder()).map(Path::toFile).forEach(File::delete);
-            }
+            Folders.delete(scratch);
         }
         return Bench.PASS;
     }
@@ -123,11 +120,11 @@ final class BenchWatchCommand implements Callable<Integer> {
         command.addAll(List.of("check", copy.toString(), "--seeds", "20", "--strict", "--no-story"));
         command.addAll(exercise.options());
 
-        long startNanos = System.nanoTime();
+        var stopwatch = new Stopwatch();
         Process check = Children.start(
                 new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(ProcessBuilder.Redirect.DISCARD));
         int exitCode = check.waitFor();
-        Duration duration = Duration.ofNanos(System.nanoTime() - startNanos);
+        Duration duration = stopwatch.elapsed();
         Children.kill(List.of(check)); // Takes it off the list of processes to kill at exit.
         require(exitCode == expectedExitCode, "check", exercise);
         return duration;
@@ -146,8 +143,8 @@ final class BenchWatchCommand implements Callable<Integer> {
         double watchSeconds = watch.toNanos() / 1e9;
         double checkSeconds = check.toNanos() / 1e9;
         return List.of(
-                String.format(Locale.ROOT, "%.1f", watchSeconds),
-                String.format(Locale.ROOT, "%.1f", checkSeconds),
-                String.format(Locale.ROOT, "%.1fx", checkSeconds / watchSeconds));
+                number("%.1f", watchSeconds),
+                number("%.1f", checkSeconds),
+                number("%.1fx", checkSeconds / watchSeconds));
     }
 }

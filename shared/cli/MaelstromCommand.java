@@ -41,7 +41,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
-import tools.score.Grid;
+import tools.measure.kit.Grid;
 
 /** Lets real Maelstrom judge a stage, and shows its verdict beside the bench's own. */
 @Command(

@@ -40,9 +40,11 @@ class DependencyTest {
         PROCESS("bench.process"),
         SOURCE("bench.source", "sim.runtime", "node"),
         LAUNCH("bench.launch", "bench.source", "bench.process", "sim.service", "node", "kv"),
-        MEASURE("tools.measure", "bench.support", "bench.launch", "bench.process", "node"),
+        MEASURE_KIT("tools.measure.kit"),
+        MEASURE("tools.measure", "tools.measure.kit", "bench.support", "bench.launch", "bench.process", "node"),
         MEASURE_JUDGE(
                 "tools.measure.judge",
+                "tools.measure.kit",
                 "bench.run",
                 "bench.source",
                 "bench.workload",
@@ -66,6 +68,7 @@ class DependencyTest {
         GALLERY("tools.gallery", "bench.run", "bench.source", "bench.workload", "bench.checker", "node"),
         SCORE(
                 "tools.score",
+                "tools.measure.kit",
                 "bench.check",
                 "bench.report",
                 "tools.gallery",

@@ -12,7 +12,7 @@ import java.util.PrimitiveIterator;
 import java.util.random.RandomGenerator;
 
 /** Logs in the manner of Kafka: messages are sent to a key, get an offset, and are polled in that order. */
-final class KafkaWorkload implements Workload<KafkaAction> {
+public final class KafkaWorkload implements Workload<KafkaAction> {
     @Override
     public String name() {
         return "kafka";

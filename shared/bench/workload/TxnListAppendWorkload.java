@@ -9,7 +9,7 @@ import bench.edn.TxnNotation;
 import java.util.random.RandomGenerator;
 
 /** Transactions that read lists and append to them; judged as Elle's {@code list-append}. */
-final class TxnListAppendWorkload extends TxnWorkload {
+public final class TxnListAppendWorkload extends TxnWorkload {
     @Override
     public String name() {
         return "txn-list-append";

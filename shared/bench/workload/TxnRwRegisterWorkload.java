@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.random.RandomGenerator;
 
 /** Transactions that read and write registers; judged as Elle's {@code rw-register}. */
-final class TxnRwRegisterWorkload extends TxnWorkload {
+public final class TxnRwRegisterWorkload extends TxnWorkload {
     @Override
     public String name() {
         return "txn-rw-register";

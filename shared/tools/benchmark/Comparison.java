@@ -1,14 +1,17 @@
 package tools.benchmark;
 
+import static tools.measure.kit.Grid.number;
+
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Function;
+import java.util.function.ToDoubleFunction;
 import tools.benchmark.Load.Throughput;
-import tools.score.Grid;
+import tools.measure.kit.Grid;
+import tools.measure.kit.Samples;
 
 /** The throughput of our broker and of Apache Kafka under the same load, over several runs. */
 public final class Comparison {
@@ -65,19 +68,17 @@ public final class Comparison {
     }
 
     private List<String> row(Contender contender, int warmUp) {
-        List<Double> rates = sorted(contender, warmUp, Throughput::recordsPerSecond);
+        Samples rates = samples(contender, warmUp, Throughput::recordsPerSecond);
+        Samples p50 = samples(contender, warmUp, run -> run.latency().p50());
+        Samples p99 = samples(contender, warmUp, run -> run.latency().p99());
         return List.of(
                 contender.toString(),
                 String.valueOf(load.warmUps().get(warmUp).toSeconds()),
-                Report.format("%,.0f", median(rates)),
-                Report.format("%,.0f", rates.getFirst()) + " to " + Report.format("%,.0f", rates.getLast()),
-                Report.format("%.2f", ratio(contender, Contender.KAFKA, warmUp)),
-                Report.format(
-                        "%.1f",
-                        median(sorted(contender, warmUp, run -> run.latency().p50()))),
-                Report.format(
-                        "%.1f",
-                        median(sorted(contender, warmUp, run -> run.latency().p99()))));
+                number("%,.0f", rates.median()),
+                number("%,.0f to %,.0f", rates.min(), rates.max()),
+                number("%.2f", ratio(contender, Contender.KAFKA, warmUp)),
+                number("%.1f", p50.median()),
+                number("%.1f", p99.median()));
     }
 
     private Map<String, String> figures() {
@@ -97,22 +98,15 @@ public final class Comparison {
     }
 
     private String percent(Contender contender, Contender other, int warmUp) {
-        return Report.format("%.0f", 100 * ratio(contender, other, warmUp));
+        return number("%.0f", 100 * ratio(contender, other, warmUp));
     }
 
     private double ratio(Contender contender, Contender other, int warmUp) {
-        return median(sorted(contender, warmUp, Throughput::recordsPerSecond))
-                / median(sorted(other, warmUp, Throughput::recordsPerSecond));
+        return samples(contender, warmUp, Throughput::recordsPerSecond).median()
+                / samples(other, warmUp, Throughput::recordsPerSecond).median();
     }
 
-    private List<Double> sorted(Contender contender, int warmUp, Function<Throughput, Double> figure) {
-        return runs.get(contender).stream()
-                .map(run -> figure.apply(run.get(warmUp)))
-                .sorted()
-                .toList();
-    }
-
-    private static double median(List<Double> sorted) {
-        return (sorted.get((sorted.size() - 1) / 2) + sorted.get(sorted.size() / 2)) / 2;
+    private Samples samples(Contender contender, int warmUp, ToDoubleFunction<Throughput> figure) {
+        return Samples.of(runs.get(contender), run -> figure.applyAsDouble(run.get(warmUp)));
     }
 }

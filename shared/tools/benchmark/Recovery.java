@@ -5,6 +5,7 @@ import brokercheck.BrokerProcess;
 import brokercheck.LocalCluster;
 import java.time.Duration;
 import java.util.List;
+import tools.measure.kit.Stopwatch;
 
 /**
  * How long a cluster takes to make use of a new broker, and then to get over the crash of a partition's leader.
@@ -21,32 +22,32 @@ record Recovery(Duration rebalance, Duration failover, Duration detection, Durat
     static Recovery measure(LocalCluster cluster) {
         BrokerProcess newcomer = cluster.add();
         cluster.awaitHealthy();
-        long joined = System.nanoTime();
+        var sinceJoin = new Stopwatch();
         cluster.await(newcomer.id() + " has replicas", () -> {
             List<Api.Partition> partitions = Clusters.partitions(newcomer);
             return isSettled(partitions) && hasReplica(partitions, newcomer);
         });
-        Duration rebalance = since(joined);
+        Duration rebalance = sinceJoin.elapsed();
 
         BrokerProcess victim = Clusters.leader(cluster, PARTITION);
         List<BrokerProcess> survivors =
                 cluster.brokers().stream().filter(broker -> broker != victim).toList();
         BrokerProcess survivor = survivors.getFirst();
         var append = new Api.Append(List.of(Api.NewRecord.to(PARTITION, "probe")), null, null);
-        long killed = System.nanoTime();
+        var sinceCrash = new Stopwatch();
         victim.kill();
         Clusters.append(cluster, survivor.client(), append);
-        Duration failover = since(killed);
+        Duration failover = sinceCrash.elapsed();
 
         cluster.await(
                 victim.id() + " is declared dead", () -> survivors.stream().noneMatch(each -> lists(each, victim)));
-        Duration detection = since(killed);
+        Duration detection = sinceCrash.elapsed();
 
         cluster.await("the replicas of " + victim.id() + " are replaced", () -> {
             List<Api.Partition> partitions = Clusters.partitions(survivor);
             return isSettled(partitions) && !hasReplica(partitions, victim);
         });
-        return new Recovery(rebalance, failover, detection, since(killed));
+        return new Recovery(rebalance, failover, detection, sinceCrash.elapsed());
     }
 
     private static boolean isSettled(List<Api.Partition> partitions) {
@@ -60,9 +61,5 @@ record Recovery(Duration rebalance, Duration failover, Duration detection, Durat
     private static boolean lists(BrokerProcess observer, BrokerProcess other) {
         return observer.client().status().members().stream()
                 .anyMatch(member -> member.id().equals(other.id()));
-    }
-
-    private static Duration since(long nanoTime) {
-        return Duration.ofNanos(System.nanoTime() - nanoTime);
     }
 }

@@ -1,10 +1,8 @@
 package tools.benchmark;
 
-import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
-import tools.score.Grid;
+import tools.measure.kit.Grid;
 
 /**
  * The result of a measurement, for a terminal and for the book.
@@ -21,23 +19,13 @@ public record Report(Grid table, Map<String, String> figures) {
         var text = new StringBuilder();
         new TreeMap<>(figures).forEach((name, value) -> text.append(":" + name + ": " + value + "\n"));
         text.append("\n.").append(table.title()).append('\n');
-        text.append("[cols=\"<1," + (table.header().size() - 1) + "*>1\",options=\"header\",caption=\"\"]\n|===\n");
-        text.append(row(table.header()));
-        table.rows().forEach(cells -> text.append(row(cells)));
-        return text.append("|===\n").toString();
-    }
-
-    private static String row(List<String> cells) {
-        return ("|" + String.join(" |", cells)).stripTrailing() + "\n";
+        text.append("[cols=\"<1," + (table.header().size() - 1) + "*>1\",options=\"header\",caption=\"\"]\n");
+        return text + table.asciiDocCells();
     }
 
     /** Returns, for example, "Linux, 2 cores, Java 25". */
     static String machine() {
         return System.getProperty("os.name") + ", " + Runtime.getRuntime().availableProcessors() + " cores, Java "
                 + Runtime.version().feature();
-    }
-
-    static String format(String pattern, double value) {
-        return String.format(Locale.ROOT, pattern, value);
     }
 }

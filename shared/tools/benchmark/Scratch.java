@@ -1,11 +1,11 @@
 package tools.benchmark;
 
 import bench.process.Children;
+import bench.support.Folders;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -33,11 +33,11 @@ public final class Scratch implements AutoCloseable {
     public static Scratch in(Path parent) throws IOException {
         Files.createDirectories(parent);
         for (Path abandoned : abandoned(parent)) {
-            delete(abandoned);
+            Folders.delete(abandoned);
         }
         var scratch = new Scratch(
                 parent.resolve(String.valueOf(ProcessHandle.current().pid())));
-        delete(scratch.folder);
+        Folders.delete(scratch.folder);
         Files.createDirectory(scratch.folder);
         Runtime.getRuntime().addShutdownHook(scratch.cleanUp);
         return scratch;
@@ -70,16 +70,6 @@ public final class Scratch implements AutoCloseable {
         try (Stream<Path> files = Files.walk(folder)) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {
                 if (!file.getFileName().toString().matches("(n\\d+|server)\\.log")) {
-                    Files.deleteIfExists(file);
-                }
-            }
-        }
-    }
-
-    private static void delete(Path folder) throws IOException {
-        if (Files.exists(folder)) {
-            try (Stream<Path> files = Files.walk(folder)) {
-                for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
                     Files.deleteIfExists(file);
                 }
             }

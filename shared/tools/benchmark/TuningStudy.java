@@ -1,5 +1,7 @@
 package tools.benchmark;
 
+import static tools.measure.kit.Grid.number;
+
 import bench.support.ExitCodes;
 import bench.support.UserError;
 import brokercheck.BrokerProgram;
@@ -21,7 +23,7 @@ import java.util.concurrent.Future;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
-import tools.score.Grid;
+import tools.measure.kit.Grid;
 
 /**
  * Compares the broker's two profiles: what an idle cluster costs, and how quickly it recovers from a crash. The two
@@ -86,7 +88,7 @@ public record TuningStudy(Duration warmUp, Duration idle) {
     }
 
     /** Throws a {@link UserError} unless this system can report CPU time by thread and bytes by connection. */
-    public static void requireSupport() throws InterruptedException {
+    public static void requireSupport() {
         if (!CpuSample.isSupported()) {
             throw new UserError(
                     "--tuning needs Linux: it reads each thread's CPU time in /proc.", ExitCodes.UNAVAILABLE);
@@ -149,9 +151,9 @@ public record TuningStudy(Duration warmUp, Duration idle) {
         for (Measure measure : MEASURES) {
             double before = measure.figure().applyAsDouble(chatty);
             double after = measure.figure().applyAsDouble(calm);
-            String change = before == 0 ? "none" : Report.format("%+.0f%%", 100 * (after - before) / before);
-            String chattyFigure = Report.format(measure.pattern(), before);
-            String calmFigure = Report.format(measure.pattern(), after);
+            String change = before == 0 ? "none" : number("%+.0f%%", 100 * (after - before) / before);
+            String chattyFigure = number(measure.pattern(), before);
+            String calmFigure = number(measure.pattern(), after);
             rows.add(List.of(measure.label(), chattyFigure, calmFigure, change));
             figures.put(measure.key() + "-chatty", chattyFigure);
             figures.put(measure.key() + "-calm", calmFigure);

@@ -6,6 +6,7 @@ import bench.process.Launcher;
 import bench.source.NodeSource;
 import bench.source.SourceProblem;
 import bench.support.ExitCodes;
+import bench.support.Folders;
 import bench.support.UserError;
 import java.io.Closeable;
 import java.io.IOException;
@@ -14,7 +15,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -62,7 +62,7 @@ public final class Distribution implements Closeable {
             progress.accept("Waiting for another dist in this clone.");
             lockFile.lock();
         }
-        deleteWork(); // An interrupted run may have left it.
+        Folders.delete(work); // An interrupted run may have left it.
         Files.createDirectories(work);
         Path archive = work.resolve(NAME + ".zip");
         try (var zip = new Zip(archive, NAME)) {
@@ -127,18 +127,7 @@ public final class Distribution implements Closeable {
     @Override
     public void close() throws IOException {
         try (lockFile) {
-            deleteWork();
-        }
-    }
-
-    private void deleteWork() throws IOException {
-        if (Files.notExists(work)) {
-            return;
-        }
-        try (Stream<Path> files = Files.walk(work)) {
-            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(file);
-            }
+            Folders.delete(work);
         }
     }
 }

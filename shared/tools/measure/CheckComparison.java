@@ -1,6 +1,9 @@
 package tools.measure;
 
+import static tools.measure.kit.Grid.number;
+
 import bench.process.Children;
+import bench.process.Launcher;
 import bench.support.Repository;
 import bench.support.UserError;
 import java.io.IOException;
@@ -10,15 +13,16 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.function.ToDoubleFunction;
+import tools.measure.kit.LiveTable;
+import tools.measure.kit.Samples;
+import tools.measure.kit.Stopwatch;
 
 /** Measures whole {@code check} commands of this checkout and of a baseline, which take turns. */
 public final class CheckComparison {
     private static final List<String> ALL_STAGES = List.of("check");
     private static final List<String> LONG_RUN = List.of("check", "5c", "--time-limit", "200", "--seed", "1");
     private static final Duration SAMPLE_INTERVAL = Duration.ofMillis(20);
-    private static final String ROW = "%-54s %10s %10s %7s%n";
 
     private record Cost(double seconds, double peakMegabytes) {}
 
@@ -26,12 +30,12 @@ public final class CheckComparison {
 
     private final Checkout baseline;
     private final int runs;
-    private final PrintWriter out;
+    private final LiveTable table;
 
     private CheckComparison(Checkout baseline, int runs, PrintWriter out) {
         this.baseline = baseline;
         this.runs = runs;
-        this.out = out;
+        this.table = new LiveTable(out, "%-54s %10s %10s %7s");
     }
 
     /** Prints the medians of {@code runs} runs, and their ratios. Building is not measured. */
@@ -45,7 +49,7 @@ public final class CheckComparison {
     }
 
     private void print() throws IOException, InterruptedException {
-        out.printf(ROW, "median of " + runs, "baseline", "current", "ratio").flush();
+        table.print("median of " + runs, "baseline", "current", "ratio");
         print(ALL_STAGES, "s", measure(ALL_STAGES), Cost::seconds);
         Costs longRun = measure(LONG_RUN);
         print(LONG_RUN, "s", longRun, Cost::seconds);
@@ -53,39 +57,29 @@ public final class CheckComparison {
     }
 
     private void print(List<String> arguments, String unit, Costs costs, ToDoubleFunction<Cost> figure) {
-        double before = median(costs.baseline(), figure);
-        double now = median(costs.current(), figure);
-        out.printf(
-                        ROW,
-                        String.join(" ", arguments) + " (" + unit + ")",
-                        String.format(Locale.ROOT, "%.1f", before),
-                        String.format(Locale.ROOT, "%.1f", now),
-                        String.format(Locale.ROOT, "%.2f", now / before))
-                .flush();
-    }
-
-    private static double median(List<Cost> costs, ToDoubleFunction<Cost> figure) {
-        double[] sorted = costs.stream().mapToDouble(figure).sorted().toArray();
-        return (sorted[(sorted.length - 1) / 2] + sorted[sorted.length / 2]) / 2;
+        double before = Samples.of(costs.baseline(), figure).median();
+        double now = Samples.of(costs.current(), figure).median();
+        table.print(
+                String.join(" ", arguments) + " (" + unit + ")",
+                number("%.1f", before),
+                number("%.1f", now),
+                number("%.2f", now / before));
     }
 
     private Costs measure(List<String> arguments) throws IOException, InterruptedException {
         var costs = new Costs(new ArrayList<>(), new ArrayList<>());
         for (int run = 0; run < runs; run++) {
             costs.baseline().add(measure(baseline.launcher(), arguments));
-            costs.current().add(measure(Repository.root().toAbsolutePath().resolve("jbang"), arguments));
+            costs.current().add(measure(new Launcher(Repository.root()), arguments));
         }
         return costs;
     }
 
     /** The launcher replaces itself with the JVM, so the process that is started is the one to measure. */
-    private static Cost measure(Path launcher, List<String> arguments) throws IOException, InterruptedException {
-        var command = new ArrayList<>(List.of(launcher.toString()));
-        command.addAll(arguments);
-        long startNanos = System.nanoTime();
-        Process process = Children.start(new ProcessBuilder(command)
-                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                .redirectError(ProcessBuilder.Redirect.INHERIT));
+    private static Cost measure(Launcher launcher, List<String> arguments) throws IOException, InterruptedException {
+        ProcessBuilder command = launcher.builder(arguments).redirectOutput(ProcessBuilder.Redirect.DISCARD);
+        var stopwatch = new Stopwatch();
+        Process process = Children.start(command);
         try {
             double peakMegabytes = 0;
             while (!process.waitFor(SAMPLE_INTERVAL)) {
@@ -93,10 +87,10 @@ public final class CheckComparison {
             }
             Children.requireToLive();
             if (process.exitValue() != 0) {
-                throw new UserError(String.join(" ", command) + " exited with code " + process.exitValue()
+                throw new UserError(String.join(" ", command.command()) + " exited with code " + process.exitValue()
                         + ", so its time means nothing. Run it to see why.");
             }
-            return new Cost((System.nanoTime() - startNanos) / 1e9, peakMegabytes);
+            return new Cost(stopwatch.seconds(), peakMegabytes);
         } finally {
             Children.kill(List.of(process));
         }

@@ -1,6 +1,7 @@
 package tools.measure;
 
 import bench.process.Children;
+import bench.process.Launcher;
 import bench.support.Repository;
 import bench.support.UserError;
 import java.io.IOException;
@@ -24,19 +25,23 @@ public record Checkout(String commit, Path folder) {
         return checkout;
     }
 
-    public Path launcher() {
-        return folder.resolve("jbang");
+    public Launcher launcher() {
+        return new Launcher(folder);
     }
 
     /** Builds a script, which is given relative to the checkout, and returns its path. */
     public Path build(String script) throws IOException {
         Path path = folder.resolve(script);
-        run(launcher().toString(), "build", path.toString());
+        run(launcher().builder("build", path.toString()));
         return path;
     }
 
     private String run(String... command) throws IOException {
-        Children.Finished finished = Children.run(new ProcessBuilder(command).redirectErrorStream(true));
+        return run(new ProcessBuilder(command));
+    }
+
+    private String run(ProcessBuilder command) throws IOException {
+        Children.Finished finished = Children.run(command.redirectErrorStream(true));
         String output = finished.output().strip();
         if (finished.exitCode() != 0) {
             throw new UserError("--baseline " + commit + " cannot be built (" + output

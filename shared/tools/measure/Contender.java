@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.ToDoubleFunction;
+import tools.measure.kit.Samples;
 
 /**
  * A way to run an echo node, and what was measured of it.
@@ -46,18 +47,16 @@ public record Contender(String name, List<String> command, List<Round> rounds) {
             double startedMegabytes = node.residentMegabytes();
             double echoesPerSecond = node.ask(ECHOES, i -> "\"type\":\"echo\",\"echo\":\"Please echo " + i + "\"");
             rounds.add(new Round(
-                    median(starts), startAllSeconds, startedMegabytes, node.residentMegabytes(), echoesPerSecond));
+                    new Samples(Arrays.stream(starts)).median(),
+                    startAllSeconds,
+                    startedMegabytes,
+                    node.residentMegabytes(),
+                    echoesPerSecond));
         }
     }
 
     /** The middle one of what {@code figure} is in each round. */
     public double median(ToDoubleFunction<Round> figure) {
-        return median(rounds.stream().mapToDouble(figure).toArray());
-    }
-
-    private static double median(double[] sample) {
-        var sorted = sample.clone();
-        Arrays.sort(sorted);
-        return sorted[sorted.length / 2];
+        return Samples.of(rounds, figure).upperMedian();
     }
 }

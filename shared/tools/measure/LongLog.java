@@ -11,6 +11,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import tools.jackson.databind.JsonNode;
 import tools.measure.Cluster.Question;
+import tools.measure.kit.Stopwatch;
 
 /**
  * What one log costs as it grows, on nodes of its own. They take the messages in turn, and then each must show all of them, in
@@ -77,16 +78,16 @@ public record LongLog(
     }
 
     private static double lagMillis(Cluster cluster, long offset) throws IOException {
-        long beganNanos = System.nanoTime();
+        var stopwatch = new Stopwatch();
         for (var node : cluster.nodes()) {
             while (page(cluster, node, offset).isEmpty()) {
-                if (System.nanoTime() - beganNanos > LONGEST_LAG.toNanos())
+                if (stopwatch.seconds() > LONGEST_LAG.toSeconds())
                     throw new IOException(
                             node + " did not return the last message within " + LONGEST_LAG.toSeconds() + " s");
                 LockSupport.parkNanos(LOOK_EVERY.toNanos());
             }
         }
-        return (System.nanoTime() - beganNanos) / 1e6;
+        return 1000 * stopwatch.seconds();
     }
 
     private static Question poll(String node, long offset) {

@@ -1,6 +1,7 @@
 package tools.measure;
 
 import bench.process.Children;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -16,6 +17,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.IntFunction;
 import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
+import tools.measure.kit.Stopwatch;
 
 /** A node as a running process, to be measured. */
 final class PipedNode implements AutoCloseable {
@@ -76,7 +78,7 @@ final class PipedNode implements AutoCloseable {
      */
     double ask(int count, IntFunction<String> body) throws IOException {
         var requests = requests(count, body);
-        long beganNanos = System.nanoTime();
+        var stopwatch = new Stopwatch();
         var written = CompletableFuture.runAsync(
                 () -> {
                     try {
@@ -89,7 +91,7 @@ final class PipedNode implements AutoCloseable {
                 task -> Thread.ofPlatform().daemon().start(task));
         awaitAnswers(count);
         written.join();
-        return count / ((System.nanoTime() - beganNanos) / 1e9);
+        return count / stopwatch.seconds();
     }
 
     private static List<byte[]> requests(int count, IntFunction<String> body) {
@@ -101,13 +103,9 @@ final class PipedNode implements AutoCloseable {
     }
 
     private static byte[] joined(List<byte[]> lines) {
-        var joined = new byte[lines.stream().mapToInt(line -> line.length).sum()];
-        int at = 0;
-        for (var line : lines) {
-            System.arraycopy(line, 0, joined, at, line.length);
-            at += line.length;
-        }
-        return joined;
+        var joined = new ByteArrayOutputStream();
+        lines.forEach(joined::writeBytes);
+        return joined.toByteArray();
     }
 
     /** The processor time used so far. */
@@ -141,11 +139,11 @@ final class PipedNode implements AutoCloseable {
     static double startSeconds(List<String> command, int count) throws IOException {
         var nodes = new ArrayList<PipedNode>();
         try {
-            long beganNanos = System.nanoTime();
+            var stopwatch = new Stopwatch();
             for (int i = 0; i < count; i++) nodes.add(new PipedNode(command));
             for (var node : nodes) node.askInit();
             for (var node : nodes) node.awaitAnswers(1);
-            return (System.nanoTime() - beganNanos) / 1e9;
+            return stopwatch.seconds();
         } finally {
             nodes.forEach(PipedNode::close);
         }

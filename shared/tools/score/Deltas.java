@@ -4,6 +4,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import tools.measure.kit.Grid;
 
 /**
  * What one answer costs more or less than another.

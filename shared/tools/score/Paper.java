@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.joining;
 
 import java.util.List;
 import node.Json;
+import tools.measure.kit.Grid;
 
 /** What was measured: data, and the tables in which a person reads it. */
 public sealed interface Paper permits Scores, Sweeps {

@@ -1,11 +1,12 @@
 package tools.score;
 
-import static tools.score.Grid.number;
+import static tools.measure.kit.Grid.number;
 
 import bench.run.Stage;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
 import java.util.stream.Stream;
+import tools.measure.kit.Grid;
 
 /**
  * What was measured, stage by stage.

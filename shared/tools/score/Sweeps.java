@@ -1,11 +1,12 @@
 package tools.score;
 
-import static tools.score.Grid.number;
+import static tools.measure.kit.Grid.number;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import tools.measure.kit.Grid;
 
 /**
  * How cost grows with one option.

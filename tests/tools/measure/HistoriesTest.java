@@ -8,8 +8,8 @@ import bench.checker.txn.ListAppendChecker;
 import bench.checker.txn.RegisterChecker;
 import bench.history.History;
 import bench.history.Operation;
-import bench.run.Arguments;
-import bench.workload.Options;
+import bench.workload.TxnListAppendWorkload;
+import bench.workload.TxnRwRegisterWorkload;
 import java.util.HashSet;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -19,10 +19,6 @@ import tools.measure.judge.Histories;
 final class HistoriesTest {
     private static final int OPERATIONS = 5_000;
     private static final List<String> MODEL = List.of("strict-serializable");
-
-    private static Options options(String workload) {
-        return Arguments.parse("--workload " + workload + " --node-count 5 --concurrency 4n", List.of());
-    }
 
     private static void hasEverything(History<?> history) {
         var operations = history.operations();
@@ -48,14 +44,14 @@ final class HistoriesTest {
 
     @Test
     void registersAreStrictlySerializable() {
-        var history = Histories.ofTransactions(options("txn-rw-register"), OPERATIONS);
+        var history = Histories.ofTransactions(new TxnRwRegisterWorkload(), OPERATIONS);
         hasEverything(history);
         assertEquals(List.of(), new RegisterChecker(MODEL, 20, 5).check(history).anomalies());
     }
 
     @Test
     void listsAreStrictlySerializable() {
-        var history = Histories.ofTransactions(options("txn-list-append"), OPERATIONS);
+        var history = Histories.ofTransactions(new TxnListAppendWorkload(), OPERATIONS);
         hasEverything(history);
         assertEquals(
                 List.of(), new ListAppendChecker(MODEL, 20, 5).check(history).anomalies());
@@ -76,8 +72,8 @@ final class HistoriesTest {
 
     @Test
     void theyAreTheSameEachTime() {
-        var options = options("txn-list-append");
-        assertEquals(Histories.ofTransactions(options, 1_000), Histories.ofTransactions(options, 1_000));
+        var workload = new TxnListAppendWorkload();
+        assertEquals(Histories.ofTransactions(workload, 1_000), Histories.ofTransactions(workload, 1_000));
         assertEquals(Histories.ofOneRegister(1_000), Histories.ofOneRegister(1_000));
     }
 }

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import tools.measure.kit.Grid;
 
 /** What {@code score} says of rows, and where the rows come from. */
 final class ScoreTest {

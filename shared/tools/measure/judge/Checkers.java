@@ -2,16 +2,15 @@ package tools.measure.judge;
 
 import bench.checker.Checker;
 import bench.checker.linearizable.LinearizabilityChecker;
-import bench.checker.txn.ListAppendChecker;
-import bench.checker.txn.RegisterChecker;
 import bench.checker.txn.Txn;
 import bench.edn.EdnHistory;
 import bench.edn.HistoryReader;
 import bench.edn.TxnNotation;
 import bench.history.History;
 import bench.history.Op;
-import bench.run.Arguments;
-import bench.workload.Options;
+import bench.workload.TxnListAppendWorkload;
+import bench.workload.TxnRwRegisterWorkload;
+import bench.workload.Workload;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -24,7 +23,6 @@ public final class Checkers {
     private static final int SHORTEST = 1_000;
     private static final int GOALS_LENGTH = 1_000_000;
     private static final int LONGEST_OF_ONE_REGISTER = 10_000;
-    private static final List<String> MODEL = List.of("strict-serializable"); // so that everything is looked for
 
     private final int longest;
     private final Sheet sheet;
@@ -41,25 +39,18 @@ public final class Checkers {
 
     /** Transactions on registers. */
     public void measureRegisters() {
-        var options = options("txn-rw-register");
-        var checker = new RegisterChecker(MODEL, options.concurrency(), options.nodeCount());
-        measureTransactions("registers,", checker, options, 5);
+        measureTransactions("registers,", new TxnRwRegisterWorkload(), 5);
     }
 
     /** Transactions on lists. */
     public void measureLists() {
-        var options = options("txn-list-append");
-        var checker = new ListAppendChecker(MODEL, options.concurrency(), options.nodeCount());
-        measureTransactions("lists,", checker, options, 8);
+        measureTransactions("lists,", new TxnListAppendWorkload(), 8);
     }
 
-    private static Options options(String workload) {
-        return Arguments.parse("--workload " + workload + " --node-count 5 --concurrency 4n", List.of());
-    }
-
-    private void measureTransactions(String name, Checker<Txn> checker, Options options, double goalSeconds) {
+    private void measureTransactions(String name, Workload<Txn> workload, double goalSeconds) {
+        Checker<Txn> checker = workload.checker(Histories.options(workload));
         lengths(longest).forEach(length -> {
-            var history = Histories.ofTransactions(options, length);
+            var history = Histories.ofTransactions(workload, length);
             sheet.many(
                     name,
                     length,
@@ -91,15 +82,15 @@ public final class Checkers {
 
     /** Histories as Jepsen's files: how long it takes to write one, and to read it. */
     public void measureFiles() throws IOException {
-        var options = options("txn-rw-register");
+        var workload = new TxnRwRegisterWorkload();
         var file = Files.createTempFile("bench-judge-", ".edn");
         try {
             lengths(longest).forEach(length -> {
-                var history = Histories.ofTransactions(options, length);
+                var history = Histories.ofTransactions(workload, length);
                 sheet.many("written as EDN,", length, () -> write(history, file), null);
             });
             lengths(longest).forEach(length -> {
-                write(Histories.ofTransactions(options, length), file);
+                write(Histories.ofTransactions(workload, length), file);
                 sheet.many("read as EDN,", length, () -> requireLength(length, read(file)), null);
             });
         } finally {

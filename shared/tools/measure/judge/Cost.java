@@ -5,6 +5,7 @@ import java.lang.management.MemoryPoolMXBean;
 import java.lang.management.MemoryType;
 import java.time.Duration;
 import java.util.List;
+import tools.measure.kit.Stopwatch;
 
 /**
  * What a piece of work took.
@@ -25,9 +26,9 @@ record Cost(double wallSeconds, double cpuSeconds, double peakMegabytes) {
      * @param seconds how long it is done before at least, and then again
      */
     static Cost ofMany(Runnable work, double seconds) {
-        long beganNanos = System.nanoTime();
+        var stopwatch = new Stopwatch();
         do work.run();
-        while (secondsSince(beganNanos) < seconds);
+        while (stopwatch.seconds() < seconds);
         return ofRounds(work, seconds);
     }
 
@@ -35,22 +36,18 @@ record Cost(double wallSeconds, double cpuSeconds, double peakMegabytes) {
         System.gc(); // what was done before is not to be paid for now
         heap().forEach(MemoryPoolMXBean::resetPeakUsage);
         var beganCpu = cpu();
-        long beganNanos = System.nanoTime();
+        var stopwatch = new Stopwatch();
         int rounds = 0;
         do {
             work.run();
             rounds++;
-        } while (secondsSince(beganNanos) < leastSeconds);
-        double wallSeconds = secondsSince(beganNanos);
+        } while (stopwatch.seconds() < leastSeconds);
+        double wallSeconds = stopwatch.seconds();
         double cpuSeconds = cpu().minus(beganCpu).toNanos() / 1e9;
         double peakBytes = heap().stream()
                 .mapToDouble(pool -> pool.getPeakUsage().getUsed())
                 .sum();
         return new Cost(wallSeconds / rounds, cpuSeconds / rounds, peakBytes / (1 << 20));
-    }
-
-    private static double secondsSince(long nanos) {
-        return (System.nanoTime() - nanos) / 1e9;
     }
 
     private static Duration cpu() {

@@ -9,8 +9,9 @@ import bench.checker.linearizable.KvAction.Write;
 import bench.checker.txn.Txn;
 import bench.history.History;
 import bench.history.Op;
+import bench.run.Arguments;
 import bench.workload.Options;
-import bench.workload.Workloads;
+import bench.workload.Workload;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -25,17 +26,19 @@ public final class Histories {
 
     private Histories() {}
 
+    /** Strict serializability makes the checker look for every anomaly. */
+    static Options options(Workload<Txn> workload) {
+        return Arguments.parse(
+                "--node-count 5 --concurrency 4n --consistency-models strict-serializable",
+                List.of("--workload", workload.name()));
+    }
+
     /** Transactions as a workload makes them, under strict serializability. */
-    public static History<Txn> ofTransactions(Options options, int operations) {
+    public static History<Txn> ofTransactions(Workload<Txn> workload, int operations) {
         var random = new SplittableRandom(SEED);
-        var generator = Workloads.named(options.workload()).generator(options, random.split());
+        var generator = workload.generator(options(workload), random.split());
         var store = new Stores.Transactional();
-        return new Ideal<>(
-                        process -> Txn.class.cast(generator.next(process, 0)),
-                        store::apply,
-                        CLIENTS,
-                        UNANSWERED,
-                        random)
+        return new Ideal<>(process -> generator.next(process, 0), store::apply, CLIENTS, UNANSWERED, random)
                 .history(operations);
     }
 

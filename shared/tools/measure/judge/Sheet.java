@@ -1,23 +1,25 @@
 package tools.measure.judge;
 
+import static tools.measure.kit.Grid.number;
+
 import java.io.PrintWriter;
-import java.util.Locale;
+import tools.measure.kit.LiveTable;
 
 /** Measures pieces of work and prints a line for each as soon as it is done. */
 public final class Sheet {
     private static final String NONE = "";
     private static final String ROW = "%-36s %9s %9s %9s %9s %9s %9s";
 
-    private final PrintWriter out;
+    private final LiveTable table;
     private final double seconds;
     private Cost shorter; // of the work before
     private int shorterBy; // its length
 
     /** @param seconds how long work that is short is done at least to warm up, and again to be measured */
     public Sheet(PrintWriter out, double seconds) {
-        this.out = out;
+        this.table = new LiveTable(out, ROW);
         this.seconds = seconds;
-        print("", "wall (s)", "CPU (s)", "goal (s)", "growth", "n log n", "heap (MB)");
+        table.print("", "wall (s)", "CPU (s)", "goal (s)", "growth", "n log n", "heap (MB)");
     }
 
     /**
@@ -54,31 +56,26 @@ public final class Sheet {
     }
 
     private void row(String name, Cost cost, Double goalSeconds, String growth, String ideal) {
-        print(
+        table.print(
                 name,
                 seconds(cost.wallSeconds()),
                 seconds(cost.cpuSeconds()),
-                goalSeconds == null ? NONE : String.format(Locale.ROOT, "%.1f", goalSeconds),
+                number("%.1f", goalSeconds),
                 growth,
                 ideal,
-                String.format(Locale.ROOT, "%.0f", cost.peakMegabytes()));
-    }
-
-    private void print(Object... cells) {
-        out.println(ROW.formatted(cells).stripTrailing());
-        out.flush();
+                number("%.0f", cost.peakMegabytes()));
     }
 
     /** With the digits that mean something. */
     private static String seconds(double seconds) {
-        return String.format(Locale.ROOT, seconds < 1 ? "%.4f" : "%.2f", seconds);
+        return number(seconds < 1 ? "%.4f" : "%.2f", seconds);
     }
 
     private static String times(double ratio) {
-        return String.format(Locale.ROOT, "x%.1f", ratio);
+        return number("x%.1f", ratio);
     }
 
     static String grouped(int number) {
-        return String.format(Locale.ROOT, "%,d", number);
+        return number("%,d", number);
     }
 }

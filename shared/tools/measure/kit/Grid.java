@@ -1,4 +1,4 @@
-package tools.score;
+package tools.measure.kit;
 
 import static java.util.stream.Collectors.joining;
 
@@ -33,7 +33,7 @@ public record Grid(String title, List<String> header, List<List<String>> rows) {
                         .collect(joining());
     }
 
-    String toMarkdown() {
+    public String toMarkdown() {
         var rule = header.stream().map(name -> "---").toList();
         return "## " + title + "\n\n"
                 + Stream.concat(Stream.of(header, rule), rows.stream())
@@ -42,7 +42,12 @@ public record Grid(String title, List<String> header, List<List<String>> rows) {
     }
 
     public String toAsciiDoc() {
-        return "== " + title + "\n\n[%autowidth,options=\"header\"]\n|===\n"
+        return "== " + title + "\n\n[%autowidth,options=\"header\"]\n" + asciiDocCells();
+    }
+
+    /** Returns the table without its title and attributes. */
+    public String asciiDocCells() {
+        return "|===\n"
                 + lines().map(line -> line.stream()
                                         .map(cell -> "|" + cell.replace("*", "{asterisk}"))
                                         .collect(joining(" "))
@@ -51,12 +56,12 @@ public record Grid(String title, List<String> header, List<List<String>> rows) {
                 + "|===\n";
     }
 
-    static String number(String format, Object... values) {
+    public static String number(String format, Object... values) {
         return String.format(Locale.ROOT, format, values);
     }
 
     /** Nothing where there is no such number. */
-    static String number(String format, Double value) {
+    public static String number(String format, Double value) {
         return value == null ? "" : String.format(Locale.ROOT, format, value);
     }
 }
