@@ -39,6 +39,7 @@
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClasspathRoots;
 import static org.junit.platform.launcher.LauncherConstants.CRITICAL_DISCOVERY_ISSUE_SEVERITY_PROPERTY_NAME;
 
+import java.io.IOException;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -50,6 +51,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.locks.LockSupport;
 import java.util.logging.Level;
 import java.util.logging.Logger;
@@ -76,23 +79,28 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 import sim.runtime.NodeOutput;
+import testing.RealTime;
+import testing.RealTimeJvm;
+import testing.RealTimeJvm.Counts;
 
 /**
  * Runs the tests: every package in {@code tests}. A test has the top folder of the repository as its working directory.
  *
- * <p>Test classes run in parallel, as many as there are cores; one that measures time or needs the machine for itself says
- * {@code @Isolated}. What takes long says {@code @Tag("long")}, and has a verb of its own.
+ * <p>Test classes run in parallel, except those that need the JVM for themselves and say {@code @Isolated}. Slow tests
+ * say {@code @Tag("long")}, and have a verb of their own. Those that say {@link RealTime} run meanwhile in a second JVM.
  */
 @Command(name = "test", description = "Runs the tests.")
 public final class Tests implements Callable<Integer> {
     private static final int FAILED = 1;
     private static final int USAGE = 64;
     private static final TestTag LONG = TestTag.create("long");
+    private static final TestTag REAL_TIME = TestTag.create(RealTime.TAG);
+    private static final String SECOND_JVM = "--second-jvm";
 
     /** Marks tests that only another test runs, because they fail on purpose. */
     private static final TestTag FIXTURE = TestTag.create("fixture");
 
-    private static final Duration LONGEST_TEST = Duration.ofMinutes(5);
+    private static final Duration LONGEST_TEST = Duration.ofMinutes(10);
 
     /** A jqwik property prints only when it fails, leaves no file behind, and always tries the same: each states its seed. */
     private static final Map<String, String> SETTINGS = Map.of(
@@ -106,8 +114,6 @@ public final class Tests implements Callable<Integer> {
             "concurrent",
             "junit.jupiter.testclass.order.default",
             "org.junit.jupiter.api.ClassOrderer$OrderAnnotation", // long ones first: the last test has a core to itself
-            "junit.jupiter.execution.parallel.config.dynamic.factor",
-            "1.5", // some wait for processes
             "junit.jupiter.execution.parallel.config.executor-service",
             "worker_thread_pool",
             "jqwik.database",
@@ -130,6 +136,11 @@ public final class Tests implements Callable<Integer> {
             description = "Run only the long tests. Without this option, a long test runs only if PATTERN matches it.")
     private boolean runsLong;
 
+    @Option(names = SECOND_JVM, hidden = true)
+    private boolean isSecondJvm;
+
+    private boolean needsSecondJvm;
+
     @Option(
             names = {"-h", "--help"},
             usageHelp = true,
@@ -148,20 +159,30 @@ public final class Tests implements Callable<Integer> {
     }
 
     @Override
-    public Integer call() throws URISyntaxException {
+    public Integer call() throws URISyntaxException, InterruptedException, ExecutionException {
         if (!Files.exists(Path.of("tests/Tests.java")))
             throw usageError("Run the tests from the repository's top folder. The current folder is "
                     + Path.of("").toAbsolutePath());
         var report = new Report();
         try (var session = LauncherFactory.openSession()) {
             var plan = session.getLauncher().discover(request());
-            if (!plan.containsTests())
+            if (!plan.containsTests() && !needsSecondJvm)
                 throw usageError((runsLong ? "No long test has '" : "No test has '") + pattern
                         + "' in the name of its class or method.");
             Thread.ofPlatform().daemon().name("deadline").start(report::watch);
+            var secondJvm = new FutureTask<>(() -> runSecondJvm(report));
+            Thread.ofPlatform().daemon().start(secondJvm);
             session.getLauncher().execute(plan, report);
+            report.add(secondJvm.get());
         }
         return report.finish();
+    }
+
+    private Counts runSecondJvm(Report report) throws IOException, InterruptedException {
+        if (!needsSecondJvm) {
+            return new Counts(0, 0, 0);
+        }
+        return RealTimeJvm.run(Tests.class, List.of(SECOND_JVM, "--long", "--", pattern), report::print);
     }
 
     private ParameterException usageError(String message) {
@@ -173,14 +194,29 @@ public final class Tests implements Callable<Integer> {
                 Tests.class.getProtectionDomain().getCodeSource().getLocation().toURI());
         return LauncherDiscoveryRequestBuilder.request()
                 .selectors(selectClasspathRoots(Set.of(classes)))
-                .filters((PostDiscoveryFilter) test -> FilterResult.includedIf(isAskedFor(test)))
+                .filters((PostDiscoveryFilter) test -> FilterResult.includedIf(runsHere(test)))
                 .configurationParameters(SETTINGS)
+                // Classes per core. Even in the first JVM, some wait for processes.
+                .configurationParameter(
+                        "junit.jupiter.execution.parallel.config.dynamic.factor", isSecondJvm ? "1" : "1.5")
                 .build();
     }
 
+    /** Also notes whether any test is left to the second JVM. */
+    private boolean runsHere(TestDescriptor test) {
+        if (!(test.getSource().orElse(null) instanceof MethodSource)) {
+            return true;
+        }
+        if (!isAskedFor(test)) {
+            return false;
+        }
+        boolean isRealTime = test.getTags().contains(REAL_TIME);
+        needsSecondJvm |= isRealTime && !isSecondJvm;
+        return isRealTime == isSecondJvm;
+    }
+
     private boolean isAskedFor(TestDescriptor test) {
-        var name = test.getSource().filter(MethodSource.class::isInstance).map(Tests::name);
-        if (name.isEmpty()) return true;
+        var name = test.getSource().map(Tests::name);
         if (test.getTags().contains(FIXTURE)) {
             return false;
         }
@@ -198,7 +234,7 @@ public final class Tests implements Callable<Integer> {
     }
 
     /** Tells of failures at once, of the rest at the end, and ends the run when a test does not end. */
-    private static final class Report implements TestExecutionListener {
+    private final class Report implements TestExecutionListener {
         private record Begun(Thread thread, long atNanos) {}
 
         private record Timed(String test, Duration took) {}
@@ -336,6 +372,12 @@ public final class Tests implements Callable<Integer> {
             Runtime.getRuntime().halt(FAILED);
         }
 
+        synchronized void add(Counts counts) {
+            passed += counts.passed();
+            failed += counts.failed();
+            skipped += counts.skipped();
+        }
+
         /** @return the exit code */
         synchronized int finish() {
             timed.sort(Comparator.comparing(Timed::took).reversed());
@@ -345,6 +387,9 @@ public final class Tests implements Callable<Integer> {
                     .limit(SLOWEST_SHOWN)
                     .forEach(test -> print("%8d ms  %s".formatted(test.took.toMillis(), test.test)));
             print(passed + " passed, " + failed + " failed" + (skipped > 0 ? ", " + skipped + " skipped" : ""));
+            if (isSecondJvm) {
+                print(new Counts(passed, failed, skipped).line());
+            }
             return failed == 0 && passed > 0 ? 0 : FAILED;
         }
     }

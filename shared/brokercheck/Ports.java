@@ -9,6 +9,7 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /** The loopback ports of one broker. The Kafka port can be {@link #OFF}. */
 public record Ports(int http, int cluster, int kafka) {
@@ -27,6 +28,13 @@ public record Ports(int http, int cluster, int kafka) {
     private static final int HIGHEST = 30_000;
     private static final int ATTEMPTS = 100;
 
+    /** Candidates advance from a random start, so that one cluster does not get the ports of another's killed broker. */
+    private static final AtomicInteger NEXT =
+            new AtomicInteger(ThreadLocalRandom.current().nextInt(HIGHEST - LOWEST));
+
+    /** With this distance between candidates, one's Raft port is never among another's ports. */
+    private static final int STEP = 16;
+
     public Ports(int http, int cluster) {
         this(http, cluster, OFF);
     }
@@ -39,7 +47,7 @@ public record Ports(int http, int cluster, int kafka) {
     public static Ports free(Collection<Ports> taken) {
         var reserved = taken.stream().flatMap(ports -> ports.all().stream()).toList();
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
-            int http = ThreadLocalRandom.current().nextInt(LOWEST, HIGHEST);
+            int http = LOWEST + Math.floorMod(NEXT.getAndAdd(STEP), HIGHEST - LOWEST);
             var ports = new Ports(http, http + 1, http + 2);
             if (Collections.disjoint(ports.all(), reserved) && ports.inUse().isEmpty()) {
                 return ports;

@@ -15,16 +15,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Isolated;
+import testing.RealTime;
 
 /** Runs the commands of chapter 7's walk-through in one shell, and compares their output with the page's. */
-@Tag("long")
-@Isolated
+@RealTime
 @DisabledOnOs(OS.WINDOWS)
 class WalkThroughTest {
     private static final Pattern LISTING = Pattern.compile(

@@ -16,10 +16,7 @@ import broker.api.PartitionId;
 import broker.api.ProducerSequence;
 import broker.core.RaftBroker;
 import broker.raft.Deadline;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
+import brokercheck.Ports;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -29,7 +26,6 @@ import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
@@ -84,18 +80,8 @@ final class CoreCluster implements AutoCloseable {
         return ports.computeIfAbsent(nodeId, _ -> freePort());
     }
 
-    /** Chooses below the range of outgoing connections, so that the port stays free while its broker is down. */
     static int freePort() {
-        IOException failure = null;
-        for (int attempt = 0; attempt < 100; attempt++) {
-            int port = ThreadLocalRandom.current().nextInt(10_000, 20_000);
-            try (var socket = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
-                return socket.getLocalPort();
-            } catch (IOException e) {
-                failure = e;
-            }
-        }
-        throw new UncheckedIOException(failure);
+        return Ports.free(List.of()).http();
     }
 
     Path directory(String nodeId) {

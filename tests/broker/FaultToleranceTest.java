@@ -20,16 +20,16 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.apache.ratis.util.CodeInjectionForTesting;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import testing.RealTime;
 
 /** Broker cores under faults other than a plain crash: a lost directory, a damaged file, an isolated leader. */
-@Tag("long")
-@Isolated
+@RealTime
+@Isolated("It cuts the network of every Ratis server in this JVM")
 class FaultToleranceTest {
     private static final PartitionId EVENTS = new PartitionId("events", 0);
 

@@ -34,16 +34,16 @@ import jdk.jfr.consumer.RecordingFile;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotResult;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import testing.RealTime;
 
 /** A follower's reply promises only what is on its disk, and a follower that has broken a promise does not start. */
-@Tag("long")
+@RealTime
 class FollowerTest {
     private static final UUID GROUP = new UUID(1, 2);
     private static final Duration NEVER = Duration.ofDays(1);

@@ -10,14 +10,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Isolated;
+import testing.RealTime;
 
 /** Brokers find each other, and each of them serves every partition. */
-@Tag("long")
-@Isolated
+@RealTime
 class ForwardingTest {
     @Test
     void anyBrokerServesAnyPartitionEvenAfterARestartWithoutSeeds(@TempDir Path folder) throws Exception {

@@ -18,17 +18,17 @@ import java.util.Collections;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import testing.RealTime;
 import tools.jackson.databind.JsonNode;
 
 /** One broker behaves as docs/broker.adoc says. */
-@Tag("long")
+@RealTime
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class HttpContractTest {
     private static final String HELLO = """

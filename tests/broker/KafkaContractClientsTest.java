@@ -28,16 +28,14 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import testing.RealTime;
 
 /** What the Java client and kcat can do with three brokers. Apache Kafka passes the same tests. */
-@Tag("long")
-@Isolated
+@RealTime
 class KafkaContractClientsTest {
     private static KafkaFixture kafka;
 

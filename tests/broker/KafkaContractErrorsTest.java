@@ -30,14 +30,12 @@ import org.apache.kafka.common.requests.FindCoordinatorResponse;
 import org.apache.kafka.common.requests.JoinGroupResponse;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Isolated;
+import testing.RealTime;
 
 /** The error codes of single requests. Apache Kafka passes the same tests. */
-@Tag("long")
-@Isolated
+@RealTime
 class KafkaContractErrorsTest {
     private static KafkaFixture kafka;
 

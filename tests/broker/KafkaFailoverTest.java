@@ -15,14 +15,12 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.TopicPartition;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Isolated;
+import testing.RealTime;
 
 /** Kafka clients carry on when a broker is killed. */
-@Tag("long")
-@Isolated
+@RealTime
 class KafkaFailoverTest {
     @TempDir
     Path folder;

@@ -29,17 +29,13 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
+import testing.Jvm;
 
 /** Real Kafka clients for one cluster. Each has its default settings, except those given as {@code name=value}. */
 final class KafkaFixture implements AutoCloseable {
     static final Duration PATIENCE = Duration.ofMinutes(2);
     static final Duration POLL = Duration.ofMillis(100);
-    static final BrokerProgram PROGRAM = BrokerProgram.of(List.of(
-            Children.java().toString(),
-            "-XX:TieredStopAtLevel=1",
-            "-cp",
-            System.getProperty("java.class.path"),
-            Broker.class.getName()));
+    static final BrokerProgram PROGRAM = BrokerProgram.of(Jvm.command(Broker.class));
 
     final String servers;
     final Admin admin;

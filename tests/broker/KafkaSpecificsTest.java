@@ -34,14 +34,14 @@ import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.apache.kafka.common.utils.internals.ByteUtils;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import testing.RealTime;
 
 /** Where one broker differs from Apache Kafka: its second API, what it leaves out, and its limits. */
-@Tag("long")
+@RealTime
 class KafkaSpecificsTest {
     private static final String FLAG = "--kafka-port=";
 

@@ -4,14 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Path;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Isolated;
+import testing.RealTime;
 
 /** What an operator sees when a partition with two replicas loses one, while the cluster keeps its majority. */
-@Tag("long")
-@Isolated
+@RealTime
 class LostReplicaTest {
     @Test
     void healthNamesThePartitionAndAnExportSavesItsRecords(@TempDir Path folder) throws Exception {

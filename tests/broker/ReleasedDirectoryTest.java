@@ -30,11 +30,11 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import testing.RealTime;
 
 /**
  * Opens and exports the data directories in format-1.zip. Three brokers of release a3be90c3 wrote them, and were then
@@ -61,7 +61,7 @@ class ReleasedDirectoryTest {
     }
 
     @Test
-    @Tag("long")
+    @RealTime
     void itOpensWithItsRecordsProducersAndOffsets() throws Exception {
         try (var cluster = new CoreCluster(root)) {
             for (int i = 0; i < 3; i++) {
@@ -96,7 +96,7 @@ class ReleasedDirectoryTest {
 
     /** The upgrade writes one file and renames it, so a crash leaves one of the three states that this test sets up. */
     @Test
-    @Tag("long")
+    @RealTime
     void bothApisReadItAfterACrashAtAnyStepOfTheUpgrade() throws Exception {
         Files.writeString(root.resolve("n0/broker.json.tmp"), "{\"form");
         Files.writeString(root.resolve("n1/broker.json.tmp"), upgradedIdentity("n1"));

@@ -20,14 +20,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Isolated;
+import testing.RealTime;
 
 /** Several broker cores together: failover, restarts, joining, moving replicas and catching up. */
-@Tag("long")
-@Isolated
+@RealTime
+@Order(1)
 class ReplicationTest {
     private static final PartitionId EVENTS = new PartitionId("events", 0);
     private static final long MIB = 1 << 20;

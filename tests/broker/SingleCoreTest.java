@@ -31,13 +31,13 @@ import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
+import testing.RealTime;
 
 /** One broker core with a real Ratis server. */
-@Tag("long")
+@RealTime
 class SingleCoreTest {
     private static final PartitionId EVENTS = new PartitionId("../events", 0);
 

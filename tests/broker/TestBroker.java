@@ -5,9 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
 import java.io.IOException;
-import java.net.DatagramSocket;
 import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -19,13 +17,12 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import testing.Jvm;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -62,7 +59,7 @@ final class TestBroker implements AutoCloseable {
 
     final String nodeId;
     final Path dataDirectory;
-    final int port = freePorts();
+    final int port = CoreCluster.freePort();
     final int clusterPort = port + 1;
 
     private final Path stdout;
@@ -77,22 +74,18 @@ final class TestBroker implements AutoCloseable {
     }
 
     TestBroker launch(String... flags) throws IOException {
-        var command = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:TieredStopAtLevel=1",
-                "-Xmx512m",
-                "--enable-native-access=ALL-UNNAMED",
-                "--sun-misc-unsafe-memory-access=allow",
-                "--class-path=" + System.getProperty("java.class.path"),
-                Broker.class.getName(),
+        var command = Jvm.command(
+                List.of("-Xmx512m", "--enable-native-access=ALL-UNNAMED", "--sun-misc-unsafe-memory-access=allow"),
+                Broker.class,
                 "--exit-with-stdin",
                 "--node-id=" + nodeId,
                 "--port=" + port,
                 "--cluster-port=" + clusterPort,
-                "--data-dir=" + dataDirectory));
+                "--data-dir=" + dataDirectory);
         command.addAll(List.of(flags));
-        process = new ProcessBuilder(command)
-                .redirectOutput(stdout.toFile())
+        var builder = new ProcessBuilder(command);
+        builder.environment().remove("JDK_JAVA_OPTIONS"); // java would mention it on stderr
+        process = builder.redirectOutput(stdout.toFile())
                 .redirectError(stderr.toFile())
                 .start();
         return this;
@@ -201,21 +194,5 @@ final class TestBroker implements AutoCloseable {
     private static Reply toReply(HttpResponse<String> response) {
         String contentType = response.headers().firstValue("Content-Type").orElse("");
         return new Reply(response.statusCode(), contentType, response.body());
-    }
-
-    /** Stays below the ports that the system gives to outgoing connections. */
-    private static int freePorts() {
-        for (int attempt = 0; attempt < 100; attempt++) {
-            int port = ThreadLocalRandom.current().nextInt(12_000, 19_000);
-            try {
-                new ServerSocket(port, 1, LOOPBACK).close();
-                new DatagramSocket(port + 1, LOOPBACK).close();
-                new ServerSocket(port + 1001, 1, LOOPBACK).close();
-                return port;
-            } catch (IOException inUse) {
-                continue;
-            }
-        }
-        throw new IllegalStateException("found no free ports");
     }
 }

@@ -4,11 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import bench.process.Children;
 import bench.report.html.ReportPage;
 import bench.run.Outcome;
 import bench.run.Verdict;
 import bench.support.ExitCodes;
+import broker.EarlyAcknowledgement;
 import cli.Check;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -16,21 +16,24 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import node.Json;
-import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Isolated;
+import testing.CommandResult;
+import testing.Jvm;
+import testing.RealTime;
 
 /** Judges real brokers. */
-@Tag("long")
-@Isolated
+@RealTime
 @DisabledOnOs(OS.WINDOWS)
+@Order(1)
 final class BrokerCheckTest {
     @TempDir
     private Path folder;
 
+    /** The first round completes on any machine, and the long interval lets the clients get going before it. */
     @Test
     void theBrokerPassesUnderFaults() throws IOException {
         var json = folder.resolve("result.json");
@@ -39,13 +42,15 @@ final class BrokerCheckTest {
                 "check",
                 "7",
                 "--strict",
-                "--time-limit=15",
-                "--nemesis-interval=2",
+                "--faults=all",
+                "--time-limit=30",
+                "--nemesis-interval=8",
                 "--json=" + json,
                 "--report=" + folder.resolve("report.html"),
                 "--history=" + history);
         assertEquals(ExitCodes.PASS, check.exit(), check::toString);
-        assertTrue(check.out().matches("(?s).*\n7 +pass .* during [1-9][0-9]* kill.*"), check::toString);
+        Stream.of("whole-cluster kill", "partition", "connection reset", "disk stall", "wipe", "damaged replica")
+                .forEach(fault -> assertTrue(check.out().matches("(?s).* [1-9] " + fault + ".*"), check::toString));
 
         var result = Json.MAPPER.readTree(json).path("runs").path(0);
         assertEquals("pass", result.path("verdict").asString());
@@ -58,33 +63,18 @@ final class BrokerCheckTest {
         assertEquals(ExitCodes.PASS, judged.exit(), judged::toString);
     }
 
-    /** The first round completes on any machine, and the long interval lets the clients get going before it. */
-    @Test
-    void theBrokerPassesOneRoundOfAllFaults() {
-        var check = Check.run("check", "7", "--strict", "--faults=all", "--time-limit=30", "--nemesis-interval=8");
-        assertEquals(ExitCodes.PASS, check.exit(), check::toString);
-        Stream.of("whole-cluster kill", "partition", "connection reset", "disk stall", "wipe", "damaged replica")
-                .forEach(fault -> assertTrue(check.out().matches("(?s).* [1-9] " + fault + ".*"), check::toString));
-    }
-
     /** Uses the launcher, whose judge does not have Kafka's library on its class path. */
     @Test
-    void theBrokerPassesWithKafkasJavaClient() throws IOException, InterruptedException {
+    void theBrokerPassesWithKafkasJavaClient() throws IOException {
         var command = new ProcessBuilder(
                 "./jbang", "check", "7", "--client=kafka", "--strict", "--time-limit=15", "--rate=50");
-        var check = Children.start(command.redirectErrorStream(true));
-        var output = check.inputReader().readAllAsString();
-        assertEquals(ExitCodes.PASS, check.waitFor(), output);
+        String output = CommandResult.of(command).assertSucceedsWith();
         assertTrue(output.matches("(?s).*\n7 +pass .* during [1-9][0-9]* kill.*"), output);
     }
 
     @Test
     void aBrokerThatAcknowledgesBeforeReplicatingFails() throws IOException {
-        var command = List.of(
-                Children.java().toString(),
-                "-cp",
-                System.getProperty("java.class.path"),
-                "broker.EarlyAcknowledgement");
+        var command = Jvm.command(EarlyAcknowledgement.class);
         var outcome = judge(BrokerProgram.of(command), "--time-limit", "12", "--nemesis-interval", "2");
         assertTrue(outcome.failsFor("unseen"), outcome.opinion()::toString);
 

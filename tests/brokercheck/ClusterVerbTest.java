@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import bench.process.Children;
 import bench.support.Repository;
+import cli.Bench;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -17,18 +18,18 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.Timeout.ThreadMode;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Isolated;
+import testing.CommandResult;
+import testing.Jvm;
+import testing.RealTime;
 
 /** Uses {@code cluster} as a person would, with the commands that it prints. */
-@Tag("long")
-@Isolated
+@RealTime
 @DisabledOnOs(OS.WINDOWS)
 final class ClusterVerbTest {
     private static final Pattern PID = Pattern.compile("pid ([0-9]+)");
@@ -88,16 +89,13 @@ final class ClusterVerbTest {
     }
 
     private Session start(int port) throws IOException {
-        var builder = new ProcessBuilder(
-                Children.java().toString(),
-                "-Dbench.root=" + Repository.root().toAbsolutePath(),
-                "-cp",
-                System.getProperty("java.class.path"),
-                "cli.Bench",
+        var builder = new ProcessBuilder(Jvm.command(
+                List.of("-Dbench.root=" + Repository.root().toAbsolutePath()),
+                Bench.class,
                 "cluster",
                 "--port=" + port,
                 "--cluster-port=" + (port + 3),
-                "--data-dir=" + folder.resolve("my data"));
+                "--data-dir=" + folder.resolve("my data")));
         var process = Children.start(builder.redirectErrorStream(true));
         started.add(process);
         var output = process.inputReader();
@@ -124,12 +122,9 @@ final class ClusterVerbTest {
         return text.toString();
     }
 
-    private static String shell(String command) throws IOException, InterruptedException {
-        var builder = new ProcessBuilder("/bin/sh", "-c", command).redirectErrorStream(true);
+    private static String shell(String command) throws IOException {
+        var builder = new ProcessBuilder("/bin/sh", "-c", command);
         builder.environment().put("no_proxy", Ports.LOOPBACK);
-        var process = builder.start();
-        var output = process.inputReader().readAllAsString();
-        assertEquals(0, process.waitFor(), output);
-        return output;
+        return CommandResult.of(builder).assertSucceedsWith();
     }
 }

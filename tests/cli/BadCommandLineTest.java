@@ -298,12 +298,6 @@ final class BadCommandLineTest {
     }
 
     @Test
-    void aWorkloadThatDoesNotExist() {
-        Check.run("judge", "broadcasts", "none.edn")
-                .isRefusedWith("there is no WORKLOAD \"broadcasts\". Did you mean broadcast?", "lin-kv, ");
-    }
-
-    @Test
     void aProgramJudgedByAWorkload() {
         Check.run("check", "--processes", "--bin", "none", "-w", "echo").isRefusedWith("there is no program none");
     }

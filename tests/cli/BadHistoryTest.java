@@ -57,7 +57,8 @@ final class BadHistoryTest {
     void aWordTooFewOrWrong() {
         Check.run("judge").isRefusedWith("WORKLOAD", "FILE");
         Check.run("judge", "echo").isRefusedWith("FILE");
-        Check.run("judge", "ecco", "x.edn").isRefusedWith("there is no WORKLOAD \"ecco\"", "Did you mean echo?");
+        Check.run("judge", "ecco", "x.edn")
+                .isRefusedWith("there is no WORKLOAD \"ecco\"", "Did you mean echo?", "lin-kv, ");
         Check.run("judge", "echo", "x.edn", "--rate", "5").isRefusedWith("--rate");
         Check.run("judge", "txn-rw-register", "x.edn", "--consistency-models", "serialisable")
                 .isRefusedWith("unknown consistency model \"serialisable\"", "serializable");

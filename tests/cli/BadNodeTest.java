@@ -149,7 +149,11 @@ final class BadNodeTest {
 
     @Test
     void answersNull() throws IOException {
-        check("return null;").failsWith("never ok", "n0 did not reply within 5000 ms");
+        check("return null;")
+                .failsWith(
+                        "never ok",
+                        "ended without a reply at line " + Check.HANDLER_LINE + ".",
+                        "n0 did not reply within 5000 ms");
     }
 
     @Test
@@ -245,6 +249,7 @@ final class BadNodeTest {
     }
 
     @Test
+    @Tag("long")
     void isToldWhyItHasNoStory() throws IOException {
         check("while (true);").failsWith("    no explanation: shrinking would repeat this slow failure");
         check("return new EchoOk(\"\" + System.identityHashCode(m));")
@@ -289,12 +294,6 @@ final class BadNodeTest {
             """;
         Check.shortly(Check.source(folder, "1-test.java", node).toString())
                 .hasNoNodeWith("1-test.java:10", "on(Echo.class, ...): type \"echo\" already has a handler");
-    }
-
-    /** Its line is its own, and not that of a record which Jackson made for it. */
-    @Test
-    void endsWithoutAnAnswer() throws IOException {
-        check("return null;").failsWith("ended without a reply at line " + Check.HANDLER_LINE + ".");
     }
 
     @Tag("long")

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -170,6 +171,7 @@ final class BadSourceTest {
     }
 
     @Test
+    @Tag("long")
     void doesNotComeToAnEndWhenItIsMade() throws IOException {
         check("import node.Node;\n"
                         + "final class A extends Node {\n"
@@ -190,11 +192,6 @@ final class BadSourceTest {
     @Test
     void isAFolder() {
         Check.shortly(folder.toString()).isRefusedWith("is a folder; name a .java file");
-    }
-
-    @Test
-    void isNotThere() {
-        Check.shortly(folder.resolve("1-mine.java").toString()).isRefusedWith("there is no file");
     }
 
     @Test

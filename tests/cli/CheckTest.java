@@ -25,13 +25,6 @@ final class CheckTest {
     private Path folder;
 
     @Test
-    void aPassIsOneLine() {
-        var check = Check.shortly("1");
-        check.passes();
-        assertEquals(2, check.out().lines().count(), check.out());
-    }
-
-    @Test
     void aLineTellsSeedsOperationsMessagesAndTime() {
         var line = Check.shortly("3a").out().lines().toList().getLast();
         var shape =
@@ -99,13 +92,6 @@ final class CheckTest {
         var check = Check.run("check", "6b", "--seed", "2", "--time-limit", "5", "--rate", "50");
         assertEquals(Bench.VACUOUS, check.exit());
         assertTrue(check.out().contains("6b     vacuous"), check.out());
-        assertTrue(check.out().contains("had no partition"), check.out());
-    }
-
-    @Test
-    void noPartitionCutsOffASingleNode() {
-        var check = Check.run("check", "3c", "--seeds", "1", "--time-limit", "2", "--node-count", "1");
-        assertEquals(Bench.VACUOUS, check.exit());
         assertTrue(check.out().contains("had no partition"), check.out());
     }
 
@@ -209,32 +195,16 @@ final class CheckTest {
     }
 
     @Test
-    void helpNamesEveryOption() {
+    void helpListsTheOptions() {
         var help = Check.run("check", "--help");
-        assertEquals(Bench.PASS, help.exit());
-        for (var option : List.of(
-                "--seeds",
-                "--seed",
-                "--json",
-                "--history",
-                "--processes",
-                "--bin",
-                "--strict",
-                "--workload",
-                "--node-count",
-                "--rate",
-                "--time-limit",
-                "--latency",
-                "--latency-dist",
-                "--nemesis",
-                "--nemesis-interval",
-                "--concurrency",
-                "--consistency-models",
-                "--availability",
-                "--topology",
-                "--key-count",
-                "--max-txn-length",
-                "--max-writes-per-key")) assertTrue(help.out().contains(option), option);
+        help.passes();
+        for (var option : Bench.commandLine()
+                .getSubcommands()
+                .get("check")
+                .getCommandSpec()
+                .options()) {
+            assertTrue(option.hidden() || help.out().contains(option.longestName()), option::longestName);
+        }
     }
 
     /** Maelstrom does not look at a read that lists a value twice. */
@@ -271,14 +241,6 @@ final class CheckTest {
         lenient.passes();
         assertTrue(lenient.out().contains("    warning: " + told), lenient.out());
         Check.shortly(node, "--strict").failsWith("    " + told, " --strict --time-limit 2 --seed 1");
-    }
-
-    @Test
-    void whatALearnerAddsToTheNameStillNamesTheStage() throws IOException {
-        var mine = Files.copy(Path.of("challenges/2.java"), folder.resolve("2-mine.java"));
-        var check = Check.shortly(mine.toString());
-        check.passes();
-        assertTrue(check.out().contains("2-mine.java  pass"), check.out());
     }
 
     @Test

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import bench.process.Children;
-import bench.process.JvmCommand;
 import com.sun.jdi.Bootstrap;
 import com.sun.jdi.ObjectReference;
 import com.sun.jdi.ReferenceType;
@@ -31,6 +30,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import testing.Jvm;
 
 class DebugOptionTest {
     private static final Pattern WAITING = Pattern.compile("Waiting for a debugger on 127\\.0\\.0\\.1:(\\d+)\\.");
@@ -102,8 +102,8 @@ class DebugOptionTest {
     }
 
     private Process startCheck() throws IOException {
-        var command = new ArrayList<>(JvmCommand.likeThisOne(Bench.class, List.of("-XX:TieredStopAtLevel=1")));
-        command.addAll(List.of("check", Check.echoNode(folder, WRONG_REPLY).toString(), "--debug", "--debug-port=0"));
+        String node = Check.echoNode(folder, WRONG_REPLY).toString();
+        var command = Jvm.command(Bench.class, "check", node, "--debug", "--debug-port=0");
         return Children.start(new ProcessBuilder(command).redirectErrorStream(true));
     }
 

@@ -29,6 +29,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import testing.CommandResult;
+import testing.Jvm;
 
 /** {@code judge} reads histories in the forms that other tools and people write. */
 final class HistoryFormatsTest {
@@ -216,18 +218,9 @@ final class HistoryFormatsTest {
     }
 
     @Test
-    void aDashIsStandardInput() throws IOException, InterruptedException {
+    void aDashIsStandardInput() throws IOException {
         Path history = Files.writeString(folder.resolve("piped.jsonl"), STALE_READ_AS_JSON_LINES);
-        String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-        String classPath = System.getProperty("java.class.path");
-        Process judge = new ProcessBuilder(java, "-cp", classPath, Bench.class.getName(), "judge", "cas-register", "-")
-                .redirectInput(history.toFile())
-                .redirectErrorStream(true)
-                .start();
-
-        String output = new String(judge.getInputStream().readAllBytes(), UTF_8);
-
-        assertEquals(Bench.FAIL, judge.waitFor(), output);
-        assertTrue(output.contains(STALE_READ), output);
+        var judge = new ProcessBuilder(Jvm.command(Bench.class, "judge", "cas-register", "-"));
+        CommandResult.of(judge.redirectInput(history.toFile())).assertExitsWith(Bench.FAIL, STALE_READ);
     }
 }

@@ -9,13 +9,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardWatchEventKinds;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import node.Json;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import testing.Jvm;
 
 final class InterruptionTest {
     private static final int TERMINATED = 128 + 15;
@@ -36,6 +36,7 @@ final class InterruptionTest {
 
     /** What the nodes were about when they were killed is left out. */
     @Test
+    @Tag("long")
     void soIsWhatProcessesShowed() throws IOException, InterruptedException {
         var node = Script.node(
                 folder,
@@ -87,14 +88,7 @@ final class InterruptionTest {
         var out = folder.resolve("out");
         try (var watch = begun.getFileSystem().newWatchService()) {
             begun.register(watch, StandardWatchEventKinds.ENTRY_CREATE);
-            var command = new ArrayList<>(List.of(
-                    Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                    "-cp",
-                    System.getProperty("java.class.path"),
-                    Bench.class.getName(),
-                    "check",
-                    "--json",
-                    json.toString()));
+            var command = Jvm.command(Bench.class, "check", "--json", json.toString());
             command.addAll(List.of(what));
             var bench = new ProcessBuilder(command)
                     .redirectOutput(out.toFile())

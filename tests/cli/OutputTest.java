@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import testing.Jvm;
 
 class OutputTest {
     @TempDir
@@ -171,14 +172,9 @@ class OutputTest {
     void whatTheShellHasOpenedGetsOneDocumentBehindWhatIsThere(String opened) throws Exception {
         var file = Files.writeString(folder.resolve("log"), "before\n");
         var script = "exec 3>>\"$0\"; \"$@\" 1>&3 2>&3; echo after >&3";
-        var bench = List.of(
-                ProcessHandle.current().info().command().orElseThrow(),
-                "-cp",
-                System.getProperty("java.class.path"),
-                Bench.class.getName());
+
         var command = new ArrayList<>(List.of("sh", "-c", script, file.toString()));
-        command.addAll(bench);
-        command.addAll(List.of("check", "1", "--seeds", "1", "--json", opened));
+        command.addAll(Jvm.command(Bench.class, "check", "1", "--seeds", "1", "--json", opened));
         assertEquals(0, new ProcessBuilder(command).start().waitFor());
         var log = Files.readString(file);
         assertTrue(log.startsWith("before\n") && log.endsWith("after\n"), log);

@@ -3,6 +3,7 @@ package cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static testing.Texts.assertContains;
 
 import bench.process.ShellNode;
 import java.io.IOException;
@@ -27,12 +28,6 @@ class PastedCommandLineTest {
         return Check.run(line.toArray(String[]::new));
     }
 
-    private static void assertSays(String text, String... parts) {
-        for (String part : parts) {
-            assertTrue(text.contains(part), () -> "no \"" + part + "\" in: " + text);
-        }
-    }
-
     @Test
     void argumentsReachTheProgramAsTypedAndAreInTheReplay() throws IOException {
         Path file = Files.writeString(folder.resolve("words"), "one two");
@@ -54,7 +49,7 @@ class PastedCommandLineTest {
         Check check = check(node, "--bin-arg", "--seed", "--bin-arg", "--", "-n", "a", "--log-stderr", "--seed", "3");
 
         check.passes();
-        assertSays(check.out(), "[seed 3] a: <--seed><-->");
+        assertContains(check.out(), "[seed 3] a: <--seed><-->");
     }
 
     @Test
@@ -64,7 +59,8 @@ class PastedCommandLineTest {
         Check check = check(node, "--nodes=n1", "--test-count=2", "--log-stderr", "--log-net-send", "--log-net-recv");
 
         check.passes();
-        assertSays(check.out(), "[seed 1] n1: \\u001b[2J", "[seed 2] n1: ", "[seed 2] send #0 {", "[seed 2] recv #0 {");
+        assertContains(
+                check.out(), "[seed 1] n1: \\u001b[2J", "[seed 2] n1: ", "[seed 2] send #0 {", "[seed 2] recv #0 {");
         assertTrue(check.out().matches("(?s).* pass +2 .*"), check::toString);
     }
 
@@ -101,7 +97,7 @@ class PastedCommandLineTest {
         Check check = check(ShellNode.echo(folder, ":"), (options + " --log-net-send").split(" "));
 
         assertEquals(Bench.PASS, check.exit(), check::toString);
-        assertSays(check.out(), "\"node_ids\":[" + ids.replace('\'', '"'));
+        assertContains(check.out(), "\"node_ids\":[" + ids.replace('\'', '"'));
     }
 
     @Test
@@ -110,7 +106,7 @@ class PastedCommandLineTest {
 
         Check check = check(ShellNode.echo(folder, ":"), "--nodes-file", file.toString(), "--log-net-send");
 
-        assertSays(check.out(), "\"node_ids\":[\"a\",\"b\"]");
+        assertContains(check.out(), "\"node_ids\":[\"a\",\"b\"]");
     }
 
     @ParameterizedTest
@@ -135,7 +131,7 @@ class PastedCommandLineTest {
                 ShellNode.echo(folder, ":"), "--nodes=n1", "--seed=1", "--no-ssh", "--password=x7", "--topology=line");
 
         assertEquals(Bench.PASS, check.exit(), check::toString);
-        assertSays(check.err(), "note: ignoring --no-ssh, --password:", "note: --topology does not apply to echo");
+        assertContains(check.err(), "note: ignoring --no-ssh, --password:", "note: --topology does not apply to echo");
         assertFalse(check.toString().contains("x7"), check::toString);
     }
 

@@ -88,6 +88,7 @@ final class SearchTest {
     }
 
     @Test
+    @Tag("long")
     void losesAMessageWhereThatIsAsked() {
         var toldOnce = "check " + NODES + "told-once.java -w broadcast --node-count 2 --search";
         Check.run((toldOnce + " --time 4").split(" ")).passes();

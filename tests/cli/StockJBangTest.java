@@ -49,20 +49,13 @@ final class StockJBangTest {
     /** From its own folder to the kernel's, and it is judged by the clients of the stores that it uses as well. */
     @Test
     void aFileOfTheCloneIsToldTheShortWay() throws IOException {
-        var mine = Files.createTempDirectory(Files.createDirectories(Path.of("build")), "mine");
-        var file = mine.resolve("4-mine.java");
-        try {
-            Files.writeString(
-                    file, Files.readString(Path.of("challenges/4.java")).replace("//SOURCES ", "// "));
-            var check = Check.shortly(file.toString());
-            var warning =
-                    "    warning: jbang run fails (2): " + file + " needs the line //SOURCES ../../shared/node/*.java\n"
-                            + "        " + file + " needs the line //SOURCES ../../shared/kv/*.java\n";
-            assertTrue(check.out().contains(warning), check.out());
-        } finally {
-            Files.delete(file);
-            Files.delete(mine);
-        }
+        var text = Files.readString(Path.of("challenges/4.java")).replace("//SOURCES ", "// ");
+        var file = Check.source(folder, "4-mine.java", text);
+        var check = Check.shortly(file.toString());
+        var warning =
+                "    warning: jbang run fails (2): " + file + " needs the line //SOURCES ../../shared/node/*.java\n"
+                        + "        " + file + " needs the line //SOURCES ../../shared/kv/*.java\n";
+        assertTrue(check.out().contains(warning), check.out());
     }
 
     @Test

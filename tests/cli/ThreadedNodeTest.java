@@ -7,12 +7,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import testing.RealTime;
 
 /** {@code check} judges a Java node with threads of its own as processes, without being asked to. */
 class ThreadedNodeTest {
@@ -35,7 +35,7 @@ class ThreadedNodeTest {
                 check.err().strip());
     }
 
-    @Tag("long")
+    @RealTime
     @ParameterizedTest
     @CsvSource({"3b-completable-future, 22", "3c-scheduled-executor, 17"})
     void everydayBroadcastPasses(String name, int line) throws IOException {
@@ -47,7 +47,7 @@ class ThreadedNodeTest {
         assertOneNote(check, name + ".java:" + line + " starts its own threads", "use go() or every() instead");
     }
 
-    @Tag("long")
+    @RealTime
     @Test
     void broadcastThatNeverRetriesFailsUnderPartitions() throws IOException {
         String file = broadcastNode("3b-completable-future", "3c-no-retry.java");
@@ -58,7 +58,7 @@ class ThreadedNodeTest {
         assertTrue(check.out().contains("lost"), check.out());
     }
 
-    @Tag("long")
+    @RealTime
     @Test
     void onlyTheFileWithThreadsLeavesTheSimulator() throws IOException {
         String handler = "java.util.List.of(1, 2).parallelStream().forEach(i -> {}); return new EchoOk(\"wrong\");";

@@ -60,6 +60,7 @@ final class UnfitNodesTest {
     }
 
     @Test
+    @Tag("long")
     void aSearchPassesNoNodeThatItHasSeenFail() throws IOException {
         check("read", "if (seen.size() > 9) seen.clear();", "--rate 100 --search --time 4 --no-story")
                 .failsWith("small runs, but a full run fails", "lost", "--seed 1");
@@ -91,6 +92,7 @@ final class UnfitNodesTest {
 
     /** At this rate the whole run has no broadcast, and so does not fail. */
     @Test
+    @Tag("long")
     void aKindOfOperationThatNeverSucceedsIsNoPass() throws IOException {
         var check = check("broadcast", "if (true) throw new RpcError(11, id());", "--search --time 4 --rate 0");
         assertVacuous(check, "never ok: no broadcast succeeded; the first error: error 11");

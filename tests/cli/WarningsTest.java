@@ -1,17 +1,19 @@
 package cli;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import testing.CommandResult;
+import testing.Jvm;
 
 /** When a warning is told, and when it is more than that. */
 final class WarningsTest {
@@ -34,24 +36,12 @@ final class WarningsTest {
     @Tag("long")
     @ParameterizedTest
     @ValueSource(strings = {"--no-story", "--processes"})
-    void aHazardFailsAnAnswerAndNoOtherFile(String option, @TempDir Path clone)
-            throws IOException, InterruptedException {
+    void aHazardFailsAnAnswerAndNoOtherFile(String option, @TempDir Path clone) throws IOException {
         var node = Check.echoNode(clone, "System.getenv(); return new EchoOk(m.echo());");
         Check.shortly(node.toString()).passes();
         Files.move(node, Files.createDirectory(clone.resolve("challenges")).resolve("1.java"));
-        var bench = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        "-Dbench.root=" + clone,
-                        Bench.class.getName(),
-                        "check",
-                        "1",
-                        option)
-                .redirectErrorStream(true)
-                .start();
-        var told = new String(bench.getInputStream().readAllBytes(), UTF_8);
-        assertEquals(Bench.FAIL, bench.waitFor(), told);
-        assertTrue(told.contains("1.java:" + Check.HANDLER_LINE + " depends on the machine"), told);
+        CommandResult.of(Jvm.command(
+                        List.of("-Dbench.root=" + clone), Bench.class, "check", "1", "--time-limit=2", option))
+                .assertExitsWith(Bench.FAIL, "1.java:" + Check.HANDLER_LINE + " depends on the machine");
     }
 }

@@ -23,10 +23,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 import node.Node;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import testing.RealTime;
 import tools.jackson.core.json.JsonFactory;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -72,6 +74,7 @@ class HostileTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"3e", "4", "5c", "6c"})
+    @Tag("long")
     void hardenedInSimulation(String id) {
         var stage = Stage.find(id).orElseThrow();
         assertWithstandsInSimulation(stage, Path.of("challenges", "variants", id + "-hardened.java"));
@@ -101,6 +104,7 @@ class HostileTest {
 
     @ParameterizedTest
     @MethodSource("stagesAsProcesses")
+    @RealTime
     void asProcesses(String id) throws IOException, SourceProblem {
         var stage = Stage.find(id).orElseThrow();
         var lines = folder.resolve(id + ".lines");

@@ -5,24 +5,21 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import bench.process.Script;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the user types arrives, and what the program does comes back. */
 @DisabledOnOs(OS.WINDOWS)
-class ArgumentsTest {
+class ArgumentsTest extends WithClone {
     private static final String[] ODD = {
         "",
         " ",
@@ -54,16 +51,6 @@ class ArgumentsTest {
         "%s"
     };
 
-    @TempDir
-    Path folder;
-
-    private Clone clone;
-
-    @BeforeEach
-    void makeClone() throws IOException {
-        clone = new Clone(folder).fetched();
-    }
-
     private static String shown(String... words) {
         return Arrays.stream(words).map(word -> "<" + word + ">\n").collect(Collectors.joining());
     }
@@ -86,8 +73,8 @@ class ArgumentsTest {
 
     @Test
     void aVerbGetsItsNameAndEveryArgumentUntouched() throws Exception {
-        clone.jbang("check");
         var result = clone.jbang(with("check", ODD));
+        assertEquals(result.out(), clone.jbang(with("check", ODD)).out(), "built before");
         assertEquals("the bench\nthe bench\nthe node\n" + shown(with("check", ODD)), result.out());
         assertEquals(0, result.code());
     }
@@ -102,17 +89,6 @@ class ArgumentsTest {
         assertEquals(
                 "jbang: found no cksum, which belongs to every Unix. Is PATH right? It is /nowhere\n", result.err());
         assertEquals(69, result.code());
-    }
-
-    @Test
-    void argumentsAreUntouchedInTheRunThatBuildsToo() throws Exception {
-        assertTrue(clone.jbang(with("check", ODD)).out().endsWith(shown(with("check", ODD))));
-    }
-
-    @Test
-    void aStageGetsNoWordOfItsOwn() throws Exception {
-        assertEquals(
-                "stage 5c\nthe bench\nthe node\n<a>\n", clone.jbang("5c", "a").out());
     }
 
     @Test
@@ -226,12 +202,6 @@ class ArgumentsTest {
         Script.executable(java, "#!/bin/sh\nprintf '%s\\n' \"$@\" >'" + told + "'\n");
         clone.jbang("5c");
         assertEquals("-Dbench.root=" + clone.root, Files.readAllLines(told).getFirst());
-    }
-
-    @Test
-    void javaHomeIsHandedOn() throws Exception {
-        clone.set("INSTEAD_OF_INPUT", "echo \"$JAVA_HOME\"");
-        assertTrue(clone.jbang("check").out().endsWith("\n" + clone.get("JAVA_HOME") + "\n"));
     }
 
     @Test

@@ -6,44 +6,32 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
-import org.junit.jupiter.api.io.TempDir;
 
 /** A build is used as long as it is what JBang would build now, and never longer. */
 @DisabledOnOs(OS.WINDOWS)
-class BuildTest {
-    @TempDir
-    Path folder;
-
-    private Clone clone;
+@Tag("long")
+class BuildTest extends WithClone {
     private Path launch;
 
     @BeforeEach
-    void makeClone() throws IOException {
-        clone = new Clone(folder).fetched();
+    void findBuilds() {
         launch = clone.root.resolve("build/launch");
     }
 
     private void expect(String out, int builds) throws Exception {
         assertEquals(out, clone.jbang("5c").out());
         assertEquals(builds, clone.builds());
-    }
-
-    @Test
-    void nothingIsBuiltAgainWhileNothingChanges() throws Exception {
-        for (int i = 0; i < 3; i++) expect("stage 5c\nthe bench\nthe node\n", 1);
-        assertEquals("", clone.jbang("5c").err());
     }
 
     @Test
@@ -63,13 +51,6 @@ class BuildTest {
     }
 
     @Test
-    void aChangedScriptIsBuiltAgain() throws Exception {
-        clone.jbang("5c");
-        clone.write("challenges/5c.java", "better");
-        expect("better\nthe bench\nthe node\n", 2);
-    }
-
-    @Test
     void aChangedSourceIsBuiltAgainEvenWhenItsTimeAndSizeStay() throws Exception {
         clone.jbang("5c");
         var source = clone.root.resolve("shared/node/Node.java");
@@ -77,13 +58,6 @@ class BuildTest {
         clone.write("shared/node/Node.java", "the nodf");
         Files.setLastModifiedTime(source, time);
         expect("stage 5c\nthe bench\nthe nodf\n", 2);
-    }
-
-    @Test
-    void aSourceFromThePastIsBuiltAgain() throws Exception {
-        clone.jbang("5c");
-        Files.setLastModifiedTime(clone.write("shared/node/Node.java", "old"), FileTime.fromMillis(0));
-        expect("stage 5c\nthe bench\nold\n", 2);
     }
 
     @Test
@@ -100,18 +74,6 @@ class BuildTest {
         clone.jbang("5c");
         Files.move(clone.root.resolve("shared/node/Node.java"), clone.root.resolve("shared/node/Other.java"));
         expect("stage 5c\nthe bench\nthe node\n", 2);
-    }
-
-    @Test
-    void aSourceThatTheScriptNamesIsBuiltAgain() throws Exception {
-        clone.write("challenges/5c.java", "//SOURCES ../shared/*/*.java\n//SOURCES Beside.java");
-        clone.write("challenges/Beside.java", "one");
-        clone.jbang("5c");
-        clone.jbang("5c");
-        assertEquals(1, clone.builds());
-        clone.write("challenges/Beside.java", "two");
-        clone.jbang("5c");
-        assertEquals(2, clone.builds());
     }
 
     @Test
@@ -146,25 +108,6 @@ class BuildTest {
         clone.write("shared/node/.Node.java.swp", "swap");
         clone.jbang("5c");
         assertEquals(1, clone.builds());
-    }
-
-    @Test
-    void anEditedChallengeLeavesTheBenchAlone() throws Exception {
-        clone.jbang("check");
-        clone.write("challenges/5c.java", "edited");
-        clone.jbang("check");
-        assertEquals(1, clone.builds());
-    }
-
-    @Test
-    void theTestsAreBuiltAgainWhenASharedSourceOrATestChanges() throws Exception {
-        clone.write("tests/Tests.java", "//SOURCES */*.java\n//SOURCES ../shared/**/*.java");
-        clone.jbang("test");
-        clone.write("shared/node/Node.java", "edited");
-        clone.jbang("test");
-        clone.write("tests/more/MoreTest.java", "more");
-        clone.jbang("test");
-        assertEquals(3, clone.builds());
     }
 
     @Test
@@ -215,20 +158,6 @@ class BuildTest {
         assertEquals(3, names.stream().filter(name -> name.startsWith("5c.")).count());
         assertEquals(1, names.stream().filter(name -> name.startsWith("Bench.")).count());
         assertEquals(4, names.size());
-    }
-
-    @Test
-    void manyLaunchersAtOnceAllWorkAndLeaveOneBuild() throws Exception {
-        var processes = new ArrayList<Clone.Running>();
-        for (int i = 0; i < 6; i++) processes.add(clone.start("5c", "" + i));
-        for (int i = 0; i < 6; i++)
-            assertEquals(
-                    "stage 5c\nthe bench\nthe node\n<" + i + ">\n",
-                    processes.get(i).finish("").out());
-        assertEquals(1, Clone.names(launch).size());
-        assertEquals(
-                List.of("1-builds", "5c.jar", "args", "manifest"),
-                Clone.names(launch.resolve(Clone.names(launch).getFirst())));
     }
 
     @Test

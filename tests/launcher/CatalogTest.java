@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import bench.process.Children;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,12 +14,14 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import testing.CommandResult;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -58,21 +61,20 @@ class CatalogTest {
     /** Java takes one collector only. */
     @ParameterizedTest
     @ValueSource(strings = {"G1", "Parallel", "Serial", "Z"})
+    @Tag("long")
     void everyScriptStartsWhicheverCollectorTheUsersVariablesName(String collector) throws Exception {
         for (var script : scripts()) {
-            var command = new ArrayList<>(List.of(
-                    Path.of(System.getProperty("java.home"), "bin", "java").toString()));
+            var command = new ArrayList<>(List.of(Children.java().toString()));
             for (var line : Files.readAllLines(Clone.repository().resolve(script)))
                 if (line.startsWith(RUNTIME_OPTIONS))
                     command.addAll(
                             List.of(line.substring(RUNTIME_OPTIONS.length()).split(" ")));
-            if (command.size() == 1) continue;
+            if (command.stream().noneMatch(option -> option.contains("GC"))) continue;
             command.add("-version");
-            var java = new ProcessBuilder(command).redirectErrorStream(true);
+            var java = new ProcessBuilder(command);
             java.environment().put("JAVA_TOOL_OPTIONS", "-XX:+Use" + collector + "GC");
-            var process = java.start();
-            var said = new String(process.getInputStream().readAllBytes());
-            assertEquals(0, process.waitFor(), script + ": " + said);
+            var result = CommandResult.of(java);
+            assertEquals(0, result.exit(), script + ": " + result.output());
         }
     }
 
@@ -125,6 +127,7 @@ class CatalogTest {
     }
 
     @Test
+    @Tag("long")
     void theLauncherReadsEveryAliasAsJBangDoes() throws Exception {
         var clone = new Clone(folder).fetched();
         for (var alias : aliases().entrySet()) {

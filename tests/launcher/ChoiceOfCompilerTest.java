@@ -3,31 +3,19 @@ package launcher;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.io.IOException;
-import java.nio.file.Path;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** In a clone, JBang builds every file that it can, and the judge builds the other nodes. */
 @DisabledOnOs(OS.WINDOWS)
-class ChoiceOfCompilerTest {
+@Tag("long")
+class ChoiceOfCompilerTest extends WithClone {
     private static final String BYTE_ORDER_MARK = "\uFEFF";
     private static final String KERNEL = "//SOURCES ../shared/node/*.java\n";
-
-    @TempDir
-    Path folder;
-
-    private Clone clone;
-
-    @BeforeEach
-    void makeClone() throws IOException {
-        clone = new Clone(folder).fetched();
-    }
 
     @ParameterizedTest
     @ValueSource(

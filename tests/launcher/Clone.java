@@ -78,6 +78,14 @@ final class Clone {
         return this;
     }
 
+    /** Uses this machine's JDK, tools and caches instead of the fakes. */
+    Clone withRealTools() {
+        for (String variable : List.of("PATH", "HOME", "XDG_CACHE_HOME", "JBANG_DIR", "MAVEN_OPTS")) {
+            set(variable, System.getenv(variable));
+        }
+        return set("JAVA_HOME", System.getProperty("java.home"));
+    }
+
     /** Sets a variable of the launcher's environment; null takes it away. */
     Clone set(String variable, String value) {
         if (value == null) environment.remove(variable);
@@ -199,9 +207,7 @@ final class Clone {
 
     /** The repository that these tests are in. */
     static Path repository() {
-        for (var folder = Path.of("").toAbsolutePath(); folder != null; folder = folder.getParent())
-            if (Files.exists(folder.resolve(".jbang/checksums"))) return folder;
-        throw new IllegalStateException("run the tests from a folder of the repository");
+        return Path.of("").toAbsolutePath();
     }
 
     /** A folder with these commands of the machine. */

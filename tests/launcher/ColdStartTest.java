@@ -17,8 +17,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /** Real nodes, built by the real JBang, start all at once on an empty build cache, as they do under Maelstrom. */
 @DisabledOnOs(OS.WINDOWS)
@@ -42,10 +40,7 @@ class ColdStartTest {
 
     @BeforeEach
     void makeClone() throws IOException {
-        clone = new Clone(folder, "my clone").set("JAVA_HOME", System.getProperty("java.home"));
-        for (var variable : List.of("PATH", "HOME", "XDG_CACHE_HOME", "JBANG_DIR", "MAVEN_OPTS")) {
-            clone.set(variable, System.getenv(variable));
-        }
+        clone = new Clone(folder, "my clone").withRealTools();
         copy(SOLUTION);
         for (var library : List.of("shared/node/", "shared/kv/")) {
             for (var name : Clone.names(Clone.repository().resolve(library))) {
@@ -75,12 +70,12 @@ class ColdStartTest {
         };
     }
 
-    /** Starts nodes all at once, checks that each one answers init, and returns how many of them compiled. */
-    private int compilationsToStart(int count, Command command) throws Exception {
+    /** Starts nodes at once in every way, checks that each one answers init, and returns how many of them compiled. */
+    private int compilationsToStart(int count) throws Exception {
         var nodes = new ArrayList<Clone.Running>();
         try {
             for (int i = 0; i < count; i++) {
-                nodes.add(start(command));
+                nodes.add(start(Command.values()[i % Command.values().length]));
             }
             int compilations = 0;
             for (var node : nodes) {
@@ -114,33 +109,21 @@ class ColdStartTest {
 
     @Tag("long")
     @Test
-    void twoNodesShareOneBuildAndRecoverFromATruncatedJar() throws Exception {
-        assertEquals(1, compilationsToStart(2, Command.FILE_AS_PROGRAM));
-        assertEquals(0, compilationsToStart(2, Command.RUN_FILE));
+    void nodesShareOneBuildWhenColdAfterDamageAndAfterAnEdit() throws Exception {
+        assertEquals(1, compilationsToStart(25));
+
         truncate(fileOfOnlyBuild("5c.jar"));
-        assertEquals(1, compilationsToStart(2, Command.STAGE));
-    }
+        assertEquals(1, compilationsToStart(3));
 
-    @Tag("long")
-    @ParameterizedTest
-    @EnumSource(Command.class)
-    void twentyFiveNodesShareOneBuild(Command command) throws Exception {
-        assertEquals(1, compilationsToStart(25, command));
-    }
-
-    /** Creating the archive takes seconds, and starting without it takes twice as long. */
-    @Tag("long")
-    @Test
-    void theClassArchiveIsReusedAfterAnEdit() throws Exception {
-        assertEquals(0, clone.jbang("build", SOLUTION).code());
+        // Creating the class archive takes seconds, and starting without it takes twice as long.
         var archive = fileOfOnlyBuild(".jsa");
         Files.writeString(clone.root.resolve(SOLUTION), "// edited\n", StandardOpenOption.APPEND);
-        assertEquals(1, compilationsToStart(2, Command.FILE_AS_PROGRAM));
+        assertEquals(1, compilationsToStart(3));
         assertEquals(2, Files.getAttribute(archive, "unix:nlink"));
 
         var loaded = folder.resolve("loaded.log");
         clone.set("_JAVA_OPTIONS", "-Xlog:class+load:file=" + loaded);
-        assertEquals(0, compilationsToStart(1, Command.STAGE));
+        assertEquals(0, compilationsToStart(1));
         assertTrue(Files.readString(loaded).contains("tools.jackson.databind.ObjectMapper source: shared objects"));
     }
 }

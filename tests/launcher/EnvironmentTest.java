@@ -5,29 +5,17 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import bench.process.Script;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The launcher repairs the user's environment if it can, and otherwise reports it with an exit code of its own. */
 @EnabledOnOs(OS.LINUX)
-class EnvironmentTest {
-    @TempDir
-    private Path folder;
-
-    private Clone clone;
-
-    @BeforeEach
-    void makeClone() throws IOException {
-        clone = new Clone(folder).fetched();
-    }
+class EnvironmentTest extends WithClone {
 
     /** Runs a shell command in the environment that java gets, and returns its output. */
     private String inPlaceOfJava(String command) throws Exception {

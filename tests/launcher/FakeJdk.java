@@ -20,7 +20,8 @@ final class FakeJdk {
               case $word in --build-dir=*) folder=${word#*=} ;; *.java) script=$word ;; esac
             done
             name=${script##*/} name=${name%.java}
-            cd "${script%/*/*.java}" 2>/dev/null && [ -d shared ] || cd "${script%/*/*/*.java}"
+            cd "${script%/*}"
+            until [ -d shared ] || [ "$PWD" = / ]; do cd ..; done
             cat "$script" $(find shared -type f | sort) | grep -v '^//' >"$folder/$name.jar"
             echo "$name" >>"$BUILDS"
             eval "${DURING_BUILD:-}"

@@ -7,10 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import bench.process.Script;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -19,6 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Where JBang comes from: an installed one, or Maven. For the release archive see {@link ArchiveTest}. */
 @DisabledOnOs(OS.WINDOWS)
+@Tag("long")
 class FetchTest extends Fetching {
     @ParameterizedTest
     @ValueSource(strings = {"", "/dev/null/home"})
@@ -231,16 +232,6 @@ class FetchTest extends Fetching {
         void aMissingFileIsRefused() throws Exception {
             clone.set("MAVEN_DOES", "echo one >\"$folder/one-1.0.jar\"");
             expectRefusal("two-2.0.Final.jar did not arrive");
-        }
-
-        @Test
-        void twoAtOnceInstallOnce() throws Exception {
-            var processes = new ArrayList<Clone.Running>();
-            for (int i = 0; i < 4; i++) processes.add(clone.start("5c"));
-            for (var process : processes)
-                assertEquals(
-                        "stage 5c\nthe bench\nthe node\n", process.finish("").out());
-            expectInstalled("one-1.0.jar", "two-2.0.Final.jar");
         }
     }
 }

@@ -3,30 +3,19 @@ package launcher;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Any Java file uses the launcher's build cache, and is rebuilt exactly when one of its sources changes. */
 @DisabledOnOs(OS.WINDOWS)
-class JavaFileTest {
-    @TempDir
-    Path folder;
-
-    private Clone clone;
-
-    @BeforeEach
-    void makeClone() throws IOException {
-        clone = new Clone(folder).fetched();
-    }
+@Tag("long")
+class JavaFileTest extends WithClone {
 
     /** Builds a file, and returns the number of times that anything has been compiled. */
     private long compilationsAfterBuilding(String file) throws Exception {

@@ -3,31 +3,27 @@ package launcher;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Where the launcher looks for a JDK, and what it does with one that is too old. */
 @DisabledOnOs(OS.WINDOWS)
-class JdkTest {
-    @TempDir
-    Path folder;
-
-    private Clone clone;
+@Tag("long")
+class JdkTest extends WithClone {
     private Path system;
 
     @BeforeEach
-    void makeClone() throws IOException {
-        clone = new Clone(folder).fetched().set("JAVA_HOME", null).set("INSTEAD_OF_INPUT", "echo \"$JAVA_HOME\"");
+    void hideJdk() {
+        clone.set("JAVA_HOME", null).set("INSTEAD_OF_INPUT", "echo \"$JAVA_HOME\"");
         system = folder.resolve("system");
     }
 

@@ -2,24 +2,28 @@ package launcher;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static testing.Texts.assertContains;
 
 import bench.process.Script;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import testing.CommandResult;
 
 /** What {@code .ci/run} makes of verdicts and tests. */
 @DisabledOnOs(OS.WINDOWS)
 class LandingTest {
     private static final Path TOOLS =
-            Clone.link("bash cp date dirname grep head mktemp rm sed sh tail tee timeout wc mkdir tar");
+            Clone.link("bash cat cp date dirname grep head mktemp rm sed sh tail tee timeout wc mkdir tar");
 
     private static final String STAGES = """
         {
@@ -29,172 +33,94 @@ class LandingTest {
         }
         """;
 
-    private static final String JBANG = """
+    /** Stands in for the launcher and every tool. The step that $STEP names runs $INSTEAD. */
+    private static final String STAND_IN = """
         #!/bin/sh
-        [ "$1" != lint ] || exit 0
-        [ "$1" != jdk ] || { printf '/a new/jdk'; exit; }
-        [ "$1" != test-book ] || { command -v chromium >/dev/null || exit 69; echo '5 passed, 0 failed'; exit; }
-        [ "$1" != test-long ] || { echo '1 passed, 0 failed'; exit; }
-        [ "$1" != test ] || echo "testing in ${PWD##*/}"
-        [ "$1" = check ] || { echo '%s'; exit %d; }
-        for verdict in %s; do printf '{"verdict": "%%s"}' "$verdict"; done >"$5"
-        exit %d
+        step=${0##*/} json=$5
+        [ "$step" != check ] || step=javascript
+        [ "$step" != jbang ] || step=$1
+        verdicts() { printf '{"verdict": "%s"}' "$@" >"$json"; }
+        [ "$step" != "$STEP" ] || { eval "$INSTEAD"; exit; }
+        case $step in
+          check) verdicts pass pass ;;
+          test*) echo "$step in ${PWD##*/}"; echo '5 passed, 0 failed, 1 skipped' ;;
+          jdk) printf '/a new/jdk' ;;
+          mvn) [ "$JAVA_HOME" = '/a new/jdk' ] ;;
+          apt-get) [ "$1" = update ] || cp "$0" "${0%/*}/$(echo "$4" | sed s/maven/mvn/)" ;;
+        esac
         """;
 
     @TempDir
     private Path folder;
 
-    private String jbang = JBANG;
-
-    /** A stand-in for Maven that succeeds only with the launcher's JDK. */
-    private String maven = "#!/bin/sh\n[ \"$JAVA_HOME\" = '/a new/jdk' ]\n";
-
-    private String javascriptCheck = "#!/bin/sh\n";
-
-    private String mavenPath = "bin/mvn";
-
-    private String promtoolPath = "bin/promtool";
-
-    private record Ran(int code, List<String> lines) {
-        void is(int code, String lastLine) {
-            assertEquals(List.of(code, lastLine), List.of(this.code, lines.getLast()), lines::toString);
+    @BeforeEach
+    void makeRepository() throws IOException {
+        Files.copy(
+                Path.of(".ci/run"), Files.createDirectory(folder.resolve(".ci")).resolve("run"));
+        Files.writeString(folder.resolve("jbang-catalog.json"), STAGES);
+        Path standIn = Script.executable(folder.resolve("jbang"), STAND_IN);
+        Files.createLink(
+                Files.createDirectories(folder.resolve("config/javascript")).resolve("check"), standIn);
+        Path bin = Files.createDirectory(folder.resolve("bin"));
+        for (String tool : List.of("mvn", "promtool", "npm", "kcat", "chromium", "apt-get")) {
+            Files.createLink(bin.resolve(tool), standIn);
         }
     }
 
-    private Ran run(String verdicts, int check, String counts, int test) throws IOException, InterruptedException {
-        var script = Files.createDirectory(folder.resolve(".ci")).resolve("run");
-        Files.copy(Path.of(".ci/run"), script);
-        Files.writeString(folder.resolve("jbang-catalog.json"), STAGES);
-        Script.executable(folder.resolve("jbang"), jbang.formatted(counts, test, verdicts, check));
-        Script.executable(folder.resolve(mavenPath), maven);
-        Script.executable(folder.resolve(promtoolPath), "");
-        Script.executable(folder.resolve("bin/npm"), "");
-        Script.executable(folder.resolve("bin/kcat"), "");
-        Script.executable(folder.resolve("config/javascript/check"), javascriptCheck);
-        var builder = new ProcessBuilder("bash", script.toString()).redirectErrorStream(true);
-        builder.environment().put("PATH", folder.resolve("bin") + ":" + TOOLS);
-        var process = builder.start();
-        var lines = process.inputReader().readAllLines();
-        return new Ran(process.waitFor(), lines);
-    }
-
-    private Ran runWithChromium(String verdicts, int check, String counts, int test)
-            throws IOException, InterruptedException {
-        Script.executable(folder.resolve("bin/chromium"), "");
-        return run(verdicts, check, counts, test);
+    /** Checks the exit code and the last line, and returns the output. */
+    private String run(String step, String instead, int passed, int failed) throws IOException {
+        var builder = new ProcessBuilder("bash", folder.resolve(".ci/run").toString());
+        builder.environment()
+                .putAll(Map.of("PATH", folder.resolve("bin") + ":" + TOOLS, "STEP", step, "INSTEAD", instead));
+        var result = CommandResult.of(builder);
+        result.assertExitsWith(failed == 0 ? 0 : 1);
+        String lastLine = result.output().lines().toList().getLast();
+        assertTrue(lastLine.matches(passed + " passed, " + failed + " failed, \\d skipped"), result.output());
+        return result.output();
     }
 
     @Test
-    void allStagesAndTestsPass() throws Exception {
-        runWithChromium("pass pass", 0, "7 passed, 0 failed, 1 skipped", 0).is(0, "17 passed, 0 failed, 1 skipped");
-    }
-
-    @Test
-    void theQuickTestsRunInAPathWithASpaceAndAnAccent() throws Exception {
-        List<String> lines =
-                runWithChromium("pass pass", 0, "7 passed, 0 failed", 0).lines();
+    void missingToolsAreInstalledAndTheTestsRunInAPathWithASpaceAndAnAccent() throws IOException {
+        for (String tool : List.of("mvn", "npm", "kcat", "chromium")) {
+            Files.delete(folder.resolve("bin", tool));
+        }
+        assertContains(run("", "", 21, 0), "test in my café", "0 failed, 3 skipped");
         assertEquals(
-                List.of("testing in my café"),
-                lines.stream().filter(line -> line.startsWith("testing in ")).toList());
+                List.of("apt-get", "chromium", "kcat", "mvn", "npm", "promtool"), Clone.names(folder.resolve("bin")));
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "'',          0, 2", // as if a node had ended the bench
-        "pass,        0, 1",
-        "pass,       70, 1",
-        "pass fail,   1, 1",
-        "pass vacuous,2, 1",
-        "pass pass,  74, 1"
-    })
-    void withoutAPassForEachStageNothingLands(String verdicts, int check, int failed) throws Exception {
-        long passed = 15
-                + List.of(verdicts.split(" ")).stream().filter("pass"::equals).count();
-        runWithChromium(verdicts, check, "7 passed, 0 failed", 0)
-                .is(1, passed + " passed, " + failed + " failed, 0 skipped");
+    @CsvSource(delimiter = '|', textBlock = """
+        check      | exit 0                            | 19 | 2
+        check      | verdicts pass                     | 20 | 1
+        check      | verdicts pass; exit 70            | 20 | 1
+        check      | verdicts pass fail; exit 1        | 20 | 1
+        check      | verdicts pass vacuous; exit 2     | 20 | 1
+        check      | verdicts pass pass; exit 74       | 21 | 1
+        test       | echo 4 passed, 1 failed; exit 1   | 20 | 1
+        test       | echo 5 passed, 0 failed; exit 143 | 21 | 1
+        test       | echo no count; exit 1             | 16 | 1
+        test-long  | echo 3 passed, 2 failed; exit 1   | 19 | 2
+        test-book  | exit 69                           | 16 | 1
+        lint       | exit 1                            | 20 | 1
+        javascript | exit 1                            | 20 | 1
+        mvn        | exit 1                            | 20 | 1
+        """)
+    void aStepThatFailsOrEndsEarlyFailsTheRun(String step, String instead, int passed, int failed) throws IOException {
+        run(step, instead, passed, failed);
     }
 
     @ParameterizedTest
-    @CsvSource({"'6 passed, 1 failed', 1, 16", "'7 passed, 0 failed', 143, 17", "no count, 1, 10"})
-    void aTestThatFailsLetsNothingLand(String counts, int test, int passed) throws Exception {
-        runWithChromium("pass pass", 0, counts, test).is(1, passed + " passed, 1 failed, 0 skipped");
+    @CsvSource({"mvn, install it: E: no route", "chromium, install it: E: no route", "promtool, download it"})
+    void aToolThatCannotBeInstalledFailsTheRun(String tool, String reason) throws IOException {
+        Files.delete(folder.resolve("bin", tool));
+        assertContains(run("apt-get", "echo E: no route; exit 100", 20, 1), "apt-get cannot " + reason);
     }
 
     @Test
-    void norDoesOneThatTakesLong() throws Exception {
-        jbang = JBANG.replace("1 passed, 0 failed'; exit", "0 passed, 1 failed'; exit 1");
-        runWithChromium("pass pass", 0, "7 passed, 0 failed", 0).is(1, "16 passed, 1 failed, 0 skipped");
-    }
-
-    @Test
-    void aLintProblemFailsTheRun() throws Exception {
-        jbang = JBANG.replace("!= lint ] || exit 0", "!= lint ] || exit 1");
-        runWithChromium("pass pass", 0, "7 passed, 0 failed", 0).is(1, "16 passed, 1 failed, 0 skipped");
-    }
-
-    @Test
-    void aProblemInJavaScriptFailsTheRun() throws Exception {
-        javascriptCheck = "#!/bin/sh\nexit 1\n";
-        runWithChromium("pass pass", 0, "7 passed, 0 failed", 0).is(1, "16 passed, 1 failed, 0 skipped");
-    }
-
-    @Test
-    void aFailedMavenBuildFailsTheRun() throws Exception {
-        maven = "#!/bin/sh\nexit 1\n";
-        runWithChromium("pass pass", 0, "7 passed, 0 failed", 0).is(1, "16 passed, 1 failed, 0 skipped");
-    }
-
-    @Test
-    void aMissingMavenIsInstalled() throws Exception {
-        mavenPath = "bin/mvn-package";
-        aptGet("[ \"$*\" = update ] || cp \"${0%/*}/mvn-package\" \"${0%/*}/mvn\"");
-        runWithChromium("pass pass", 0, "7 passed, 0 failed", 0).is(0, "17 passed, 0 failed, 0 skipped");
-    }
-
-    @Test
-    void aMavenThatCannotBeInstalledFailsTheRun() throws Exception {
-        mavenPath = "bin/mvn-package";
-        aptGet("echo 'E: no route' >&2; exit 100");
-        var ran = runWithChromium("pass pass", 0, "7 passed, 0 failed", 0);
-        ran.is(1, "16 passed, 1 failed, 0 skipped");
-        assertTrue(
-                ran.lines.contains("maven is not installed, and apt-get cannot install it: E: no route"),
-                ran.lines::toString);
-    }
-
-    @Test
-    void aMissingBrowserIsInstalled() throws Exception {
-        aptGet("[ \"$*\" = update ] || cp \"$0\" \"${0%/*}/chromium\"");
-        run("pass pass", 0, "7 passed, 0 failed", 0).is(0, "17 passed, 0 failed, 0 skipped");
-    }
-
-    @Test
-    void withoutABrowserNothingLands() throws Exception {
-        aptGet("echo 'E: no route' >&2; exit 100");
-        var ran = run("pass pass", 0, "7 passed, 0 failed", 0);
-        ran.is(1, "12 passed, 1 failed, 0 skipped");
-        assertTrue(
-                ran.lines.contains("there is no Chromium, and apt-get cannot install it: E: no route"),
-                ran.lines::toString);
-    }
-
-    @Test
-    void withoutAPackageManagerTheBrowserIsAskedFor() throws Exception {
-        var ran = run("pass pass", 0, "7 passed, 0 failed", 0);
-        ran.is(1, "12 passed, 1 failed, 0 skipped");
-        assertTrue(
-                ran.lines.contains(
-                        "there is no Chromium, and no apt-get to install it: the browser tests need one on the PATH"),
-                ran.lines::toString);
-    }
-
-    @Test
-    void withoutPromtoolNothingLands() throws Exception {
-        promtoolPath = "not on the path/promtool";
-        runWithChromium("pass pass", 0, "7 passed, 0 failed", 0).is(1, "17 passed, 1 failed, 0 skipped");
-    }
-
-    private void aptGet(String script) throws IOException {
-        Script.executable(folder.resolve("bin/apt-get"), "#!/bin/sh\n" + script + "\n");
+    void withoutAPackageManagerTheBrowserIsAskedFor() throws IOException {
+        Files.delete(folder.resolve("bin/chromium"));
+        Files.delete(folder.resolve("bin/apt-get"));
+        assertContains(run("", "", 20, 1), "there is no apt-get to install it. Put chromium on the PATH.");
     }
 }

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -25,6 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @DisabledOnOs(OS.WINDOWS)
 @ParameterizedClass
 @ValueSource(strings = {"flock", "perl"})
+@Tag("long")
 class LockTest {
     private static final String STAGE_OUTPUT = "stage 5c\nthe bench\nthe node\n";
     private static final int WAITERS = 4;

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
+import static testing.CommandResult.runIn;
 
 import java.io.IOException;
 import java.net.URI;
@@ -25,19 +26,19 @@ import org.jsoup.Jsoup;
 import org.jsoup.nodes.Element;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Isolated;
 
 /**
  * Builds the archive with {@code ./jbang dist}, and uses it as a learner would. The learner has a JDK, an empty home,
  * and a PATH without JBang, Maven, git, curl or wget.
  */
 @Tag("long")
-@Isolated
+@Order(1)
 @DisabledOnOs(OS.WINDOWS)
 class OfflineArchiveTest {
     private static final String MESSAGES = """
@@ -60,7 +61,8 @@ class OfflineArchiveTest {
         archive = folder.resolve("course.zip");
         Path untracked = Files.createTempFile(Clone.repository().resolve("config"), "private", ".txt");
         try {
-            buildArchive();
+            runIn(Clone.repository(), "./jbang", "dist", "--out", archive.toString())
+                    .assertSucceedsWith();
         } finally {
             Files.delete(untracked);
         }
@@ -73,16 +75,6 @@ class OfflineArchiveTest {
         packed = unpack(place);
         course = place.resolve("gossip-glomers");
         succeeds("start");
-    }
-
-    private static void buildArchive() throws Exception {
-        Path log = folder.resolve("dist.log");
-        Process dist = new ProcessBuilder(Clone.repository() + "/jbang", "dist", "--out", archive.toString())
-                .redirectErrorStream(true)
-                .redirectOutput(log.toFile())
-                .start();
-        Clone.Result result = new Clone.Running(dist, log, log).finish("");
-        assertEquals(0, result.code(), result.out());
     }
 
     /** Unpacks with the recorded permissions, as {@code unzip} does, and returns the names below the top folder. */

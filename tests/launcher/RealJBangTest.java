@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -14,6 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The launcher with the JBang and the JDK that run these tests, on a script that needs nothing from anywhere. */
 @DisabledOnOs(OS.WINDOWS)
+@Tag("long")
 class RealJBangTest {
     private static final String STAGE = """
         //JAVA 25+
@@ -36,12 +37,7 @@ class RealJBangTest {
 
     @BeforeEach
     void makeClone() throws Exception {
-        clone = new Clone(folder, "real ünd 'odd'");
-        clone.set("JAVA_HOME", System.getProperty("java.home"))
-                .set("HOME", System.getProperty("user.home"))
-                .set("PATH", System.getenv("PATH"));
-        for (var variable : List.of("HOME", "XDG_CACHE_HOME", "JBANG_DIR", "MAVEN_OPTS"))
-            if (System.getenv(variable) != null) clone.set(variable, System.getenv(variable));
+        clone = new Clone(folder, "real ünd 'odd'").withRealTools();
         clone.write("shared/node/Node.java", "package node;\npublic class Node { public static int NAME = 7; }");
         clone.write("challenges/5c.java", STAGE);
     }

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
@@ -26,11 +25,8 @@ class StockCatalogTest {
     @Test
     void theCloneIsFoundThroughAnAddedCatalogAndAfterAMove() throws Exception {
         var clone = new Clone(folder, "my clone");
-        clone.set("JAVA_HOME", System.getProperty("java.home"))
-                .set("JBANG_DIR", folder.resolve("jbang-settings").toString());
-        for (String variable : List.of("HOME", "PATH", "XDG_CACHE_HOME", "MAVEN_OPTS")) {
-            clone.set(variable, System.getenv(variable));
-        }
+        clone.withRealTools().set("JBANG_DIR", folder.resolve("jbang-settings").toString());
+
         clone.write(LOCATION, Files.readString(Clone.repository().resolve(LOCATION)));
         clone.write("shared/bench/Bench.java", """
             //SOURCES support/Location.java

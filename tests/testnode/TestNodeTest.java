@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
+import testing.CommandResult;
 
 @Tag("long")
 @Isolated
@@ -138,7 +139,7 @@ class TestNodeTest {
             """;
         Path test = write("IdsTest.java", source);
 
-        TestNodeRun run = TestNodeRun.of(test);
+        CommandResult run = TestNodeRun.of(test);
 
         run.assertExitsWith(FAIL, "fail  IdsTest.fails(int), [2]", "fail  IdsTest.dynamic, b", "0 passed, 8 failed\n");
         long links = run.output()

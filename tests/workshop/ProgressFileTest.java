@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import testing.Jvm;
 
 class ProgressFileTest {
     private static final int UPDATES_PER_WRITER = 40;
@@ -172,12 +173,7 @@ class ProgressFileTest {
     @Test
     @Tag("long")
     void threadsOfTwoProcessesLoseNoUpdate() throws Exception {
-        var command = List.of(
-                Children.java().toString(),
-                "-cp",
-                System.getProperty("java.class.path"),
-                Writer.class.getName(),
-                folder.toString());
+        var command = Jvm.command(Writer.class, folder.toString());
         var other = Children.start(new ProcessBuilder(command).redirectErrorStream(true));
         try {
             assertEquals("ready", other.inputReader().readLine());

@@ -3,6 +3,7 @@ package workshop;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static testing.Texts.assertContains;
 import static workshop.Workspaces.CATALOG;
 import static workshop.Workspaces.exercise;
 
@@ -268,11 +269,5 @@ class WorkshopVerbsTest {
 
     private static String firstLine(String text) {
         return text.lines().findFirst().orElseThrow();
-    }
-
-    private static void assertContains(String text, String... parts) {
-        for (var part : parts) {
-            assertTrue(text.contains(part), () -> "no \"" + part + "\" in: " + text);
-        }
     }
 }

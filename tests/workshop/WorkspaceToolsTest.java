@@ -3,24 +3,22 @@ package workshop;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static testing.CommandResult.runIn;
 import static workshop.Workspaces.CATALOG;
 import static workshop.Workspaces.COURSE;
 
-import bench.process.Children;
 import bench.support.ExitCodes;
 import cli.Bench;
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import testing.CommandResult;
+import testing.Jvm;
 
 /** A workspace as other programs see it: Maven, the shell, and the verbs in a process of their own. */
 @Tag("long")
@@ -32,21 +30,10 @@ class WorkspaceToolsTest {
     @TempDir
     Path temp;
 
-    private record Result(int exit, String output) {
-        void assertSucceedsWith(String part) {
-            assertExitsWith(ExitCodes.PASS, part);
-        }
-
-        void assertExitsWith(int expected, String part) {
-            assertEquals(expected, exit, output);
-            assertTrue(output.contains(part), () -> "no \"" + part + "\" in: " + output);
-        }
-    }
-
     @Test
     void mavenCompilesItBeforeAndAfterCodeIsCarriedForward() throws Exception {
         var workspace = Setup.run(COURSE, temp.resolve("my workspace")).workspace();
-        run(workspace.folder(), "mvn", "--batch-mode", "compile").assertSucceedsWith("BUILD SUCCESS");
+        runIn(workspace.folder(), "mvn", "--batch-mode", "compile").assertSucceedsWith("BUILD SUCCESS");
 
         var carryForward = new CarryForward(workspace);
         for (var exercise : CATALOG.exercises()) {
@@ -58,7 +45,7 @@ class WorkspaceToolsTest {
             }
         }
 
-        run(workspace.folder(), "mvn", "--batch-mode", "compile").assertSucceedsWith("BUILD SUCCESS");
+        runIn(workspace.folder(), "mvn", "--batch-mode", "compile").assertSucceedsWith("BUILD SUCCESS");
         assertTrue(Files.exists(workspace.folder().resolve("target/classes/Stage3aHelper3e.class")));
     }
 
@@ -68,7 +55,7 @@ class WorkspaceToolsTest {
         var starter = workspace.file(Workspaces.exercise("4")).toString();
 
         // Maelstrom executes the file directly, and the system then hands a file without "#!" to the shell.
-        run(temp, "sh", "-c", "printf '%s' \"$1\" | \"$0\"", starter, INIT).assertSucceedsWith("init_ok");
+        runIn(temp, "sh", "-c", "printf '%s' \"$1\" | \"$0\"", starter, INIT).assertSucceedsWith("init_ok");
     }
 
     @Test
@@ -77,14 +64,14 @@ class WorkspaceToolsTest {
         var outside = temp.resolve("it's mine");
         Setup.run(course, outside);
         Setup.run(course, course.resolve("workshop"));
-        run(outside, "./jbang", "hint", "a b").assertSucceedsWith("[hint][a b] in " + outside.toRealPath());
+        runIn(outside, "./jbang", "hint", "a b").assertSucceedsWith("[hint][a b] in " + outside.toRealPath());
 
         var moved = Files.move(course, temp.resolve("moved"));
 
-        run(moved, "workshop/jbang", "hint").assertSucceedsWith("[hint]");
-        run(outside, "./jbang", "hint").assertExitsWith(ExitCodes.UNAVAILABLE, "it'\\''s mine'");
+        runIn(moved, "workshop/jbang", "hint").assertSucceedsWith("[hint]");
+        runIn(outside, "./jbang", "hint").assertExitsWith(ExitCodes.UNAVAILABLE, "it'\\''s mine'");
         assertTrue(Setup.run(moved, outside).isReconnected());
-        run(outside, "./jbang", "hint").assertSucceedsWith("[hint]");
+        runIn(outside, "./jbang", "hint").assertSucceedsWith("[hint]");
     }
 
     @Test
@@ -120,30 +107,8 @@ class WorkspaceToolsTest {
         return course;
     }
 
-    private Result verb(Path course, Path directory, String... arguments) throws Exception {
-        var classPath = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
-                .map(entry -> Path.of(entry).toAbsolutePath().toString())
-                .collect(Collectors.joining(File.pathSeparator));
-        var command = new ArrayList<>(
-                List.of(Children.java().toString(), "-Dbench.root=" + course, "-cp", classPath, Bench.class.getName()));
-        command.addAll(List.of(arguments));
-        return run(directory, command.toArray(String[]::new));
-    }
-
-    private Result run(Path directory, String... command) throws Exception {
-        var output = Files.createTempFile(temp, "output", ".txt");
-        var builder = new ProcessBuilder(command)
-                .directory(directory.toFile())
-                .redirectErrorStream(true)
-                .redirectOutput(output.toFile());
-        builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
-        builder.environment().remove("GOSSIP_GLOMERS_WORKSPACE");
-        var process = Children.start(builder);
-        try {
-            assertTrue(process.waitFor(10, TimeUnit.MINUTES), "the command hangs");
-            return new Result(process.exitValue(), Files.readString(output));
-        } finally {
-            Children.kill(List.of(process));
-        }
+    private static CommandResult verb(Path course, Path directory, String... arguments) throws IOException {
+        List<String> command = Jvm.command(List.of("-Dbench.root=" + course), Bench.class, arguments);
+        return runIn(directory, command.toArray(String[]::new));
     }
 }

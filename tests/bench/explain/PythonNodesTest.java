@@ -39,16 +39,14 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.parallel.Isolated;
+import testing.RealTime;
 
 /**
  * Wrong nodes run as processes and are explained from their messages alone. The runs are in real
  * time, so each test reads the figures from the statement and checks them against the run.
  */
-@Tag("long")
-@Isolated
+@RealTime
 class PythonNodesTest {
     private static final Set<String> EXPECTED = Set.of("lost", "wrong final read", "nonlinearizable", "diverged");
     private static final String COUNTER = "-w g-counter --rate 50 --time-limit 4 ";

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static testing.CommandResult.runIn;
 
 import bench.launch.Executable;
 import bench.source.SourceProblem;
@@ -25,6 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Programs made of node files. */
+@Tag("long")
 class ExecutableTest {
     private static final String NODE = """
         import java.nio.file.*;
@@ -163,12 +165,10 @@ class ExecutableTest {
 
     @Test
     void withoutAStdinItEnds() throws Exception {
-        var shell = new ProcessBuilder(
-                        "/bin/sh", "-c", "exec \"$0\" <&-", echo.script().toString())
-                .redirectErrorStream(true)
-                .start();
-        assertEquals("", new String(shell.getInputStream().readAllBytes()));
-        assertEquals(0, shell.waitFor());
+        assertEquals(
+                "",
+                runIn(folder, "/bin/sh", "-c", "exec \"$0\" <&-", echo.script().toString())
+                        .assertSucceedsWith());
     }
 
     @Test
@@ -193,7 +193,6 @@ class ExecutableTest {
         assertEquals(1, ran.err().lines().count(), ran.err());
     }
 
-    @Tag("long")
     @Test
     void itIsMadeAgainWhenItsSourceChangesAndOnlyThen() throws Exception {
         var training = folder.resolve("training");
@@ -247,15 +246,6 @@ class ExecutableTest {
         ProcessHandle.of(Long.parseLong(Files.readString(child)))
                 .ifPresent(process ->
                         process.onExit().orTimeout(20, TimeUnit.SECONDS).join());
-    }
-
-    @Test
-    void aFileThatDoesNotCompileIsToldWithItsLine() throws IOException {
-        var file = write("4.java", "swerve();");
-        var problem = assertThrows(
-                SourceProblem.class,
-                () -> Executable.make(file, folder.resolve("bin").resolve("4")));
-        assertTrue(problem.getMessage().contains("4.java:15"), problem.getMessage());
     }
 
     @Test

@@ -23,18 +23,17 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Isolated;
 import sim.event.Event;
 import sim.fault.Fault;
+import testing.Jvm;
+import testing.RealTime;
 
 /** Faults, liveness and slow starts, with nodes that are real processes. */
-@Isolated
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class ProcessFaultsTest {
     @TempDir
@@ -89,7 +88,7 @@ class ProcessFaultsTest {
     }
 
     @Test
-    @Tag("long")
+    @RealTime
     void aCounterInMemoryRepeatsItsIdsAfterAKill() throws IOException {
         List<String> node = node(":", "generate) n=$((n + 1)); reply generate_ok \",\\\"id\\\":$n\" ;;");
         Trial trial = trial("-w unique-ids --node-count 1 --rate 100 --time-limit 5 --nemesis kill");
@@ -99,7 +98,7 @@ class ProcessFaultsTest {
 
     /** The node exits if any request comes before init, and its peer sends it many. */
     @Test
-    @Tag("long")
+    @RealTime
     void aRestartedNodeGetsInitFirst() throws IOException {
         String onEcho = "[ -n \"$me\" ] || exit 9; send n0 '\"type\":\"hello\"'; send n1 '\"type\":\"hello\"'; ";
         List<String> node = node(onEcho + Script.ECHO, "hello) [ -n \"$me\" ] || exit 9 ;;");
@@ -113,7 +112,7 @@ class ProcessFaultsTest {
     }
 
     @Test
-    @Tag("long")
+    @RealTime
     void aKillEndsTheOpenRequestWithAnUnknownOutcome() throws IOException {
         Outcome outcome = ping(Script.onEcho(folder, ":"), "--node-count 1 --time-limit 1 --nemesis kill");
         assertEquals(
@@ -123,7 +122,7 @@ class ProcessFaultsTest {
     }
 
     @Test
-    @Tag("long")
+    @RealTime
     void everyNetworkFaultAffectsProcesses() throws IOException {
         String gossip = "send n0 '\"type\":\"hello\"'; send n1 '\"type\":\"hello\"';"
                 + " send lin-tso '\"type\":\"ts\",\"msg_id\":1'; ";
@@ -144,7 +143,7 @@ class ProcessFaultsTest {
     }
 
     @Test
-    @Tag("long")
+    @RealTime
     void aProcessThatStopsReplyingIsUnresponsive() throws IOException {
         String onEcho = "n=$((n + 1)); if [ $me = n0 ] || [ $n -le 3 ]; then " + Script.ECHO + "; fi";
         Trial trial = trial("-w echo --node-count 2 --rate 100 --time-limit 2").strict();
@@ -155,7 +154,7 @@ class ProcessFaultsTest {
     }
 
     @Test
-    @Tag("long")
+    @RealTime
     void aLateInitIsBlamedOnTheMachineIfNodesCompeteForCores() throws IOException {
         int nodes = Runtime.getRuntime().availableProcessors() + 1;
         Outcome outcome = ping(Script.node(folder, "while :; do :; done", Script.ECHO), "--node-count " + nodes);
@@ -163,21 +162,15 @@ class ProcessFaultsTest {
     }
 
     @Test
-    @Tag("long")
+    @RealTime
     @EnabledOnOs(OS.LINUX)
     void aPausedNodeDoesNotOutliveAKilledJudge() throws IOException, InterruptedException {
         Path pipe = folder.resolve("pipe");
         new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor();
         String onInit = "{ " + SignalsTest.WRAPPER + "; } > '" + pipe + "'; " + Script.INIT;
         List<String> node = Script.node(folder, onInit, Script.ECHO);
-        Process judge = new ProcessBuilder(
-                        Children.java().toString(),
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        "-Darguments=--node-count 1 --nemesis pause --nemesis-interval 2",
-                        EndlessBench.class.getName(),
-                        node.getFirst(),
-                        node.getLast())
+        var options = List.of("-Darguments=--node-count 1 --nemesis pause --nemesis-interval 2");
+        Process judge = new ProcessBuilder(Jvm.command(options, EndlessBench.class, node.getFirst(), node.getLast()))
                 .redirectError(ProcessBuilder.Redirect.INHERIT)
                 .start();
         try {

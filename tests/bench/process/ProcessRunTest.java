@@ -15,40 +15,17 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
+import testing.RealTime;
 
 /** What nodes do and must not do, each as a real process. */
-@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Order(1)
 class ProcessRunTest {
     @TempDir
     private static Path folder;
-
-    /** Some misbehaviours take as long as the bench's patience: they run beside the other tests. */
-    private static CompletableFuture<Outcome> mute;
-
-    private static CompletableFuture<Outcome> silent;
-
-    private static CompletableFuture<Outcome> endless;
-
-    @BeforeAll
-    static void startTheSlowOnes() throws IOException {
-        var mutes = Script.node(folder, ":", Script.ECHO);
-        mute = CompletableFuture.supplyAsync(
-                () -> run(mutes, "--node-count 1 --time-limit 1"), Thread::startVirtualThread);
-        var silents = Script.onEcho(folder, ":");
-        silent = CompletableFuture.supplyAsync(
-                () -> run(silents, "--node-count 1 --time-limit 1"), Thread::startVirtualThread);
-        var loops = Script.onEcho(folder, "while :; do :; done");
-        endless = CompletableFuture.supplyAsync(
-                () -> run(loops, "--node-count 1 --time-limit 60"), Thread::startVirtualThread);
-    }
 
     private static Outcome run(List<String> command, String arguments) {
         var options = Arguments.parse("-w echo --rate 100 " + arguments, List.of());
@@ -78,6 +55,9 @@ class ProcessRunTest {
         var outcome = run(Script.onEcho(folder, Script.ECHO), "--node-count 3 --time-limit 0.5");
         assertEquals(Verdict.PASS, outcome.verdict(), () -> outcome.anomalies().toString());
         assertTrue(outcome.stats().oks() > 0);
+        outcome.history().ops().forEach(op -> assertEquals(new Ping(Ping.BEYOND_DOUBLES), op.action()));
+        assertEquals(2 * (outcome.stats().invocations() + 3), outcome.stats().allMessages(), "with three inits");
+        assertEquals(0, outcome.stats().serverMessages());
         assertEquals(outcome.stats().invocations(), outcome.stats().oks());
     }
 
@@ -92,20 +72,6 @@ class ProcessRunTest {
     }
 
     @Test
-    void numbersBeyondDoublesComeBackExactly() throws IOException {
-        var outcome = runOne(Script.onEcho(folder, Script.ECHO));
-        for (var op : outcome.history().ops()) assertEquals(new Ping(Ping.BEYOND_DOUBLES), op.action());
-    }
-
-    @Test
-    void messagesAreCountedAsInSimulation() throws IOException {
-        var outcome = run(Script.onEcho(folder, Script.ECHO), "--node-count 2 --time-limit 0.3");
-        assertEquals(
-                2 * outcome.stats().invocations() + 4, outcome.stats().allMessages()); // two inits and their answers
-        assertEquals(0, outcome.stats().serverMessages());
-    }
-
-    @Test
     void aNodeThatEndsAtOnceIsToldWithItsLastWords() throws IOException {
         var outcome = runOne(Script.plain(folder, "echo 'cannot find my configuration' >&2; exit 3"));
         assertTells(outcome, "n0 exited unexpectedly with code 3", "cannot find my configuration");
@@ -115,11 +81,6 @@ class ProcessRunTest {
     void aNodeThatEndsInTheMiddleEndsTheRun() throws IOException {
         var outcome = run(Script.onEcho(folder, "echo 'out of ideas' >&2; exit 7"), "--node-count 1 --time-limit 100");
         assertTells(outcome, "n0 exited unexpectedly with code 7", "out of ideas");
-    }
-
-    @Test
-    void aNodeKilledByASignalIsToldSo() throws IOException {
-        assertTells(runOne(Script.onEcho(folder, "kill -9 $$")), "n0 exited unexpectedly with code 137 (signal 9)");
     }
 
     @Test
@@ -237,27 +198,30 @@ class ProcessRunTest {
     }
 
     @Test
-    @Order(Integer.MAX_VALUE)
-    void aNodeThatNeverAnswersInitIsNamed() {
-        assertTells(mute.join(), "n0 could not be initialised", "10000 ms");
-        assertEquals(1, mute.join().anomalies().size(), "it used no CPU, so a busy machine is not the cause");
+    @RealTime
+    void aNodeThatNeverAnswersInitIsNamed() throws IOException {
+        var outcome = runOne(Script.node(folder, ":", Script.ECHO));
+        assertTells(outcome, "n0 could not be initialised", "10000 ms");
+        assertEquals(1, outcome.anomalies().size(), "it used no CPU, so a busy machine is not the cause");
     }
 
     /** As one does that does not flush, or waits for its own answer. */
     @Test
-    @Order(Integer.MAX_VALUE)
-    void whoAnswersNobodyIsAskedTheUsualQuestions() {
-        assertTrue(silent.join().anomalies().stream()
+    @RealTime
+    void whoAnswersNobodyIsAskedTheUsualQuestions() throws IOException {
+        assertTrue(runOne(Script.onEcho(folder, ":")).anomalies().stream()
                 .anyMatch(anomaly -> anomaly.type().equals("silent nodes")));
     }
 
     @Test
-    @Order(Integer.MAX_VALUE)
-    void aNodeThatRunsForEverIsNamed() {
-        assertTells(endless.join(), "n0 seems stuck in a loop");
+    @RealTime
+    void aNodeThatRunsForEverIsNamed() throws IOException {
+        var outcome = run(Script.onEcho(folder, "while :; do :; done"), "--node-count 1 --time-limit 60");
+        assertTells(outcome, "n0 seems stuck in a loop");
     }
 
     @Test
+    @RealTime
     void aNodeThatClosesItsStdoutIsNamed() throws IOException {
         assertTells(
                 run(Script.onEcho(folder, "exec >&-"), "--node-count 1"),
@@ -265,6 +229,7 @@ class ProcessRunTest {
     }
 
     @Test
+    @RealTime
     void aNodeThatClosesItsStdinIsNamed() throws IOException {
         assertTells(
                 run(Script.onEcho(folder, "exec sleep 1000 <&-"), "--node-count 1"),

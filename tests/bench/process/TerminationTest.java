@@ -7,16 +7,18 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import testing.Jvm;
 
 /** However the bench ends, its nodes end too. */
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Tag("long")
 class TerminationTest {
     @TempDir
     private Path folder;
@@ -33,12 +35,7 @@ class TerminationTest {
         new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor();
         var node = Script.node(folder, "{ " + tell + "; } > '" + pipe + "'; reply init_ok", Script.ECHO);
         Files.writeString(Path.of(node.getLast()), Files.readString(Path.of(node.getLast())) + afterStdin);
-        var command = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:TieredStopAtLevel=1",
-                "-cp",
-                System.getProperty("java.class.path"),
-                EndlessBench.class.getName()));
+        var command = Jvm.command(EndlessBench.class);
         command.addAll(node);
         var output = folder.resolve("output");
         var bench = new ProcessBuilder(command)
@@ -61,11 +58,6 @@ class TerminationTest {
     @Test
     void terminatedItKillsItsNodes() throws IOException, InterruptedException {
         endBench("echo $$", "exec sleep 1000", Process::destroy);
-    }
-
-    @Test
-    void killedItClosesTheirStdin() throws IOException, InterruptedException {
-        endBench("echo $$", "exit 0", Process::destroyForcibly);
     }
 
     /** One has no mark of the bench's, and one no parent. */

@@ -2,8 +2,8 @@ package tools.install;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static testing.CommandResult.runIn;
 
-import bench.process.Children;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -11,7 +11,6 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -63,7 +62,7 @@ class MavenProjectTest {
     }
 
     @Test
-    void aProjectOfOnesOwnGetsTheFailuresThatThePageShows() throws IOException, InterruptedException {
+    void aProjectOfOnesOwnGetsTheFailuresThatThePageShows() throws IOException {
         Path project = copyExample();
         Path test = project.resolve("src/test/java/twophase/TwoPhaseCommitTest.java");
         Files.writeString(
@@ -72,7 +71,8 @@ class MavenProjectTest {
                         .replace("DurableNode::new", "TwoPhaseNode::new")
                         .replace("DurableNode.class", "ImpatientNode.class"));
 
-        String output = mavenTest(project);
+        String output = runIn(project, "mvn", "--batch-mode", "-Dmaven.repo.local=" + repository, "test")
+                .output();
 
         assertTrue(output.contains("Failures: 3, Errors: 0"), output);
         List<String> shown = SHOWN_FAILURE
@@ -105,22 +105,6 @@ class MavenProjectTest {
             Files.copy(file, Files.createDirectories(folder).resolve(name));
         }
         return project;
-    }
-
-    private String mavenTest(Path project) throws IOException, InterruptedException {
-        Path output = temp.resolve("output.txt");
-        var builder = new ProcessBuilder("mvn", "--batch-mode", "-Dmaven.repo.local=" + repository, "test")
-                .directory(project.toFile())
-                .redirectErrorStream(true)
-                .redirectOutput(output.toFile());
-        builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
-        Process maven = Children.start(builder);
-        try {
-            assertTrue(maven.waitFor(4, TimeUnit.MINUTES), "Maven hangs");
-            return Files.readString(output);
-        } finally {
-            Children.kill(List.of(maven));
-        }
     }
 
     private static String words(String text) {

@@ -6,19 +6,18 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
 import bench.process.Children;
-import bench.process.JvmCommand;
 import bench.support.Shell;
 import cli.Bench;
 import java.io.IOException;
 import java.io.Reader;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jline.utils.ScreenTerminal;
+import testing.Jvm;
 
 /** Runs verbs in a JVM of their own, and waits for what a learner would see. */
 final class WatchProcess implements AutoCloseable {
@@ -70,10 +69,12 @@ final class WatchProcess implements AutoCloseable {
 
     private static List<String> command(String... arguments) {
         List<String> options = List.of(
-                "-Dbench.root=" + Path.of("").toAbsolutePath(), "-Dstdout.encoding=UTF-8", "-Dstdin.encoding=UTF-8");
-        var command = new ArrayList<>(JvmCommand.likeThisOne(Bench.class, options));
-        command.addAll(List.of(arguments));
-        return command;
+                "-XX:+UseParallelGC",
+                "--enable-native-access=ALL-UNNAMED",
+                "-Dbench.root=" + Path.of("").toAbsolutePath(),
+                "-Dstdout.encoding=UTF-8",
+                "-Dstdin.encoding=UTF-8");
+        return Jvm.command(options, Bench.class, arguments);
     }
 
     private void copyOutput(Consumer<String> sink) {
