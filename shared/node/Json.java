@@ -33,6 +33,9 @@ import tools.jackson.databind.introspect.Annotated;
 import tools.jackson.databind.introspect.AnnotatedMember;
 import tools.jackson.databind.introspect.JacksonAnnotationIntrospector;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.BigIntegerNode;
+import tools.jackson.databind.node.DecimalNode;
 import tools.jackson.databind.node.IntNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -107,8 +110,7 @@ public final class Json {
                         && PROTOCOLS.contains(field.getName().replace("_", "").toLowerCase(Locale.ROOT)))
                     throw new IllegalArgumentException(record.getSimpleName() + " must rename its field "
                             + field.getName() + ": the protocol reserves that name in every message");
-            var name = record.getSimpleName();
-            return name.replaceAll("([a-z0-9])([A-Z])", "$1_$2").toLowerCase(Locale.ROOT);
+            return snakeCase(record.getSimpleName());
         }
     };
 
@@ -126,6 +128,13 @@ public final class Json {
                             + " must implement Request<...> directly, with its reply record as the type argument"));
             TYPES.get(reply); // which refuses one that no message can stand for
             return reply;
+        }
+    };
+
+    private static final ClassValue<Optional<RecordCodec>> CODECS = new ClassValue<>() {
+        @Override
+        protected Optional<RecordCodec> computeValue(Class<?> type) {
+            return RecordCodec.ofMessage(type);
         }
     };
 
@@ -148,6 +157,10 @@ public final class Json {
         };
     }
 
+    static String snakeCase(String name) {
+        return name.replaceAll("([a-z0-9])([A-Z])", "$1_$2").toLowerCase(Locale.ROOT);
+    }
+
     private static Class<?> rawClass(Type type) {
         return type instanceof ParameterizedType generic ? rawClass(generic.getRawType()) : (Class<?>) type;
     }
@@ -155,6 +168,24 @@ public final class Json {
     /** The message type that a record stands for: its name in snake case. */
     public static String typeOf(Class<?> record) {
         return TYPES.get(record);
+    }
+
+    /** Whether {@code json} has at most {@code levels} levels and no big number. One quick pass clears most requests. */
+    static boolean isSmall(int levels, JsonNode json) {
+        if (json instanceof ArrayNode array) {
+            for (int i = 0; i < array.size(); i++) {
+                if (levels <= 1 || !isSmall(levels - 1, array.get(i))) {
+                    return false;
+                }
+            }
+        } else if (json instanceof ObjectNode object) {
+            for (Map.Entry<String, JsonNode> field : object.properties()) {
+                if (levels <= 1 || !isSmall(levels - 1, field.getValue())) {
+                    return false;
+                }
+            }
+        }
+        return !(json instanceof DecimalNode || json instanceof BigIntegerNode);
     }
 
     /** Whether {@code json} has lists or objects in each other, more than {@code levels} of them. */
@@ -179,25 +210,60 @@ public final class Json {
      * @throws JacksonException where it does not fit
      */
     static <R> R read(ObjectNode body, Class<R> record) {
-        return READERS.get(record).readValue(body);
+        Optional<R> plain = readPlain(body, record, body.size());
+        return plain.isPresent() ? plain.get() : READERS.get(record).readValue(body);
     }
 
-    /** Returns the fields of a record as JSON. */
-    static ObjectNode write(Record record) {
-        return WRITERS.get(record.getClass()).valueToTree(record);
+    /**
+     * Reads a record of common types quickly. Returns nothing if the record or the body is unusual in any way, or if the
+     * body has more than {@code otherFields} fields besides the record's. A mapper must then read it.
+     */
+    public static <R> Optional<R> readPlain(ObjectNode body, Class<R> record, int otherFields) {
+        Optional<RecordCodec> codec = CODECS.get(record);
+        if (codec.isEmpty() || body.size() > codec.get().size() + otherFields) {
+            return Optional.empty();
+        }
+        try {
+            return Optional.of(record.cast(codec.get().readFields(body, 0)));
+        } catch (RuntimeException e) {
+            return Optional.empty();
+        }
+    }
+
+    /** Adds the fields of a record to {@code body}. They share nothing that can change with the record. */
+    static void write(Record record, ObjectNode body) {
+        Optional<RecordCodec> codec = CODECS.get(record.getClass());
+        if (codec.isPresent()) {
+            try {
+                codec.get().writeFields(record, body, 0);
+                return;
+            } catch (RuntimeException e) {
+                // The mapper replaces the fields that were written, or reports the problem.
+            }
+        }
+        ObjectNode fields = WRITERS.get(record.getClass()).valueToTree(record);
+        body.setAll(fields);
     }
 
     /** Looks at {@code record} as the first {@link #read} of one would. */
     static void prepareToRead(Class<?> record) {
-        READERS.get(record);
+        if (CODECS.get(record).isEmpty()) {
+            READERS.get(record);
+        }
+    }
+
+    private static void prepareToWrite(Class<?> record) {
+        if (CODECS.get(record).isEmpty()) {
+            WRITERS.get(record);
+        }
     }
 
     /** Looks at the records of a message and its answer as the first ones would. Where that fails, whoever sends one is told. */
     static void prepare(Class<?> message) {
         try {
             prepareToRead(message);
-            WRITERS.get(message);
-            if (Request.class.isAssignableFrom(message)) WRITERS.get(replyOf(message));
+            prepareToWrite(message);
+            if (Request.class.isAssignableFrom(message)) prepareToWrite(replyOf(message));
         } catch (RuntimeException | StackOverflowError | LinkageError e) {
             // Nobody may ever send one.
         }

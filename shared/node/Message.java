@@ -3,6 +3,7 @@ package node;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.exc.StreamConstraintsException;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.IntNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -30,6 +31,9 @@ public record Message(String src, String dest, ObjectNode body) {
 
     private Long number(String field) {
         var value = body.get(field);
+        if (value instanceof IntNode number) {
+            return number.longValue();
+        }
         return value != null && value.isIntegralNumber() && value.canConvertToLong() ? value.longValue() : null;
     }
 

@@ -403,6 +403,7 @@ public abstract class Node {
     }
 
     private static void refuseWhatNobodyCouldPassOn(ObjectNode body) {
+        if (Json.isSmall(DEEPEST_REQUEST, body)) return;
         if (Json.isDeeperThan(DEEPEST_REQUEST, body))
             throw new RpcError(RpcError.MALFORMED_REQUEST, "nested more than " + DEEPEST_REQUEST + " levels deep");
         if (Json.hasMoreDigitsThan(MOST_DIGITS, body))
@@ -483,9 +484,9 @@ public abstract class Node {
     private void send(String src, String dest, Record content, Long msgId, Long inReplyTo) {
         ObjectNode body = Json.MAPPER.createObjectNode();
         body.put("type", content instanceof ErrorReply ? "error" : Json.typeOf(content.getClass()));
-        if (msgId != null) body.put("msg_id", msgId);
-        if (inReplyTo != null) body.put("in_reply_to", inReplyTo);
-        body.setAll(Json.write(content));
+        if (msgId != null) body.set("msg_id", Codec.integer(msgId));
+        if (inReplyTo != null) body.set("in_reply_to", Codec.integer(inReplyTo));
+        Json.write(content, body);
         driver.send(new Message(src, dest, body));
     }
 

@@ -40,4 +40,13 @@ class TransitTimeTest {
     void noMessageIsInstantOrTakesMoreThanTwoMilliseconds() {
         assertTrue(Arrays.stream(millis).allMatch(time -> time >= 0.07 && time <= 2));
     }
+
+    @Test
+    void nanosecondsAreTheExactTimeRoundedDown() {
+        var fast = new TransitTime(new SplittableRandom(1));
+        var exact = new TransitTime(new SplittableRandom(1));
+        for (int i = 0; i < 100_000; i++) {
+            assertEquals((long) (exact.nextMillis() * 1e6), fast.nextNanos());
+        }
+    }
 }

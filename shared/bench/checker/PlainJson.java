@@ -12,8 +12,14 @@ public final class PlainJson {
 
     /** An integer becomes a {@link Long} where it fits, however it came to be an integer; lists and objects likewise within. */
     public static Object of(Object json) {
+        if (json == null || json instanceof Long || json instanceof String) {
+            return json;
+        }
+        return json instanceof Integer number ? Long.valueOf(number) : ofRareType(json);
+    }
+
+    private static Object ofRareType(Object json) {
         return switch (json) {
-            case Integer number -> number.longValue();
             case BigInteger number when number.bitLength() < Long.SIZE -> number.longValue();
             case List<?> list -> list.stream().map(PlainJson::of).toList();
             case Map<?, ?> map -> {
@@ -21,7 +27,7 @@ public final class PlainJson {
                 map.forEach((key, value) -> copy.put(key, of(value)));
                 yield copy;
             }
-            case null, default -> json;
+            default -> json;
         };
     }
 

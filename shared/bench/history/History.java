@@ -18,9 +18,12 @@ public record History<A>(List<Op<A>> ops, int finalPhase, List<Installation> ins
         this(ops, ops.size(), List.of());
     }
 
-    /** This one, of whose nodes more is known. */
+    /**
+     * Returns a copy with what the nodes declared. A run leaves its events scattered over the heap. Their copies lie side
+     * by side, which saves a cache miss per event in each of the checkers' passes.
+     */
     public History<A> with(List<Installation> installations) {
-        return new History<>(ops, finalPhase, List.copyOf(installations));
+        return new History<>(ops.stream().map(Op::copy).toList(), finalPhase, List.copyOf(installations));
     }
 
     /** Returns whether every event has a time, which latencies need. The order of events never depends on times. */

@@ -53,6 +53,10 @@ public record Op<A>(
         return clientId == null ? "process " + process : "client " + clientId;
     }
 
+    Op<A> copy() {
+        return new Op<>(index, timeNanos, process, type, action, error, clientId, position);
+    }
+
     public boolean hasTime() {
         return timeNanos != NO_TIME;
     }

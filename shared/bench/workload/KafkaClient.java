@@ -7,7 +7,6 @@ import bench.checker.kafka.KafkaAction.Sent;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeMap;
 import node.Request;
 import node.RpcError;
@@ -27,8 +26,11 @@ final class KafkaClient extends Client<KafkaAction> {
     private record PollOk(Map<String, List<Entry>> msgs) {
         PollOk {
             msgs.replaceAll((key, entries) -> entries == null ? List.of() : entries); // as Maelstrom takes it
-            if (msgs.values().stream().anyMatch(entries -> entries.stream().anyMatch(Objects::isNull)))
-                throw new IllegalArgumentException("expected a message, got null in " + msgs);
+            for (List<Entry> entries : msgs.values()) {
+                if (!entries.isEmpty() && entries.contains(null)) {
+                    throw new IllegalArgumentException("expected a message, got null in " + msgs);
+                }
+            }
         }
     }
 
@@ -69,7 +71,7 @@ final class KafkaClient extends Client<KafkaAction> {
         var entries = ask(server, new Poll(positions)).msgs();
         var reached = new LinkedHashMap<String, Long>();
         entries.forEach((key, polled) -> {
-            long last = polled.stream().mapToLong(Entry::offset).max().orElse(-1);
+            long last = polled.isEmpty() ? -1 : Entry.highest(polled).offset();
             positions.merge(key, last + 1, Math::max);
             if (!polled.isEmpty()) reached.put(key, Math.max(0, last));
         });

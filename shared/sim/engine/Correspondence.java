@@ -1,10 +1,9 @@
 package sim.engine;
 
-import java.util.HashMap;
-import java.util.HashSet;
-import java.util.Map;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import node.Message;
 
 /**
@@ -12,18 +11,39 @@ import node.Message;
  * answers first has answered, and what comes later, or answers nothing, is dropped.
  */
 final class Correspondence {
-    private final Map<Long, String> asked = new HashMap<>(); // whom, by message id
-    private final Set<Long> answered = new HashSet<>();
+    /** The destination of each request. A client numbers its requests in order, from {@code firstMsgId}. */
+    private final List<String> asked = new ArrayList<>();
+
+    private final BitSet answered = new BitSet();
+    private long firstMsgId;
     private Long lastMsgId;
 
     void sent(Message message) {
-        if (message.msgId() != null) asked.put(message.msgId(), message.dest());
         lastMsgId = message.msgId();
+        if (lastMsgId == null) {
+            return;
+        }
+        if (asked.isEmpty()) {
+            firstMsgId = lastMsgId;
+        }
+        while (asked.size() < index(lastMsgId)) {
+            asked.add(null); // a request that could not be written
+        }
+        asked.add(message.dest());
+    }
+
+    private int index(long msgId) {
+        return (int) (msgId - firstMsgId);
+    }
+
+    /** Returns null if the client has sent no such request. */
+    private String destination(long msgId) {
+        return msgId >= firstMsgId && msgId < firstMsgId + asked.size() ? asked.get(index(msgId)) : null;
     }
 
     /** Returns the id of the client's latest request, if that went to {@code server} and has had no reply. */
     Optional<Long> openRequestTo(String server) {
-        return Optional.ofNullable(lastMsgId).filter(id -> server.equals(asked.get(id)) && !answered.contains(id));
+        return Optional.ofNullable(lastMsgId).filter(id -> server.equals(destination(id)) && !answered.get(index(id)));
     }
 
     /** Notes what the client gets; gives what is wrong with it. */
@@ -32,18 +52,21 @@ final class Correspondence {
         if (request == null)
             return Optional.of(
                     new Warning("stray message", message.src() + " sent a client a message that is not a reply"));
-        if (!asked.containsKey(request))
+        if (destination(request) == null)
             return Optional.of(new Warning(
                     "stray answer",
                     message.src() + " sent " + message.dest() + " a reply to a request that " + message.dest()
                             + " never sent; was it meant for another client?"));
-        return answered.add(request)
+        boolean isFirst = !answered.get(index(request));
+        answered.set(index(request));
+        return isFirst
                 ? Optional.empty()
                 : Optional.of(new Warning("second answer", message.src() + " replied twice to the same request"));
     }
 
     /** The same answer from whom the client asked, which is whom a node takes answers from. */
     Message asAsked(Message answer) {
-        return new Message(asked.getOrDefault(answer.inReplyTo(), answer.src()), answer.dest(), answer.body());
+        String server = destination(answer.inReplyTo());
+        return server == null ? answer : new Message(server, answer.dest(), answer.body());
     }
 }

@@ -1,5 +1,6 @@
 package sim.engine;
 
+import java.util.Map;
 import node.Json;
 import node.Message;
 import sim.runtime.NodeEnded;
@@ -39,38 +40,55 @@ public record Envelope(Message message, long id) {
      * @throws NodeEnded where it is longer than any message may be
      */
     public static Envelope seal(Message message) {
-        var body = (ObjectNode) new Copy().asRead(message.body(), DEPTH_OF_BODY);
-        return new Envelope(new Message(new String(message.src()), new String(message.dest()), body));
+        return sealInPlace(
+                new Message(message.src(), message.dest(), message.body().deepCopy()));
     }
 
-    /** Of one message. */
-    private static final class Copy {
+    /** As {@link #seal}, but takes over the body, of which the sender must keep no array or object. */
+    static Envelope sealInPlace(Message message) {
+        new WireForm().of(message.body(), DEPTH_OF_BODY);
+        return new Envelope(new Message(new String(message.src()), new String(message.dest()), message.body()));
+    }
+
+    /** Replaces the leaves of one message with those that a parser would give. */
+    private static final class WireForm {
         private long leastBytes; // as JSON
 
-        /** What a reader of the JSON of {@code node} gets, sharing nothing with it that can change. */
-        JsonNode asRead(JsonNode node, int depth) {
+        JsonNode of(JsonNode node, int depth) {
             leastBytes += node instanceof StringNode text ? text.stringValue().length() : 2; // a digit and a comma
-            if (leastBytes > LONGEST_BYTES)
+            if (leastBytes > LONGEST_BYTES) {
                 throw new NodeEnded("sent a message that is longer than " + LONGEST_BYTES + " bytes");
-            return switch (node) {
-                case ObjectNode object -> {
-                    requireWritable(depth);
-                    var copy = Json.MAPPER.createObjectNode();
-                    object.forEachEntry((name, value) -> copy.set(name, asRead(value, depth + 1)));
-                    yield copy;
+            }
+            return node instanceof IntNode || node instanceof NullNode ? node : convert(node, depth);
+        }
+
+        private JsonNode convert(JsonNode node, int depth) {
+            if (node instanceof StringNode text) {
+                return StringNode.valueOf(new String(text.stringValue())); // so that == does not recognise it
+            } else if (node instanceof ObjectNode object) {
+                requireWritable(depth);
+                for (Map.Entry<String, JsonNode> field : object.properties()) {
+                    field.setValue(of(field.getValue(), depth + 1));
                 }
-                case ArrayNode array -> {
-                    requireWritable(depth);
-                    var copy = Json.MAPPER.createArrayNode();
-                    for (var element : array) copy.add(asRead(element, depth + 1));
-                    yield copy;
+            } else if (node instanceof ArrayNode array) {
+                convertElements(array, depth);
+            } else if (node instanceof LongNode number) {
+                return number.canConvertToInt() ? IntNode.valueOf(number.intValue()) : number;
+            } else if (!(node instanceof BooleanNode)) {
+                return Json.MAPPER.readTree(Json.MAPPER.writeValueAsBytes(node)); // 1.5 is read as a BigDecimal
+            }
+            return node;
+        }
+
+        private void convertElements(ArrayNode array, int depth) {
+            requireWritable(depth);
+            for (int i = 0; i < array.size(); i++) {
+                JsonNode element = array.get(i);
+                JsonNode converted = of(element, depth + 1);
+                if (converted != element) {
+                    array.set(i, converted);
                 }
-                case LongNode number when number.canConvertToInt() -> IntNode.valueOf(number.intValue());
-                case StringNode text ->
-                    StringNode.valueOf(new String(text.stringValue())); // which no == may know again
-                case IntNode _, LongNode _, BooleanNode _, NullNode _ -> node;
-                default -> Json.MAPPER.readTree(Json.MAPPER.writeValueAsBytes(node)); // 1.5 is read as a BigDecimal
-            };
+            }
         }
     }
 
@@ -99,6 +117,6 @@ public record Envelope(Message message, long id) {
     }
 
     public static boolean isClient(String id) {
-        return id.startsWith("c");
+        return !id.isEmpty() && id.charAt(0) == 'c';
     }
 }

@@ -90,7 +90,7 @@ abstract sealed class Host implements Driver, Endpoint permits NodeHost, ClientH
         requireOwnThread();
         if (!isDead()) {
             sending(message);
-            engine.send(Envelope.seal(message));
+            engine.send(Envelope.sealInPlace(message));
         }
     }
 

@@ -17,6 +17,7 @@ final class NodeHost extends Host {
     private final NodeCondition condition;
     private final Storage disk;
     private final NodeOutput.Lines output = new NodeOutput.Lines(this::logOutput, this::isDead);
+    private final ScopedValue.Carrier bindings = environment.printingTo(output);
     private final WaitingHandlers waitingHandlers = new WaitingHandlers();
 
     /** The tasks that wait while the node is paused or slow, in the order of their arrival. */
@@ -61,7 +62,7 @@ final class NodeHost extends Host {
 
     private void run(Runnable task) {
         try {
-            NodeOutput.into(output, () -> environment.run(task));
+            bindings.run(task);
         } catch (Loop.Stopped e) {
             throw e;
         } catch (Throwable e) {
@@ -74,7 +75,7 @@ final class NodeHost extends Host {
 
     @Override
     void handle(Message message) {
-        if (isRequest(message) && !Envelope.isClient(message.src())) {
+        if (!Envelope.isClient(message.src()) && isRequest(message)) {
             waitingHandlers.run(() -> node.receive(message), loop().nanoTime());
         } else {
             node.receive(message);

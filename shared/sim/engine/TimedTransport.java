@@ -1,6 +1,6 @@
 package sim.engine;
 
-import java.util.function.DoubleSupplier;
+import java.util.function.LongSupplier;
 import java.util.function.ObjLongConsumer;
 import java.util.random.RandomGenerator;
 import node.Loop;
@@ -11,19 +11,19 @@ public final class TimedTransport implements Transport {
     private final Loop loop;
     private final Latency latency;
     private final RandomGenerator random;
-    private final DoubleSupplier transitMillis;
+    private final LongSupplier transitNanos;
 
-    private TimedTransport(Loop loop, Latency latency, RandomGenerator random, DoubleSupplier transitMillis) {
+    private TimedTransport(Loop loop, Latency latency, RandomGenerator random, LongSupplier transitNanos) {
         this.loop = loop;
         this.latency = latency;
         this.random = random;
-        this.transitMillis = transitMillis;
+        this.transitNanos = transitNanos;
     }
 
     /** Returns a transport for virtual time, which adds a {@link TransitTime} to every message. */
     public static Transport simulated(Loop loop, Latency latency, Randomness randomness) {
         RandomGenerator random = randomness.stream("latency", loop::nanoTime);
-        return new TimedTransport(loop, latency, random, new TransitTime(random)::nextMillis);
+        return new TimedTransport(loop, latency, random, new TransitTime(random)::nextNanos);
     }
 
     /** Returns a transport for real time, in which passing a message on takes time by itself. */
@@ -33,9 +33,8 @@ public final class TimedTransport implements Transport {
 
     @Override
     public boolean carry(Envelope envelope, long extraNanos, ObjLongConsumer<Envelope> mailbox) {
-        long transitNanos = (long) (transitMillis.getAsDouble() * 1e6);
         loop.after(
-                transitNanos + extraNanos,
+                transitNanos.getAsLong() + extraNanos,
                 () -> mailbox.accept(envelope, envelope.involvesClient() ? 0 : latency.drawNanos(random)));
         return true;
     }

@@ -14,7 +14,16 @@ import java.util.random.RandomGenerator;
  */
 public final class TransitTime {
     /** A log-uniform distribution, in which short times are the more likely. */
-    private record Range(double minMillis, double maxMillis) {
+    private record Range(double minMillis, double maxMillis, double logRatio) {
+        Range(double minMillis, double maxMillis) {
+            this(minMillis, maxMillis, StrictMath.log(maxMillis / minMillis));
+        }
+
+        /** Much faster than {@link #at}, but its last bits depend on the processor. */
+        double near(double quantile) {
+            return minMillis * Math.exp(logRatio * quantile);
+        }
+
         double at(double quantile) {
             return minMillis * StrictMath.pow(maxMillis / minMillis, quantile);
         }
@@ -29,6 +38,9 @@ public final class TransitTime {
     /** The slowest 1 % of messages never get faster: they wait for the scheduler or the garbage collector. */
     private static final double SLOW_QUANTILE = 0.99;
 
+    /** Thousands of times the error of {@link Range#near}. */
+    private static final double MARGIN_NANOS = 1e-4;
+
     private final RandomGenerator random;
     private long messages;
 
@@ -40,11 +52,24 @@ public final class TransitTime {
     public double nextMillis() {
         messages++;
         double quantile = random.nextDouble();
-        double cold = COLD.at(quantile);
+        return millis(quantile, COLD.at(quantile), WARM.at(quantile));
+    }
+
+    /** As {@link #nextMillis}, rounded down to nanoseconds. An estimate nearly always decides those. */
+    public long nextNanos() {
+        messages++;
+        double quantile = random.nextDouble();
+        double estimate = millis(quantile, COLD.near(quantile), WARM.near(quantile)) * 1e6;
+        if ((long) (estimate - MARGIN_NANOS) == (long) (estimate + MARGIN_NANOS)) {
+            return (long) estimate;
+        }
+        return (long) (millis(quantile, COLD.at(quantile), WARM.at(quantile)) * 1e6);
+    }
+
+    private double millis(double quantile, double cold, double warm) {
         if (messages <= COLD_MESSAGES || quantile >= SLOW_QUANTILE) {
             return cold;
         }
-        double warm = WARM.at(quantile);
         return warm + (cold - warm) * COLD_MESSAGES / messages;
     }
 }

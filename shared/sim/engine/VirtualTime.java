@@ -1,6 +1,5 @@
 package sim.engine;
 
-import java.util.PriorityQueue;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import node.Loop;
@@ -13,24 +12,13 @@ import sim.runtime.NodeEnded;
  * run in an order that the seed decides, since in the real world nothing orders them.
  */
 public final class VirtualTime extends Loop {
-    // tag::event[]
-    private record Event(long timeNanos, long tie, long number, Runnable task) implements Comparable<Event> {
-        @Override
-        public int compareTo(Event other) {
-            if (timeNanos != other.timeNanos) return Long.compare(timeNanos, other.timeNanos);
-            return tie != other.tie ? Long.compare(tie, other.tie) : Long.compare(number, other.number);
-        }
-    }
-    // end::event[]
-
     private static final int MOST_TASKS_OF_AN_INSTANT = 1_000_000;
 
-    private final PriorityQueue<Event> events = new PriorityQueue<>();
+    private final EventQueue events = new EventQueue();
     private final RandomGenerator ties;
     private final Recorder recorder;
     private Supplier<Runnable> beforeEachStep = () -> null;
     private long timeNanos;
-    private long scheduled;
     private int tasksOfThisInstant;
     private boolean closed;
 
@@ -61,7 +49,7 @@ public final class VirtualTime extends Loop {
 
     /** Returns how many events have run. */
     public long steps() {
-        return scheduled - events.size();
+        return events.polled();
     }
 
     /** Whether an event is due at or before {@code deadlineNanos}. */
@@ -87,8 +75,7 @@ public final class VirtualTime extends Loop {
         long delay = Math.max(0, delayNanos);
         if (delay == 0 && ++tasksOfThisInstant > MOST_TASKS_OF_AN_INSTANT)
             throw NodeEnded.runaway("keeps starting tasks without letting time pass");
-        long dueNanos = delay < Long.MAX_VALUE - timeNanos ? timeNanos + delay : Long.MAX_VALUE;
-        events.add(new Event(dueNanos, ties.nextLong(), scheduled++, task));
+        events.add(timeNanos, delay, ties.nextLong(), task);
     }
 
     @Override

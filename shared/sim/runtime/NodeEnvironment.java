@@ -40,6 +40,11 @@ public final class NodeEnvironment {
         ScopedValue.where(CURRENT, this).run(task);
     }
 
+    /** Returns the bindings under which a task runs in this environment and prints to {@code output}. */
+    public ScopedValue.Carrier printingTo(NodeOutput.Lines output) {
+        return ScopedValue.where(CURRENT, this).where(NodeOutput.LINES, output);
+    }
+
     /** Runs the node's constructor and field initialisers in this environment. */
     public <T> T construct(Supplier<T> constructor) {
         return ScopedValue.where(CURRENT, this).call(constructor::get);

@@ -11,7 +11,7 @@ import java.util.function.Consumer;
 
 /** Leads what nodes under test print into their logs, where it goes too when they are processes. */
 public final class NodeOutput extends OutputStream {
-    private static final ScopedValue<Lines> LINES = ScopedValue.newInstance();
+    static final ScopedValue<Lines> LINES = ScopedValue.newInstance();
 
     private final PrintStream others;
     private final boolean isStdout;

@@ -51,7 +51,7 @@ final class CommitErrors {
                     Math::max);
         if (!operation.isOk() || !(operation.action() instanceof Poll(var polled))) return;
         polled.entries().forEach((key, entries) -> { // where nobody sent them, that is told elsewhere
-            for (var entry : entries) ends.merge(key, entry.offset(), Math::max);
+            if (!entries.isEmpty()) ends.merge(key, Entry.highest(entries).offset(), Math::max);
         });
     }
 
@@ -63,11 +63,10 @@ final class CommitErrors {
     private void follow(Op<KafkaAction> op) {
         var known = this.known.computeIfAbsent(op.process(), process -> new HashMap<>());
         if (op.action() instanceof Poll(var polled))
-            polled.entries()
-                    .forEach((key, entries) -> entries.stream()
-                            .mapToLong(Entry::offset)
-                            .max()
-                            .ifPresent(last -> known.merge(key, new Known(last, op), Known::max)));
+            polled.entries().forEach((key, entries) -> {
+                if (!entries.isEmpty())
+                    known.merge(key, new Known(Entry.highest(entries).offset(), op), Known::max);
+            });
         if (op.action() instanceof Assign assign && assign.committed() != null)
             for (var key : assign.value())
                 listed(op, known, key, assign.committed().getOrDefault(key, -1L));

@@ -2,12 +2,15 @@ package bench.checker.kafka;
 
 import bench.checker.Evidence;
 import bench.checker.Tally;
+import bench.checker.kafka.KafkaAction.Entry;
 import bench.checker.kafka.KafkaAction.Poll;
 import bench.checker.kafka.KafkaAction.Send;
+import bench.checker.kafka.KafkaAction.Sent;
 import bench.history.Op;
 import bench.history.Operation;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -46,20 +49,24 @@ final class DeliveryErrors {
     /** An answer that is right, and on which Jepsen's analysis fails (0.3.7): the run would have no verdict. */
     final Tally onlyEmptyPolls = Tally.warns("only-empty-polls");
 
-    private final Map<Message, Operation<KafkaAction>> sends = new LinkedHashMap<>();
-    private final Map<Message, Operation<KafkaAction>> firstPolls = new HashMap<>();
+    /** The last send of a message, and whether any poll returned it. */
+    private static final class Delivery {
+        private Operation<KafkaAction> send;
+        private boolean isPolled;
+    }
+
+    private final List<Delivery> deliveries = new ArrayList<>(); // in the order of the first sends
+    private final Map<String, Map<Object, Delivery>> byKeyAndMessage = new HashMap<>();
     private final Map<String, Operation<KafkaAction>> firstEmptyPolls = new TreeMap<>(); // by key
     private final Map<String, Polled> bounds = new HashMap<>(); // by key, the last place that was polled
 
     DeliveryErrors(List<Operation<KafkaAction>> operations, Map<String, Log> logs) {
-        for (var operation : operations)
-            if (operation.action() instanceof Send(var sent))
-                sends.put(new Message(sent.key(), sent.message()), operation);
+        for (var operation : operations) if (operation.action() instanceof Send(var sent)) sent(sent, operation);
         for (var operation : operations)
             if (operation.isOk() && operation.action() instanceof Poll(var polled))
                 polled.entries().forEach((key, entries) -> {
                     if (entries.isEmpty()) firstEmptyPolls.putIfAbsent(key, operation);
-                    for (var entry : entries) polled(operation, logs.get(key), new Message(key, entry.message()));
+                    else polled(operation, key, entries, logs.get(key));
                 });
         firstEmptyPolls.keySet().removeAll(bounds.keySet());
         firstEmptyPolls.forEach((key, poll) -> onlyEmptyPolls.add(
@@ -67,15 +74,38 @@ final class DeliveryErrors {
                 () -> Tally.at(poll.completion()) + " received an empty list for key " + key
                         + ", and no poll ever returned a message for that key. Maelstrom cannot check such a history:"
                         + " omit keys without messages from poll_ok"));
-        sends.forEach((message, send) -> {
-            if (send.isOk() && !firstPolls.containsKey(message)) unpolled(message, send, logs.get(message.key));
-        });
+        for (Delivery delivery : deliveries) {
+            if (!delivery.isPolled && delivery.send.isOk() && delivery.send.action() instanceof Send(var sent)) {
+                unpolled(new Message(sent.key(), sent.message()), delivery.send, logs.get(sent.key()));
+            }
+        }
     }
 
-    private void polled(Operation<KafkaAction> poll, Log log, Message message) {
-        firstPolls.putIfAbsent(message, poll);
-        bounds.merge(message.key, new Polled(log.firstPlace(message.message), poll), Polled::max);
-        var send = sends.get(message);
+    private void sent(Sent sent, Operation<KafkaAction> send) {
+        Delivery delivery = byKeyAndMessage
+                .computeIfAbsent(sent.key(), _ -> new HashMap<>())
+                .computeIfAbsent(sent.message(), _ -> new Delivery());
+        if (delivery.send == null) {
+            deliveries.add(delivery);
+        }
+        delivery.send = send;
+    }
+
+    private void polled(Operation<KafkaAction> poll, String key, List<Entry> entries, Log log) {
+        Map<Object, Delivery> ofKey = byKeyAndMessage.getOrDefault(key, Collections.emptyMap());
+        int lastPlace = -1;
+        for (Entry entry : entries) {
+            lastPlace = Math.max(lastPlace, log.firstPlace(entry.message()));
+            Delivery delivery = ofKey.get(entry.message());
+            if (delivery != null) {
+                delivery.isPolled = true;
+            }
+            checkOrigin(poll, new Message(key, entry.message()), delivery == null ? null : delivery.send);
+        }
+        bounds.merge(key, new Polled(lastPlace, poll), Polled::max);
+    }
+
+    private void checkOrigin(Operation<KafkaAction> poll, Message message, Operation<KafkaAction> send) {
         if (send == null)
             phantom.add(
                     message.evidence(poll.completion()),

@@ -56,7 +56,8 @@ final class FinalPolls {
         if (operation.action() instanceof Poll(var polled) && reached.containsKey(process)) {
             lastPolls.put(process, operation);
             polled.entries().forEach((key, entries) -> {
-                for (var entry : entries) {
+                if (!entries.isEmpty()) {
+                    Entry entry = Entry.highest(entries);
                     reached.get(process).merge(key, entry.offset(), Math::max);
                     ends.merge(key, new End(entry, operation), End::max);
                 }

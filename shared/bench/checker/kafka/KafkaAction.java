@@ -83,5 +83,16 @@ public sealed interface KafkaAction {
         public Entry {
             message = PlainJson.of(message);
         }
+
+        /** Returns the first entry with the highest offset. The list must not be empty. */
+        public static Entry highest(List<Entry> entries) {
+            Entry highest = entries.getFirst();
+            for (Entry entry : entries) {
+                if (entry.offset > highest.offset) {
+                    highest = entry;
+                }
+            }
+            return highest;
+        }
     }
 }

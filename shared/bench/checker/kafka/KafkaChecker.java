@@ -83,8 +83,8 @@ public final class KafkaChecker implements Checker<KafkaAction> {
             sent |= operation.action() instanceof Send;
             polled |= operation.action() instanceof Poll poll
                     && poll.value().entries().values().stream().anyMatch(entries -> !entries.isEmpty());
+            if (sent && polled) return null;
         }
-        if (!sent) return "no send succeeded";
-        return polled ? null : "no message was polled";
+        return sent ? "no message was polled" : "no send succeeded";
     }
 }

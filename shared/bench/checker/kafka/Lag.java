@@ -7,6 +7,7 @@ import bench.checker.kafka.KafkaAction.Send;
 import bench.history.History;
 import bench.history.Op;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -47,10 +48,8 @@ final class Lag {
         if (known.isEmpty() || known.lastKey() < offset) known.put(offset, timeNanos);
     }
 
-    private static long highest(Iterable<Entry> entries) {
-        long highest = -1;
-        for (var entry : entries) highest = Math.max(highest, entry.offset());
-        return highest;
+    private static long highest(List<Entry> entries) {
+        return entries.isEmpty() ? -1 : Math.max(-1, Entry.highest(entries).offset());
     }
 
     private void follow(Op<KafkaAction> op) {
@@ -69,7 +68,8 @@ final class Lag {
 
     /** When it was first known that {@code offset} is not the last one of {@code key}; the end of time where it never was. */
     private long nextKnownNanos(String key, long offset) {
-        var next = knownSince.containsKey(key) ? knownSince.get(key).higherEntry(offset) : null;
+        var known = knownSince.get(key);
+        var next = known == null ? null : known.higherEntry(offset);
         return next == null ? Long.MAX_VALUE : next.getValue();
     }
 }

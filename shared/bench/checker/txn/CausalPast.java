@@ -7,7 +7,6 @@ import static bench.checker.txn.DependencyGraph.WR;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.function.IntPredicate;
-import java.util.stream.IntStream;
 
 /**
  * Whom a transaction knows of: whose writes it read, whose writes those had read, and so on; the nearest first. All that it read
@@ -97,22 +96,10 @@ final class CausalPast {
     /** Those that it knows of at first hand. */
     private void addSources(int knowing) {
         for (int step = txns.firstStep(knowing); step < txns.endStep(knowing); step++)
-            if (isSight(txns, step)) add(txns.writer(txns.version(step)), knowing, step);
+            if (txns.isSight(step)) add(txns.writer(txns.version(step)), knowing, step);
         if (previous[knowing] != NONE) add(previous[knowing], knowing, NONE);
         for (int step = txns.firstStep(knowing); step < txns.endStep(knowing); step++)
-            if (isSight(txns, step)) addContained(knowing, step);
-    }
-
-    /** Whether this is a read of what another transaction left, and that did not fail. */
-    static boolean isSight(Transactions txns, int step) {
-        int version = txns.version(step);
-        return txns.isRead(step)
-                && txns.isExternal(step)
-                && txns.isOk(txns.transaction(step))
-                && version >= 0
-                && txns.isFinal(version)
-                && !txns.isFailed(txns.writer(version))
-                && txns.writer(version) != txns.transaction(step);
+            if (txns.isSight(step)) addContained(knowing, step);
     }
 
     /** Who reads a list sees the earlier elements too. */
@@ -140,8 +127,8 @@ final class CausalPast {
     }
 
     /** Those it knows of. */
-    IntStream known() {
-        return Arrays.stream(known, 1, count);
+    int[] known() {
+        return Arrays.copyOfRange(known, 1, count);
     }
 
     /** The read by which it, or who told it, learnt of {@code writer}; {@link #NONE} where that came before in its process. */

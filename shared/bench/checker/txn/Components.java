@@ -12,11 +12,12 @@ import java.util.Arrays;
  */
 final class Components {
     private static final int UNSEEN = -1;
+    private static final int CLOSED = Integer.MAX_VALUE;
 
     private final DependencyGraph graph;
     private final int types;
-    private final int[] component; // by vertex; UNSEEN until it is known
-    private final int[] order; // by vertex: when it was seen first
+    private final int[] component; // by vertex
+    private final int[] order; // by vertex: when it was seen first; CLOSED once its component is known
     private final int[] low; // by vertex: the earliest seen vertex it can reach within its component
     private final int[] nextEdge;
     private final int[] path;
@@ -37,7 +38,6 @@ final class Components {
         nextEdge = new int[n];
         path = new int[n];
         open = new int[n];
-        Arrays.fill(component, UNSEEN);
         Arrays.fill(order, UNSEEN);
         for (int vertex = n - 1; vertex >= 0; vertex--) if (order[vertex] == UNSEEN) walkFrom(vertex);
     }
@@ -46,9 +46,9 @@ final class Components {
         enter(root);
         while (pathLength > 0) {
             int vertex = path[pathLength - 1];
-            int edge = nextEdge[vertex]++;
-            if (edge < graph.endEdge(vertex)) {
-                if ((graph.type(edge) & types) != 0) follow(vertex, graph.target(edge));
+            int unseen = nextUnseen(vertex);
+            if (unseen >= 0) {
+                enter(unseen);
             } else {
                 pathLength--;
                 if (pathLength > 0) low[path[pathLength - 1]] = Math.min(low[path[pathLength - 1]], low[vertex]);
@@ -64,9 +64,22 @@ final class Components {
         open[opened++] = vertex;
     }
 
-    private void follow(int from, int to) {
-        if (order[to] == UNSEEN) enter(to);
-        else if (component[to] == UNSEEN) low[from] = Math.min(low[from], order[to]);
+    /** Follows the edges of {@code from} up to a vertex that has not been seen, and returns that, or else -1. */
+    private int nextUnseen(int from) {
+        int lowest = low[from];
+        int unseen = -1;
+        for (int edge = nextEdge[from], end = graph.endEdge(from); edge < end; edge++) {
+            int seenAt = order[graph.target(edge)];
+            seenAt = (graph.type(edge) & types) == 0 ? CLOSED : seenAt;
+            if (seenAt == UNSEEN) {
+                unseen = graph.target(edge);
+                nextEdge[from] = edge + 1;
+                break;
+            }
+            lowest = Math.min(lowest, seenAt);
+        }
+        low[from] = lowest;
+        return unseen;
     }
 
     private void close(int root) {
@@ -74,6 +87,7 @@ final class Components {
         do {
             vertex = open[--opened];
             component[vertex] = count;
+            order[vertex] = CLOSED;
         } while (vertex != root);
         count++;
     }

@@ -115,7 +115,7 @@ final class CycleSearch {
         int types = typesFor(wanted);
         if (types == 0) return new Result(cycles, undecided);
         var placeOf = new int[graph.vertices()];
-        for (var members : new Components(graph, types).cyclic())
+        for (var members : graph.components(types).cyclic())
             cycles.addAll(searchComponent(members, graph.part(members, placeOf), undecided));
         var kinds = List.copyOf(NAMES);
         cycles.sort(Comparator.comparingInt((Cycle cycle) -> kinds.indexOf(cycle.name()))
@@ -149,7 +149,13 @@ final class CycleSearch {
      * @param open gets the kind's name where the search gives up with no cycle
      */
     private Cycle shortCycle(Kind kind, DependencyGraph part, int[] members, int copies, Set<String> open) {
-        var order = new Components(part, kind.edges);
+        if (!part.hasEdgeOf(kind.through)) {
+            return null;
+        }
+        var order = part.components(kind.edges);
+        if ((kind.through & ~kind.edges) == 0 && !order.isCyclic()) {
+            return null;
+        }
         var ways = new ShortestWays(part, kind.edges, order, vertex -> members[vertex / copies] >= transactions);
         int[] sources = sources(part);
         Way best = null;

@@ -1,6 +1,8 @@
 package bench.checker.txn;
 
 import java.util.Arrays;
+import java.util.HashMap;
+import java.util.Map;
 
 /**
  * Who must come before whom: a graph whose vertices are integers and whose edges have types. Kept in arrays, the edges of a
@@ -40,11 +42,11 @@ final class DependencyGraph {
     /** All ww edges that hold only if something else does. */
     static final int INFERRED = ATOMIC | WW_PROCESS | WW_REALTIME;
 
-    private static final int EVERY_TYPE = -1;
-
     private final int[] first; // by vertex: its first edge; the vertex after it has the first that is not its own
     private final int[] target; // by edge
     private final short[] type; // by edge
+    private final int allTypes;
+    private final Map<Integer, Components> components = new HashMap<>(); // by types
 
     /** Takes edges in any order. */
     static final class Builder {
@@ -86,6 +88,20 @@ final class DependencyGraph {
         this.first = first;
         this.target = target;
         this.type = type;
+        int types = 0;
+        for (short each : type) {
+            types |= each;
+        }
+        this.allTypes = types;
+    }
+
+    boolean hasEdgeOf(int types) {
+        return (allTypes & types) != 0;
+    }
+
+    /** Returns the components by the edges whose type is among {@code types}. Several searches need the same ones. */
+    Components components(int types) {
+        return components.computeIfAbsent(types & allTypes, present -> new Components(this, present));
     }
 
     int vertices() {
@@ -106,7 +122,7 @@ final class DependencyGraph {
     }
 
     boolean isAcyclic() {
-        return !new Components(this, EVERY_TYPE).isCyclic();
+        return !components(allTypes).isCyclic();
     }
 
     /** The edges of {@code vertex} are those from here up to {@link #endEdge}, excluded. */
@@ -128,14 +144,26 @@ final class DependencyGraph {
 
     /** The part of this graph between {@code members}: vertex i of the part is the i-th member. */
     DependencyGraph part(int[] members, int[] placeOf) {
-        var part = new Builder();
-        for (int i = 0; i < members.length; i++) placeOf[members[i]] = i;
-        for (int i = 0; i < members.length; i++)
+        int mostEdges = 0;
+        for (int i = 0; i < members.length; i++) {
+            placeOf[members[i]] = i;
+            mostEdges += endEdge(members[i]) - firstEdge(members[i]);
+        }
+        var firsts = new int[members.length + 1];
+        var targets = new int[mostEdges];
+        var types = new short[mostEdges];
+        int size = 0;
+        for (int i = 0; i < members.length; i++) {
             for (int edge = first[members[i]]; edge < first[members[i] + 1]; edge++) {
                 int place = placeOf[target[edge]];
-                if (place < members.length && members[place] == target[edge]) part.add(i, place, type[edge]);
+                if (place < members.length && members[place] == target[edge]) {
+                    targets[size] = place;
+                    types[size++] = type[edge];
+                }
             }
-        return part.build(members.length);
+            firsts[i + 1] = size;
+        }
+        return new DependencyGraph(firsts, Arrays.copyOf(targets, size), Arrays.copyOf(types, size));
     }
 
     /**

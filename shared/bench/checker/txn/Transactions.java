@@ -37,6 +37,7 @@ final class Transactions {
     private final int[] key; // by step
     private final int[] version; // by step
     private final boolean[] external; // by step: the first on its key if a read, the last write to it if a write
+    private final boolean[] isSight; // by step
     private final int[] transaction; // by step
     private final Map<Object, Integer> keyNumbers = new HashMap<>();
     private final List<Map<Object, Integer>> versions = new ArrayList<>(); // by key: each value's version
@@ -68,7 +69,8 @@ final class Transactions {
             firstStep[i + 1] = steps.size();
         }
         byProcess = inOrderOf(process, isOk);
-        sessions = inOrderOf(process, not(isFailed));
+        boolean[] mayBeOk = not(isFailed);
+        sessions = Arrays.equals(mayBeOk, isOk) ? byProcess : inOrderOf(process, mayBeOk);
         isRead = new boolean[steps.size()];
         for (int step = 0; step < isRead.length; step++)
             isRead[step] = steps.get(step).isRead();
@@ -81,6 +83,8 @@ final class Transactions {
         writing = numberWrites();
         numberReads(ofLists);
         findExternals();
+        isSight = new boolean[steps.size()];
+        findSights();
     }
 
     private void numberKeys() {
@@ -140,6 +144,19 @@ final class Transactions {
             if (isRead[step]) continue;
             external[step] = lastTouch[key[step]] != transaction[step] + 1;
             lastTouch[key[step]] = transaction[step] + 1;
+        }
+    }
+
+    private void findSights() {
+        for (int step = 0; step < isSight.length; step++) {
+            int read = version[step];
+            isSight[step] = isRead[step]
+                    && external[step]
+                    && isOk[transaction[step]]
+                    && read >= 0
+                    && isFinal(read)
+                    && !isFailed[writer(read)]
+                    && writer(read) != transaction[step];
         }
     }
 
@@ -273,6 +290,11 @@ final class Transactions {
     /** Whether other transactions could see this write, or this read what others wrote. */
     boolean isExternal(int step) {
         return external[step];
+    }
+
+    /** Whether this is a read of what another transaction left, and that did not fail. */
+    boolean isSight(int step) {
+        return isSight[step];
     }
 
     int transaction(int step) {

@@ -84,7 +84,7 @@ final class Visibility {
 
     /** Returns whether a case was found. Where none was, and it takes too long to tell, notes that. */
     private boolean note(DependencyGraph all) {
-        var candidates = new Candidates(txns, new Components(all, types));
+        var candidates = new Candidates(txns, all.components(types));
         boolean isNoted = past.examineEach(candidates, this::noteGravest);
         boolean isOrderKnown = dependencies instanceof ListDependencies;
         if (!isOrderKnown) isNoted |= noteCycles(all.only(types), candidates, isNoted);
@@ -103,7 +103,7 @@ final class Visibility {
     private boolean noteGravest(int reader) {
         int gravest = NONE; // the write that it missed
         boolean hasVanished = false;
-        for (int writer : past.known().toArray()) {
+        for (int writer : past.known()) {
             boolean isRead = past.hasRead(writer);
             if (gravest != NONE && !isRead) break; // those it read from come first
             for (int write = txns.firstStep(writer); write < txns.endStep(writer) && !hasVanished; write++) {
@@ -194,11 +194,10 @@ final class Visibility {
      */
     private boolean addOrders(int reader, Components order, List<CausalOrder> orders) {
         int before = orders.size();
-        for (int writer : past.known().toArray())
+        for (int writer : past.known())
             for (int write = txns.firstStep(writer); write < txns.endStep(writer); write++) {
                 int read = readOf(reader, write);
-                boolean isOfAnother =
-                        read != NONE && CausalPast.isSight(txns, read) && txns.version(read) != txns.version(write);
+                boolean isOfAnother = read != NONE && txns.isSight(read) && txns.version(read) != txns.version(write);
                 if (isOfAnother && order.mayPrecede(txns.writer(txns.version(read)), writer))
                     orders.add(new CausalOrder(txns.version(write), txns.version(read), reader));
             }

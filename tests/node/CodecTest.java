@@ -1,0 +1,126 @@
+package node;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotSame;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonFormat;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonValue;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** The fast path gives what the mapper gives, or leaves the message to it. */
+class CodecTest {
+    private static final String[] VALUES = """
+        null true 0 -700 4294967296 18446744073709551616 1.50 "" "7" [] [null] [1,"a"] [1,null] [1,2,3] [[1,2]] ["a"]
+        [33,17,1,64,17] [4294967296,1.0] {} {"b":1,"a":2} {"a":null} {"a":[[1,2]]} {"z":1} {"z":null} {"z":1,"y":2}
+        """.split("\\s");
+
+    private static final ObjectNode BODY = (ObjectNode) Json.MAPPER.readTree("""
+        {"zebra_count": 1, "n": 2, "x2_yy": 3, "flag": true, "a_text": "a", "any": 1, "tree": 700, "longs": [], "anys": [],
+         "set": [], "map": {}, "pairs": {}, "maybe": "a", "maybe_long": 1, "inner": {"z": 1}, "empty": {}, "own": [1]}
+        """);
+
+    record Everything(
+            int zebraCount,
+            long n,
+            Long x2Yy,
+            boolean flag,
+            String aText,
+            Object any,
+            JsonNode tree,
+            List<Long> longs,
+            List<?> anys,
+            Set<JsonNode> set,
+            Map<String, Integer> map,
+            Map<String, List<Pair>> pairs,
+            Optional<String> maybe,
+            Optional<Long> maybeLong,
+            Optional<Inner> inner,
+            Empty empty,
+            Own own) {}
+
+    record Inner(long z) {}
+
+    record Empty() {}
+
+    @JsonFormat(shape = JsonFormat.Shape.ARRAY)
+    record Pair(long offset, Object message) {}
+
+    record Own(Object first) {
+        @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
+        static Own of(List<Object> json) {
+            return new Own(json.getFirst());
+        }
+
+        @JsonValue
+        Object[] json() {
+            return new Object[] {first};
+        }
+    }
+
+    record Renamed(@JsonProperty("other") long value) {}
+
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    record Sparse(String value) {}
+
+    record Recursive(List<Recursive> children) {}
+
+    record Acronym(String nodeID) {}
+
+    record WithGetter(long value) {
+        public boolean isZero() {
+            return value == 0;
+        }
+    }
+
+    @Test
+    void agreesWithTheMapperOnEveryValueInEveryField() {
+        for (String field : BODY.propertyNames()) {
+            for (String value : VALUES) {
+                ObjectNode body = BODY.deepCopy().set(field, Json.MAPPER.readTree(value));
+                Json.readPlain(body, Everything.class, 0).ifPresent(record -> assertAgrees(body, record));
+            }
+        }
+    }
+
+    private static void assertAgrees(ObjectNode body, Everything record) {
+        Everything expected = Json.MAPPER.treeToValue(body, Everything.class);
+        assertEquals(expected, record);
+        assertEquals(expected.toString(), record.toString(), "the order of elements");
+        ObjectNode written = Json.MAPPER.createObjectNode();
+        Json.write(record, written);
+        assertEquals(Json.MAPPER.valueToTree(record).toString(), written.toString());
+    }
+
+    @Test
+    void readsACopyOfATree() {
+        assertNotSame(
+                BODY.get("tree"),
+                Json.readPlain(BODY, Everything.class, 0).orElseThrow().tree());
+    }
+
+    @Test
+    void leavesUnknownAndMissingFieldsToTheMapper() {
+        assertTrue(Json.readPlain(BODY.deepCopy().put("more", 1), Everything.class, 0)
+                .isEmpty());
+        assertTrue(Json.readPlain(BODY.deepCopy().without("n"), Everything.class, 0)
+                .isEmpty());
+    }
+
+    @ParameterizedTest
+    @ValueSource(classes = {Renamed.class, Sparse.class, Recursive.class, Acronym.class, WithGetter.class, Pair.class})
+    void leavesUnusualRecordsToTheMapper(Class<?> type) {
+        assertTrue(RecordCodec.ofMessage(type).isEmpty());
+    }
+}
