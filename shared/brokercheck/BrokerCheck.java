@@ -1,6 +1,8 @@
 package brokercheck;
 
-import bench.check.NodeCheck;
+import bench.check.CheckRequest;
+import bench.check.Runner;
+import bench.check.Subject;
 import bench.check.Target;
 import bench.run.Limits;
 import bench.run.Outcome;
@@ -84,7 +86,7 @@ public final class BrokerCheck {
      * @param program called once, and only if the options are valid
      * @param given the options of the run from the command line, each name followed by its value
      */
-    public static NodeCheck of(Supplier<BrokerProgram> program, List<String> given, boolean isStrict) {
+    public static CheckRequest of(Supplier<BrokerProgram> program, List<String> given) {
         var faults = EnumSet.noneOf(BrokerFault.class);
         var workloadOptions = new ArrayList<String>();
         boolean usesKafka = false;
@@ -105,10 +107,8 @@ public final class BrokerCheck {
         Trial official = target.trials(workloadOptions).getFirst();
         var built = program.get().withJvmOptions(FAST_COMPILER_ONLY);
         Clients.Factory clients = usesKafka ? new KafkaClientLoader() : Clients::http;
-        return NodeCheck.realTime(
-                target,
-                List.of(isStrict ? official.strict() : official),
-                (workload, trial, seed, _) -> new BrokerRun(built, clients, faults, workload, trial, seed).run());
+        Runner runner = (trial, seed, _) -> new BrokerRun(built, clients, faults, trial.workload(), trial, seed).run();
+        return CheckRequest.of(new Subject(target, runner), List.of(official), given);
     }
 
     private static boolean isKafka(String client) {

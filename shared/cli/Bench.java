@@ -1,7 +1,7 @@
 package cli;
 
 import bench.process.TrialStart;
-import bench.run.Judge;
+import bench.run.OutOfMemory;
 import bench.source.Guard;
 import bench.source.SourceProblem;
 import bench.support.ExitCodes;
@@ -109,7 +109,7 @@ public final class Bench {
 
     /** Says that it was nobody's mistake but ours; or perhaps a node's, since all share the memory. */
     private static int tellDefect(Throwable problem, PrintWriter err) {
-        if (Judge.isOfMemory(problem)) {
+        if (OutOfMemory.caused(problem)) {
             err.println("Out of memory (" + (Runtime.getRuntime().maxMemory() >> 20)
                     + " MB). Check whether a node's state grows without bound, or allow more with"
                     + " JAVA_TOOL_OPTIONS=-Xmx8g.");

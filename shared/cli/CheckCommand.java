@@ -1,51 +1,29 @@
 package cli;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import bench.check.DecisiveRun;
-import bench.check.NodeCheck;
-import bench.check.SeedPlan;
-import bench.check.SeedPlan.Histories;
+import bench.check.CheckRequest;
+import bench.check.CheckResult;
+import bench.check.SearchCheck;
+import bench.check.SeedChoice;
+import bench.check.StressRuns;
+import bench.check.Subject;
 import bench.check.Target;
-import bench.check.VariedRuns;
 import bench.checker.Anomaly;
-import bench.edn.EdnHistory;
-import bench.edn.Notation;
-import bench.explain.Explanation;
-import bench.history.History;
-import bench.report.Details;
-import bench.report.HistoryFile;
-import bench.report.Result;
-import bench.report.SearchResult;
-import bench.report.StageResult;
 import bench.report.Table;
 import bench.run.Arguments;
-import bench.run.DefaultSeeds;
-import bench.run.Outcome;
 import bench.run.Simulation;
 import bench.run.Stage;
-import bench.run.Strictness;
 import bench.run.Trial;
-import bench.run.Verdict;
 import bench.source.NodeSource;
 import bench.source.OwnThreads;
 import bench.source.SourceProblem;
 import bench.support.LastWords;
 import bench.support.Repository;
-import bench.support.Shell;
 import bench.support.UserError;
 import brokercheck.BrokerCheck;
 import brokercheck.BrokerProgram;
-import java.io.IOException;
-import java.io.OutputStreamWriter;
-import java.io.PrintWriter;
-import java.io.StringWriter;
-import java.io.Writer;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -56,7 +34,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Judges stages or files: by simulation over many seeds, or as real processes. */
+/** Turns a command line into one {@link CheckRequest} for each stage or file, runs them, and prints the results. */
 @Command(
         name = "check",
         description = "Runs a node in the simulator, with many seeds, and judges every run.",
@@ -73,11 +51,6 @@ import picocli.CommandLine.Spec;
         sortOptions = false,
         usageHelpAutoWidth = true)
 final class CheckCommand implements Callable<Integer> {
-    private static final int DEFAULT_SEEDS = 20;
-    private static final String INTERRUPTED = "Interrupted. These results cover only the runs that finished.";
-    private static final String INEXACT_REPLAY =
-            "    a replay of processes is not exact: the seed fixes the requests and the faults, but not the timing";
-
     @Spec
     private CommandSpec spec;
 
@@ -89,46 +62,11 @@ final class CheckCommand implements Callable<Integer> {
                             + " three real brokers.")
     private List<String> words = List.of();
 
-    @Option(
-            names = "--seeds",
-            paramLabel = "N",
-            description =
-                    "Number of seeds to run, from 1 up. Skips seeds in which --nemesis partition would separate no"
-                            + " nodes. Default: up to 20, stopping at the first that fails; with processes as many"
-                            + " as --jobs; 1 for stage 7.")
-    private Integer seedCount;
-
-    @Option(
-            names = "--test-count",
-            paramLabel = "N",
-            description = "Run up to N seeds, and stop at the first that fails, as Maelstrom does.")
-    private Integer testCount;
-
-    @Option(
-            names = "--seed",
-            paramLabel = "K",
-            description = "Run only this seed. The same seed always gives the same simulated run.")
-    private Long seed;
-
-    @Option(names = "--json", paramLabel = "OUT", description = "Write the results to this file as JSON.")
-    private Path json;
-
-    @Option(
-            names = "--history",
-            paramLabel = "OUT",
-            description =
-                    "Write the history of one run to this file, one event per line: in Jepsen's format if OUT ends in"
-                            + " .edn, otherwise as JSON.")
-    private Path history;
-
-    @Option(
-            names = "--text",
-            paramLabel = "OUT",
-            description = "Also write the command and the table, without the time column, to this file.")
-    private Path text;
+    @Mixin
+    private SeedOptions seeds;
 
     @Mixin
-    private ReportOption page;
+    private ResultFiles files;
 
     @Mixin
     private FailureOptions onFailure;
@@ -142,22 +80,8 @@ final class CheckCommand implements Callable<Integer> {
     @Mixin
     private StrictnessOptions strictness;
 
-    @Option(
-            names = "--no-story",
-            description =
-                    "Report failures without explaining them. This is faster, because it skips shrinking the failing"
-                            + " run.")
-    private boolean noStory;
-
-    @Option(
-            names = "--trace",
-            description = "Print every event of the explained run, or of the passing run given by --seed.")
-    private boolean trace;
-
-    @Option(
-            names = "--verbose",
-            description = "Also list the seeds that ran, and which other consistency models the runs rule out.")
-    private boolean verbose;
+    @Mixin
+    private CheckPrinter.Verbosity verbosity;
 
     @Option(
             names = BrokerCheck.CLIENT,
@@ -168,163 +92,132 @@ final class CheckCommand implements Callable<Integer> {
     @Mixin
     private Searching searching;
 
-    @Mixin
-    private Variation variation;
+    @Option(
+            names = StressRuns.OPTION,
+            description = "Instead of the official runs, make 200 that vary the cluster's size, clients, latency and"
+                    + " faults, and aim faults at awkward moments. Options that you give stay fixed.")
+    private boolean stress;
 
     @Mixin
     private Arguments arguments;
 
-    private List<String> given;
-    private final List<NodeCheck> jobs = new ArrayList<>();
-    private volatile boolean interrupted;
-
     @Override
     public Integer call() throws SourceProblem {
-        given = Arguments.givenIn(spec.commandLine().getParseResult());
-        if (isBroker()) {
-            var options = spec.commandLine().getParseResult().matchedOptions();
-            BrokerCheck.requireApplicable(
-                    words, options.stream().map(OptionSpec::longestName).toList());
-        }
-        if (brokerClient != null) {
-            if (!isBroker()) {
-                throw new UserError("--client applies only to stage 7. Remove it, or run: check 7 --client kafka");
-            }
-            given = new ArrayList<>(given);
-            given.addAll(List.of(BrokerCheck.CLIENT, brokerClient));
-        }
-        processes.read(words);
-        searching.require(processes.isOn(), seedCount != null || testCount != null, seed != null, history != null);
-        variation.read(new Variation.Request(
-                given,
-                strictness.level(),
-                seed != null || seedCount != null || testCount != null,
-                searching.isAsked() || searching.schedule() != null));
-        onFailure.requireSimulation(processes.isOn());
-        requireValidSeeds();
-        if (isBroker()) {
-            requireSingleRunForHistory(1);
-            jobs.add(BrokerCheck.of(BrokerProgram::build, given, strictness.level() == Strictness.STRICT));
-        } else {
-            for (var target : targets()) jobs.add(warned(prepare(target)));
-        }
+        requireCompatibleOptions();
+        List<CheckRequest> requests = requests();
         processes.requireMeaning(
-                jobs.stream().flatMap(job -> job.trials().stream()).toList());
-        var nodes = jobs.stream().map(job -> job.target().file()).toList();
-        var results = new Output("--json", json, nodes);
-        var operations = new Output("--history", history, nodes);
-        var lines = new Output("--text", text, nodes);
-        results.requireOtherThan(operations);
-        lines.requireOtherThan(results);
-        lines.requireOtherThan(operations);
-        page.prepare(nodes, results, operations, lines);
-        onFailure.prepare(jobs.size());
-        var stamp = Stamp.of(spec);
-        var table = new Table(spec.commandLine().getOut(), names(jobs));
-        var runs = new ArrayList<Result>();
-        try (var lastWords = new LastWords(this::interrupt)) {
-            for (var job : jobs) {
-                if (interrupted) break;
-                runs.add(searching.isAsked() ? search(job, table, operations) : judge(job, table, operations));
-                if (runs.size() < jobs.size()) results.writeSoFar(Output.json(Map.of("runs", runs)));
+                requests.stream().flatMap(request -> request.trials().stream()).toList());
+        List<Target> targets = requests.stream().map(CheckRequest::target).toList();
+        files.open(targets, Stamp.of(spec));
+        onFailure.prepare(targets.size());
+
+        var table = new Table(
+                spec.commandLine().getOut(), targets.stream().map(Target::name).toList());
+        var printer = new CheckPrinter(table, verbosity, !processes.printsLogs());
+        var checked = new ArrayList<CheckPrinter.Checked>();
+        try (var _ = new LastWords(printer::interrupt)) {
+            for (CheckRequest request : requests) {
+                if (!printer.isInterrupted()) {
+                    checked.add(
+                            searching.isAsked() ? printer.search(request, searching.time()) : check(request, printer));
+                    files.update(checked);
+                }
             }
-            results.write(Output.json(Map.of("runs", runs)));
-            lines.write(out -> out.write(text(stamp, jobs, runs).getBytes(UTF_8)));
-            page.write(table, interrupted);
+            files.finish(checked, verbosity.isVerbose());
+            files.writeReport(checked, table, printer.isInterrupted());
         }
         store.requireComplete();
-        if (!interrupted) onFailure.finish(jobs.getFirst(), table);
-        if (runs.stream().anyMatch(Result::failed)) return Bench.FAIL;
-        return runs.stream().anyMatch(Result::showsNothing) ? Bench.VACUOUS : Bench.PASS;
+        if (!printer.isInterrupted()) {
+            onFailure.finish(checked.getFirst().result(), table);
+        }
+        if (checked.stream().anyMatch(each -> each.summary().failed())) {
+            return Bench.FAIL;
+        }
+        return checked.stream().anyMatch(each -> each.summary().showsNothing()) ? Bench.VACUOUS : Bench.PASS;
+    }
+
+    private CheckPrinter.Checked check(CheckRequest request, CheckPrinter printer) throws SourceProblem {
+        if (request.subject().runsAsProcesses()) {
+            store.open(request.trials());
+        }
+        CheckResult result = printer.run(request);
+        files.writeHistory(result);
+        CheckPrinter.Checked explained = printer.explain(result);
+        store.finish(explained.result());
+        return explained;
+    }
+
+    private void requireCompatibleOptions() {
+        if (isBroker()) {
+            List<OptionSpec> matched = spec.commandLine().getParseResult().matchedOptions();
+            BrokerCheck.requireApplicable(
+                    words, matched.stream().map(OptionSpec::longestName).toList());
+        } else if (brokerClient != null) {
+            throw new UserError("--client applies only to stage 7. Remove it, or run: check 7 --client kafka");
+        }
+        processes.read(words);
+        SeedChoice choice = seeds.choice();
+        searching.require(
+                processes.isOn(),
+                choice instanceof SeedChoice.First,
+                choice instanceof SeedChoice.Listed,
+                files.wantsHistory());
+        if (stress && searching.simulatorOption().isPresent()) {
+            throw new UserError("--stress draws runs at random, and --search and --schedule control the order of"
+                    + " events. Use only one of them.");
+        }
+        if (files.wantsText() && searching.isAsked()) {
+            throw new UserError("--text cannot write the results of --search. Use --json, or remove --search.");
+        }
+        onFailure.requireSimulation(processes.isOn());
+        verbosity.requireCompatible();
     }
 
     private boolean isBroker() {
         return words.contains(BrokerCheck.STAGE);
     }
 
-    private static List<String> names(List<NodeCheck> jobs) {
-        return jobs.stream().map(job -> job.target().name()).toList();
-    }
-
-    /** As a page shows it. */
-    private String text(Stamp stamp, List<NodeCheck> jobs, List<Result> runs) {
-        var lines = new StringWriter();
-        lines.append(stamp.prompt(text));
-        var table = new Table(new PrintWriter(lines), names(jobs), false);
-        for (int i = 0; i < runs.size(); i++)
-            if (runs.get(i) instanceof StageResult result)
-                table.print(result, details(jobs.get(i)), replay(jobs.get(i).target(), result));
-        return lines.toString();
-    }
-
-    private void interrupt() {
-        interrupted = true;
-        jobs.forEach(NodeCheck::stop);
-        searching.stop();
-    }
-
-    private void requireValidSeeds() {
-        if (seed != null && seedCount != null)
-            throw new UserError("--seed runs one seed and --seeds runs several. Use only one of them.");
-        if (testCount != null && (seed != null || seedCount != null)) {
-            throw new UserError("--test-count chooses the seeds. Do not combine it with --seed or --seeds.");
+    private List<CheckRequest> requests() throws SourceProblem {
+        var options = new ArrayList<>(Arguments.givenIn(spec.commandLine().getParseResult()));
+        if (isBroker()) {
+            SeedChoice choice = seedsFor(1);
+            if (brokerClient != null) {
+                options.addAll(List.of(BrokerCheck.CLIENT, brokerClient));
+            }
+            CheckRequest broker = BrokerCheck.of(BrokerProgram::build, options);
+            return List.of(request(broker.subject(), broker.trials(), options).with(choice));
         }
-        UserError.unlessBetween(testCount != null ? "--test-count" : "--seeds", numberOfSeeds(), 1, 1_000_000);
-    }
-
-    private int numberOfSeeds() {
-        if (seedCount != null) {
-            return seedCount;
+        List<String> names =
+                words.isEmpty() ? Stage.DEFAULT.stream().map(Stage::id).toList() : words;
+        List<Target> targets =
+                processes.program().isPresent() ? List.of(processes.programTarget()) : Target.allNamed(names, options);
+        SeedChoice choice = seedsFor(targets.size());
+        if (searching.schedule() != null) {
+            options.addAll(List.of(SearchCheck.SCHEDULE, searching.schedule()));
         }
-        if (testCount != null) {
-            return testCount;
+        var requests = new ArrayList<CheckRequest>();
+        for (Target target : targets) {
+            requests.add(build(target, options).with(choice));
         }
-        return seed != null || processes.isOn() || isBroker() ? 1 : DEFAULT_SEEDS;
+        return requests;
     }
 
-    private List<Long> seeds(NodeCheck job) {
-        List<Trial> trials = job.trials();
-        if (seed != null) {
-            return List.of(seed);
+    private SeedChoice seedsFor(int targetCount) {
+        if (!files.wantsHistory()) {
+            return seeds.choice();
         }
-        boolean fillsTheCores = usesProcesses(job) && seedCount == null && testCount == null && history == null;
-        return DefaultSeeds.first(fillsTheCores ? processes.seedsAtOnce(trials) : numberOfSeeds(), trials);
+        return seeds.single(processes.isOn() || isBroker())
+                .filter(_ -> targetCount == 1)
+                .orElseThrow(() -> new UserError("--history writes a single run. Name one stage and a --seed."));
     }
 
-    private long firstSeed(List<Trial> trials) {
-        return seed != null ? seed : DefaultSeeds.first(1, trials).getFirst();
-    }
-
-    private Details details(NodeCheck job) {
-        return new Details(job.trials().getFirst().options().consistencyModels(), verbose);
-    }
-
-    private List<Target> targets() {
-        if (text != null && searching.isAsked())
-            throw new UserError("--text cannot write the results of --search. Use --json, or remove --search.");
-        if (trace && noStory)
-            throw new UserError("--trace shows the shrunk run, which --no-story skips. Remove one of them.");
-        var all = words.isEmpty() ? Stage.DEFAULT.stream().map(Stage::id).toList() : words;
-        var targets =
-                processes.program().isPresent() ? List.of(processes.programTarget()) : Target.allNamed(all, given);
-        requireSingleRunForHistory(targets.size());
-        return targets;
-    }
-
-    private void requireSingleRunForHistory(int targetCount) {
-        if (history != null && (targetCount != 1 || numberOfSeeds() != 1))
-            throw new UserError("--history writes a single run. Name one stage and a --seed.");
-    }
-
-    private NodeCheck prepare(Target target) throws SourceProblem {
-        var trials = searching.runs(target, processes.trials(target)).stream()
-                .map(trial -> trial.with(strictness.level()))
-                .toList();
+    private CheckRequest build(Target target, List<String> options) throws SourceProblem {
+        List<Trial> trials = searching.runs(target, processes.trials(target));
         if (!processes.isOn()) {
             NodeSource source = NodeSource.read(target.file());
             Optional<OwnThreads> threads = OwnThreads.in(source);
             if (threads.isEmpty() || target.isAnswer()) {
-                return NodeCheck.simulated(target, source, trials);
+                return request(withJBangWarning(Subject.simulated(target, source)), trials, options);
             }
             Optional<String> simulatorOption = searching.simulatorOption().or(onFailure::simulatorOption);
             if (simulatorOption.isPresent()) {
@@ -332,187 +225,32 @@ final class CheckCommand implements Callable<Integer> {
             }
             processes.note(threads.get().note());
         }
-        return processes.check(target, trials, store);
+        List<Trial> possible =
+                trials.stream().map(processes::withPossibleFaults).toList();
+        Subject subject = processes.build(target, possible, store);
+        return request(processes.program().isPresent() ? subject : withJBangWarning(subject), possible, options);
     }
 
-    /** Whether the job's nodes are processes, because the command line says so or because they have threads. */
-    private boolean usesProcesses(NodeCheck job) {
-        return job.simulated().isEmpty() && !isBroker();
-    }
-
-    /** The same job, whose first outcome says too why a stock JBang would fail with the file. */
-    private NodeCheck warned(NodeCheck job) throws SourceProblem {
-        if (processes.program().isPresent()) return job;
-        var shared = Repository.root().resolve("shared");
-        var refusals = NodeSource.read(job.target().file()).refusedByJBang(shared);
-        if (refusals.isEmpty()) return job;
-        var warning = Anomaly.warns(Simulation.JBANG_FAILS, refusals.size(), String.join("\n        ", refusals));
-        return job.reporting(strictness.level().apply(warning));
-    }
-
-    /** The first seed is run as in any check, since two runs as small as a search's would often agree by luck. */
-    private Result search(NodeCheck job, Table table, Output operations) throws SourceProblem {
-        var made = job.simulated().orElseThrow();
-        var first = job.runOnce(firstSeed(job.trials())).orElseThrow();
-        var flaws = first.anomalies().stream()
-                .filter(anomaly -> Simulation.isOfTheSource(anomaly) || anomaly.severity() == Anomaly.Severity.WARNS)
-                .toList();
-        long beganNanos = System.nanoTime();
-        var found = searching.search(job.target(), job.trials(), made.nodes(), seed, table);
-        double wallSeconds = (System.nanoTime() - beganNanos) / 1e9;
-        var result = SearchResult.of(job.target().name(), job.target().file().toString(), found, wallSeconds)
-                .with(flaws);
-        choose(job, new DecisiveRun(job.trials().getFirst(), first), null, replay(job.target(), given, null));
-        if (!result.failed() && first.verdict() == Verdict.FAIL) {
-            table.print(List.of("The search found nothing in " + found.runs() + " small runs, but a full run fails."));
-            return report(
-                    job, new Judged(job.result(List.of(List.of(first)), wallSeconds), job.trials()), table, operations);
+    /** Warns if the judge accepts a file that JBang itself would refuse. */
+    private static Subject withJBangWarning(Subject subject) throws SourceProblem {
+        Path shared = Repository.root().resolve("shared");
+        List<String> refusals = NodeSource.read(subject.target().file()).refusedByJBang(shared);
+        if (refusals.isEmpty()) {
+            return subject;
         }
-        var failure = result.failure();
-        var replay = failure == null ? "" : replay(job.target(), given, failure.schedule()) + failure.seed();
-        found.failure()
-                .map(run -> new DecisiveRun(run.trial(), run.outcome()))
-                .ifPresent(run -> choose(job, run, null, replay(job.target(), given, failure.schedule())));
-        table.print(result, replay);
-        if (interrupted) table.print(List.of(INTERRUPTED));
-        if (failure == null || interrupted || noStory) return result;
-        return job.explainer(table, trace).explain(result, found.failure().orElseThrow(), replay);
+        return subject.reporting(
+                Anomaly.warns(Simulation.JBANG_FAILS, refusals.size(), String.join("\n        ", refusals)));
     }
 
-    /** @param trials those of the result's decisive seed, if its runs are varied */
-    private record Judged(StageResult result, List<Trial> trials) {}
-
-    private StageResult judge(NodeCheck job, Table table, Output operations) throws SourceProblem {
-        if (usesProcesses(job)) {
-            store.open(job.trials());
-        }
-        Judged judged = variation
-                .smallRuns(job)
-                .map(runs -> run(job, runs, runs.seeds(), table))
-                .filter(small -> small.result().failed() || job.wasStopped())
-                .or(() -> variation.stressRuns(job).map(runs -> run(job, runs, stressSeeds(runs), table)))
-                .orElseGet(() -> runTrials(job, table));
-        interrupted |= job.wasStopped();
-        StageResult reported = report(job, judged, table, operations);
-        String replay = replay(job.target(), reported);
-        store.finish(judged.trials(), reported, replay);
-        DecisiveRun.of(judged.trials(), reported).ifPresent(run -> choose(job, run, reported.story(), replay));
-        return reported;
-    }
-
-    private Judged runTrials(NodeCheck job, Table table) {
-        SeedPlan plan = plan(job, seeds(job));
-        try (var progress =
-                progress(job, table, plan.seeds().size() * job.trials().size())) {
-            return new Judged(job.run(plan, progress::step), job.trials());
-        }
-    }
-
-    private Judged run(NodeCheck job, VariedRuns runs, List<Long> seeds, Table table) {
-        try (var progress = progress(job, table, seeds.size())) {
-            StageResult result = runs.run(job, plan(job, seeds), progress::step);
-            long decisive = result.failed() ? result.firstFailingSeed() : seeds.getFirst();
-            return new Judged(result.replayedWith(runs.options(decisive)), List.of(runs.trial(decisive)));
-        }
-    }
-
-    private List<Long> stressSeeds(VariedRuns runs) {
-        if (seed != null) {
-            return List.of(seed);
-        }
-        boolean isCounted = seedCount != null || testCount != null || history != null;
-        return isCounted ? DefaultSeeds.first(numberOfSeeds(), List.of()) : runs.seeds();
-    }
-
-    private SeedPlan plan(NodeCheck job, List<Long> seeds) {
-        return new SeedPlan(seeds, seedCount == null, histories(job));
-    }
-
-    private Table.Progress progress(NodeCheck job, Table table, long runs) {
-        return processes.printsLogs()
-                ? Table.Progress.HIDDEN
-                : table.progress(job.target().name(), runs);
-    }
-
-    /** Tells the options that are about a single run which one stands for the check. */
-    private void choose(NodeCheck job, DecisiveRun run, Explanation explanation, String replay) {
-        page.choose(job, run, explanation, replay);
-        onFailure.choose(run);
-    }
-
-    private Histories histories(NodeCheck job) {
-        if (history != null) {
-            return Histories.ALL;
-        }
-        if (usesProcesses(job) || (isBroker() && page.isAsked())) {
-            return Histories.OF_DECISIVE_RUNS;
-        }
-        return seedCount == null && !noStory ? Histories.OF_FAILURES : Histories.NONE;
-    }
-
-    private StageResult report(NodeCheck job, Judged judged, Table table, Output operations) throws SourceProblem {
-        StageResult result = judged.result();
-        table.print(result, details(job), replay(job.target(), result));
-        table.print(Variation.notes(result, judged.trials().getFirst()));
-        if (isBroker()) {
-            table.print(BrokerCheck.furtherRemarks(result.runs().getFirst(), result.remarks()));
-        }
-        var notation = job.trials().getFirst().workload().notation();
-        result.runs().stream()
-                .flatMap(List::stream)
-                .max(Comparator.comparing(Outcome::verdict))
-                .map(Outcome::history)
-                .ifPresent(
-                        worst -> operations.write(out -> write(worst, notation, new OutputStreamWriter(out, UTF_8))));
-        if (interrupted) {
-            table.print(List.of(INTERRUPTED));
-            return result;
-        }
-        if (usesProcesses(job) && result.failed()) {
-            table.print(List.of(INEXACT_REPLAY));
-        }
-        return isBroker() ? result : explain(job, judged, table);
-    }
-
-    /** As Jepsen does where the file's name asks for EDN, and as JSON otherwise. */
-    private void write(History<?> run, Notation<?> notation, Writer writer) throws IOException {
-        if (history.toString().endsWith(".edn")) EdnHistory.write(run, notation, writer);
-        else HistoryFile.write(run, writer);
-    }
-
-    /** Says why a stage failed, or shows a run that did not, as far as that is asked. */
-    private StageResult explain(NodeCheck job, Judged judged, Table table) throws SourceProblem {
-        StageResult result = judged.result();
-        var explainer = job.explainer(table, trace);
-        var replay = replay(job.target(), result);
-        if (result.failed()) return noStory ? result : explainer.explain(result, judged.trials(), replay);
-        if (trace && (seed != null || usesProcesses(job))) explainer.show(result, judged.trials());
-        else if (trace)
-            table.print(List.of("    no trace, because no run failed. To trace a passing run: " + replay
-                    + result.runs().getFirst().getFirst().seed() + " --trace"));
-        return result;
-    }
-
-    private String replay(Target target, StageResult result) {
-        return replay(target, result.replayOptions().isEmpty() ? given : result.replayOptions(), searching.schedule());
-    }
-
-    /**
-     * The command that runs a seed again, but for the seed.
-     *
-     * @param schedule of that run; null where it has none
-     */
-    private String replay(Target target, List<String> options, String schedule) {
-        var command = new StringBuilder(command(target));
-        command.append(strictness.forReplay());
-        command.append(processes.forReplay());
-        for (var word : options) command.append(' ').append(Shell.quoted(word));
-        if (schedule != null) command.append(" --schedule ").append(Shell.quoted(schedule));
-        return command.append(" --seed ").toString();
-    }
-
-    private String command(Target target) {
-        if (processes.program().isPresent() && target.stage().isEmpty()) return Repository.launcher() + " check";
-        return Repository.launcher() + " check " + target.words();
+    private CheckRequest request(Subject subject, List<Trial> trials, List<String> options) {
+        Target target = subject.target();
+        String name = processes.program().isPresent() && target.stage().isEmpty() ? "" : target.words();
+        String replayArguments = (name + strictness.forReplay() + processes.forReplay()).strip();
+        List<Trial> judged =
+                trials.stream().map(trial -> trial.with(strictness.level())).toList();
+        return CheckRequest.of(subject.replayedBy(run -> run.command(replayArguments)), judged, options)
+                .with(stress ? CheckRequest.Mode.STRESS : CheckRequest.Mode.DEFAULT)
+                .until(seeds.stopRule())
+                .keepingHistories(files.wantsHistory());
     }
 }

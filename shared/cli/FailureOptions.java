@@ -1,15 +1,11 @@
 package cli;
 
-import bench.check.DecisiveRun;
-import bench.check.NodeCheck;
+import bench.check.CheckResult;
 import bench.debug.DebugSession;
-import bench.explain.Investigation.Found;
 import bench.regression.TestFile;
 import bench.report.Table;
 import bench.run.Failure;
-import bench.run.Verdict;
 import bench.source.NodeSource;
-import bench.source.Nodes;
 import bench.source.SourceProblem;
 import bench.support.Repository;
 import bench.support.UserError;
@@ -25,7 +21,7 @@ final class FailureOptions {
     private static final String PLAY = "--play";
     private static final String DEBUG = "--debug";
     private static final String DEBUG_PORT = "--debug-port";
-    private static final String NO_FAILURE = "no run failed";
+
     private static final int DEFAULT_PORT = 5005;
     private static final int MAX_PORT = 65_535;
 
@@ -50,7 +46,6 @@ final class FailureOptions {
     private boolean play;
 
     private Optional<TestFile> testFile = Optional.empty();
-    private Optional<Failure> unshrunk = Optional.empty();
 
     /** Checks, before anything is compiled, that the run will be one that can be replayed. */
     void requireSimulation(boolean usesProcesses) {
@@ -95,28 +90,21 @@ final class FailureOptions {
         return port != null ? port : DEFAULT_PORT;
     }
 
-    /** Chooses the run to use unless the check goes on to shrink one. */
-    void choose(DecisiveRun run) {
-        if (isAsked() && run.outcome().verdict() == Verdict.FAIL) {
-            unshrunk = Optional.of(new Failure(run.trial(), run.outcome()));
-        }
-    }
-
-    /** Carries out the options once {@code job} has been judged and explained. */
-    void finish(NodeCheck job, Table table) throws SourceProblem {
-        testFile.ifPresent(file -> table.print(saveTest(file, job)));
+    /** Carries out the options once the node has been judged and explained. */
+    void finish(CheckResult result, Table table) throws SourceProblem {
+        testFile.ifPresent(file -> table.print(saveTest(file, result)));
         if (debug) {
-            debug(job, table);
+            debug(result, table);
         }
         if (play) {
-            play(job, table).ifPresent(obstacle -> table.print(List.of("    nothing to play, because " + obstacle)));
+            play(result, table).ifPresent(obstacle -> table.print(List.of("    nothing to play, because " + obstacle)));
         }
     }
 
     /** Returns only if the failure cannot be played, with the reason. */
-    private Optional<String> play(NodeCheck job, Table table) {
-        Optional<Failure> failure = job.explained().map(Found::failure).or(() -> unshrunk);
-        Optional<String> obstacle = failure.isEmpty() ? Optional.of(NO_FAILURE) : TestFile.obstacle(failure.get());
+    private Optional<String> play(CheckResult result, Table table) {
+        Optional<Failure> failure = result.smallestFailure();
+        Optional<String> obstacle = obstacle(result);
         if (obstacle.isPresent()) {
             return obstacle;
         }
@@ -125,36 +113,39 @@ final class FailureOptions {
         }
         try {
             PlayCommand.serve(
-                    Session.of(job.target().file(), failure.get()), 0, true, line -> table.print(List.of(line)));
+                    Session.of(result.request().target().file(), failure.get()),
+                    0,
+                    true,
+                    line -> table.print(List.of(line)));
             return Optional.empty();
         } catch (UserError e) {
             return Optional.of(e.getMessage());
         }
     }
 
-    private List<String> saveTest(TestFile file, NodeCheck job) {
-        Optional<Failure> shrunk = job.explained().map(Found::failure);
-        Nodes nodes = job.simulated().orElseThrow().nodes();
-        Optional<String> obstacle = unshrunk.isEmpty()
-                ? Optional.of(NO_FAILURE)
-                : file.save(job.target().file(), nodes, unshrunk.get(), shrunk);
+    private List<String> saveTest(TestFile file, CheckResult result) {
+        Optional<String> obstacle = obstacle(result).or(() -> file.save(result));
         if (obstacle.isPresent()) {
             return List.of("    no test was saved, because " + obstacle.get());
         }
         return List.of("Saved the failure as a test. To run it: " + TestFile.command(Repository.launcher(), testPath));
     }
 
-    private void debug(NodeCheck job, Table table) throws SourceProblem {
-        Optional<Failure> failure = job.explained().map(Found::failure).or(() -> unshrunk);
-        Optional<String> obstacle = failure.isEmpty() ? Optional.of(NO_FAILURE) : TestFile.obstacle(failure.get());
+    private static Optional<String> obstacle(CheckResult result) {
+        return result.smallestFailure().map(TestFile::obstacle).orElse(Optional.of("no run failed"));
+    }
+
+    private void debug(CheckResult result, Table table) throws SourceProblem {
+        Optional<Failure> failure = result.smallestFailure();
+        Optional<String> obstacle = obstacle(result);
         if (obstacle.isPresent()) {
             table.print(List.of("    nothing to debug, because " + obstacle.get()));
             return;
         }
-        if (job.explained().isEmpty()) {
+        if (result.explanation().isEmpty()) {
             table.print(List.of("    the failing run was not shrunk, so all of it is replayed", ""));
         }
-        NodeSource source = job.simulated().orElseThrow().source();
+        NodeSource source = result.request().subject().simulator().orElseThrow().source();
         new DebugSession(port(), line -> table.print(List.of(line))).replay(source, failure.get());
     }
 }

@@ -1,5 +1,6 @@
 package cli;
 
+import bench.check.Monitor;
 import bench.checker.Anomaly.Severity;
 import bench.report.Table;
 import bench.source.SourceProblem;
@@ -150,8 +151,9 @@ final class GalleryCommand implements Callable<Integer> {
         var bars = new Table(out, List.of());
         var clearances = new ArrayList<Clearance>();
         for (var lookAlike : lookAlikes) {
-            try (var progress = bars.progress(String.valueOf(lookAlike.file().getFileName()), seeds)) {
-                clearances.add(Gallery.clear(lookAlike, seeds, CORES, progress::step));
+            try (var progress =
+                    new ProgressBars(bars, String.valueOf(lookAlike.file().getFileName()))) {
+                clearances.add(Gallery.clear(lookAlike, seeds, new Monitor(progress)));
             }
             var clearance = clearances.getLast();
             var name = lookAlike.file() + "  " + seeds + " seeds of " + lookAlike.run();

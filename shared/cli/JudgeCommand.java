@@ -9,6 +9,7 @@ import bench.report.JudgedHistory;
 import bench.run.Arguments;
 import bench.run.Judge;
 import bench.run.Limits;
+import bench.run.Opinions;
 import bench.run.Trial;
 import bench.support.Spelling;
 import bench.support.UserError;
@@ -128,7 +129,7 @@ final class JudgeCommand implements Callable<Integer> {
     private <A> JudgedHistory judge(HistorySource source, Workload<A> workload, Trial trial) {
         long beganNanos = System.nanoTime();
         var recording = source.read(workload.notation());
-        var opinion = Judge.judge(recording.history(), workload, trial);
+        var opinion = Opinions.of(recording.history(), workload, trial);
         boolean isOfTransactions = opinion.findings().phenomena() != null;
         if (isOfTransactions && !spec.commandLine().getParseResult().hasMatchedOption("--node-count"))
             opinion = opinion.remarking("add --node-count to also check that nodes see each other's writes");
@@ -138,7 +139,7 @@ final class JudgeCommand implements Callable<Integer> {
     private <A> JudgedHistory judge(HistorySource source, JepsenModel<A> model, Trial trial) {
         long beganNanos = System.nanoTime();
         var recording = source.read(model.workload().notation());
-        return result(source, recording, Judge.judge(recording.history(), model, trial), beganNanos);
+        return result(source, recording, Opinions.of(recording.history(), model, trial), beganNanos);
     }
 
     private JudgedHistory result(HistorySource source, Recording<?> recording, Judge.Opinion opinion, long beganNanos) {

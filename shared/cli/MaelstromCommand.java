@@ -2,21 +2,22 @@ package cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import bench.check.CheckRequest;
+import bench.check.Checks;
+import bench.check.ProcessRunner;
+import bench.check.SeedChoice;
+import bench.check.Subject;
 import bench.check.Target;
 import bench.checker.Anomaly;
 import bench.maelstrom.Maelstrom;
 import bench.maelstrom.Results;
+import bench.report.CheckSummary;
+import bench.report.CheckSummary.Latencies;
+import bench.report.CheckSummary.Messages;
 import bench.report.Excerpt;
-import bench.report.StageResult;
-import bench.report.StageResult.Latencies;
-import bench.report.StageResult.Messages;
 import bench.report.Table;
 import bench.run.Arguments;
-import bench.run.DefaultSeeds;
 import bench.run.Limits;
-import bench.run.Outcome;
-import bench.run.ProcessRun;
-import bench.run.Simulation;
 import bench.run.Strictness;
 import bench.run.Trial;
 import bench.source.NodeSource;
@@ -147,8 +148,9 @@ final class MaelstromCommand implements Callable<Integer> {
             var trial = trials.get(i).with(Strictness.OFFICIAL); // so that the three verdicts are comparable
             var verdict =
                     show(run, () -> byMaelstrom(maelstrom, command.getFirst(), arguments, trial.limits(), folder, log));
-            show(run, () -> inProcesses(command, target, trial));
-            if (canBeSimulated) show(run, () -> inSimulation(target, trial));
+            show(run, () -> judgement("processes", new Subject(target, ProcessRunner.untraced(command)), trial, 1));
+            if (canBeSimulated)
+                show(run, () -> judgement("simulation", Subject.simulated(target.file()), trial, SIMULATED_SEEDS));
             int code = verdict.equals("pass") ? Bench.PASS : verdict.equals("fail") ? Bench.FAIL : Bench.VACUOUS;
             worst = worst == Bench.FAIL || code == Bench.PASS ? worst : code;
         }
@@ -257,33 +259,17 @@ final class MaelstromCommand implements Callable<Integer> {
                 notes);
     }
 
-    private static Judgement inProcesses(List<String> command, Target target, Trial trial) {
-        var workload = trial.workload();
-        long seed = DefaultSeeds.first(1, List.of(trial)).getFirst();
-        return judgement("processes", target, List.of(ProcessRun.run(command, workload, trial, seed)));
-    }
-
-    private static Judgement inSimulation(Target target, Trial trial) throws SourceProblem {
-        var workload = trial.workload();
-        var nodes = NodeSource.read(target.file()).load();
-        var outcomes = DefaultSeeds.first(SIMULATED_SEEDS, List.of(trial)).stream()
-                .map(seed -> Simulation.run(nodes, workload, trial, seed).withoutHistory())
-                .toList();
-        return judgement("simulation", target, outcomes);
-    }
-
-    private static Judgement judgement(String judge, Target target, List<Outcome> outcomes) {
-        var result = new StageResult(target.name(), target.file().toString(), List.of(outcomes), 0);
+    private static Judgement judgement(String judge, Subject subject, Trial trial, int seeds) {
+        var check = Checks.run(CheckRequest.exactly(subject, List.of(trial), new SeedChoice.First(seeds)));
+        var result = CheckSummary.of(check);
         return new Judgement(
                 judge,
                 result.verdict(),
-                result.ops() / outcomes.size(),
+                result.ops() / result.seeds(),
                 result.okFraction(),
                 result.msgsPerOp(),
                 Table.times(result.stableLatencyMs(), result.worstLagMs()),
-                notes(outcomes.stream()
-                        .flatMap(outcome -> outcome.anomalies().stream())
-                        .toList()));
+                notes(check.anomalies()));
     }
 
     private static List<String> notes(List<Anomaly> anomalies) {

@@ -1,9 +1,9 @@
 package cli;
 
-import bench.check.NodeCheck;
 import bench.check.ProcessRunner;
 import bench.check.Program;
 import bench.check.SideBySide;
+import bench.check.Subject;
 import bench.check.Target;
 import bench.run.Arguments;
 import bench.run.ProcessFaults;
@@ -183,7 +183,7 @@ final class ProcessOptions {
     }
 
     /** How many seeds run at the same time. */
-    int seedsAtOnce(List<Trial> trials) {
+    private int seedsAtOnce(List<Trial> trials) {
         if (jobs != null) {
             return jobs;
         }
@@ -192,11 +192,11 @@ final class ProcessOptions {
                 : SideBySide.runs(trials, Runtime.getRuntime().availableProcessors());
     }
 
-    /** Builds the node if it is a Java file, and returns its check. */
-    NodeCheck check(Target target, List<Trial> trials, StoreOption store) throws SourceProblem {
+    /** Builds the node if it is a Java file. */
+    Subject build(Target target, List<Trial> trials, StoreOption store) throws SourceProblem {
         List<String> hazards = List.of();
         if (program().isEmpty() && target.isAnswer()) {
-            NodeCheck.load(target, NodeSource.read(target.file()));
+            Subject.simulated(target, NodeSource.read(target.file())); // Refuses one that is not deterministic.
         }
         var command = new ArrayList<>(BinCommand.command(target.file()));
         command.addAll(programOptions.arguments());
@@ -204,12 +204,12 @@ final class ProcessOptions {
             hazards = NodeSource.read(target.file()).hazardsAsProcess();
         }
         PrintWriter out = spec.commandLine().getOut();
-        var runner = new ProcessRunner(command, hazards, store::folder, seed -> logs.printer(out, seed));
-        List<Trial> possible = trials.stream().map(this::withPossibleFaults).toList();
-        return NodeCheck.processes(target, runner, possible, seedsAtOnce(possible));
+        var runner = new ProcessRunner(
+                command, hazards, store::folder, seed -> logs.printer(out, seed), seedsAtOnce(trials));
+        return new Subject(target, runner);
     }
 
-    private Trial withPossibleFaults(Trial trial) {
+    Trial withPossibleFaults(Trial trial) {
         try {
             return ProcessFaults.restrict(trial, given);
         } catch (IllegalArgumentException e) {

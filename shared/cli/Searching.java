@@ -1,28 +1,24 @@
 package cli;
 
+import bench.check.SearchCheck;
 import bench.check.Target;
-import bench.report.Table;
 import bench.run.Schedule;
 import bench.run.Stage;
 import bench.run.Trial;
-import bench.search.Limit;
 import bench.search.Search;
 import bench.support.UserError;
 import java.time.Duration;
 import java.util.Collection;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import node.Node;
 import picocli.CommandLine.Option;
 import sim.fault.Fault;
 
 /** A check that decides what happens next instead of leaving it to chance. */
 final class Searching {
-    private static final long DEFAULT_RUNS = 50_000; // some 20 s on two idle cores
+
     private static final double MOST_SECONDS = 86_400;
 
     @Option(
@@ -35,15 +31,12 @@ final class Searching {
     @Option(
             names = "--time",
             paramLabel = "SECONDS",
-            description = "How long --search runs per stage. Default: up to " + DEFAULT_RUNS
+            description = "How long --search runs per stage. Default: up to " + SearchCheck.DEFAULT_RUNS
                     + " runs, which gives the same result on every machine.")
     private Double seconds;
 
     @Option(names = "--schedule", paramLabel = "NAME", description = "With --seed: replay the run that --search found.")
     private String schedule;
-
-    private volatile Search running;
-    private volatile boolean stopped;
 
     boolean isAsked() {
         return search;
@@ -117,35 +110,7 @@ final class Searching {
         return faults.stream().map(Fault::word).collect(Collectors.joining(", "));
     }
 
-    /** @param trials of which the first one's operations are drawn, and whose faults strike */
-    Search.Result search(Target target, List<Trial> trials, Supplier<Node> nodes, Long seed, Table table) {
-        var subject = new Search.Subject(nodes, trials.getFirst(), faults(target, trials), seed != null ? seed : 1);
-        var limit =
-                seconds == null ? Limit.ofRuns(DEFAULT_RUNS) : Limit.ofTime(Duration.ofNanos((long) (seconds * 1e9)));
-        long runs = seconds == null ? DEFAULT_RUNS : Table.UNKNOWN;
-        try (var progress = table.progress(target.name() + ", searching", runs)) {
-            running = new Search(subject, limit, progress::step);
-            if (stopped) running.stop();
-            return running.run();
-        }
-    }
-
-    /** Ends the search soon, with what it has seen by then. May be called from any thread. */
-    void stop() {
-        stopped = true;
-        if (running != null) running.stop();
-    }
-
-    /** Those asked for; where none are, all that the stage must survive. */
-    private static Set<Fault> faults(Target target, List<Trial> trials) {
-        var faults = EnumSet.noneOf(Fault.class);
-        for (var trial : trials) {
-            faults.addAll(trial.options().faults());
-            if (trial.options().partition()) faults.add(Fault.PARTITION);
-        }
-        boolean areAsked =
-                trials.stream().anyMatch(trial -> !trial.options().faults().isEmpty());
-        if (!areAsked) target.stage().ifPresent(stage -> faults.addAll(stage.chapter()));
-        return faults;
+    Optional<Duration> time() {
+        return Optional.ofNullable(seconds).map(given -> Duration.ofNanos((long) (given * 1e9)));
     }
 }

@@ -1,10 +1,11 @@
 package cli;
 
-import bench.check.NodeCheck;
-import bench.check.SeedPlan;
-import bench.report.Details;
-import bench.report.StageResult;
+import bench.check.CheckRequest;
+import bench.check.CheckResult;
+import bench.check.Checks;
+import bench.check.Subject;
 import bench.report.Table;
+import bench.run.Verdict;
 import bench.source.NodeSource;
 import bench.source.SourceProblem;
 import bench.support.Repository;
@@ -19,14 +20,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
-import java.util.function.UnaryOperator;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
-import tools.soak.Batch;
-import tools.soak.Subject;
+import tools.soak.Round;
+import tools.soak.Solution;
 import workshop.exercise.Catalog;
 
 /** Looks for false verdicts, and for bugs in the course's own code, with many more and longer runs than the tests make. */
@@ -66,27 +66,28 @@ final class SoakCommand implements Callable<Integer> {
     public Integer call() throws SourceProblem {
         UserError.unlessBetween("--minutes", minutes, 0, MAX_MINUTES);
         UserError.unlessBetween("--round", firstRound, 1, MAX_ROUND);
-        Map<Subject, NodeCheck> passing = new LinkedHashMap<>();
-        for (Subject subject : subjects()) {
-            var source = NodeSource.read(subject.target().file());
+        Map<Solution, Subject> passing = new LinkedHashMap<>();
+        for (Solution solution : solutions()) {
+            var source = NodeSource.read(solution.target().file());
+            Subject subject = Subject.simulated(solution.target(), source);
             passing.put(
-                    subject,
-                    NodeCheck.simulated(subject.target(), source, List.of()).withoutFirstSeedChecks());
+                    solution,
+                    subject.replayedBy(run -> run.command(solution.target().words() + " --strict")));
         }
         int total = passing.size();
         PrintWriter out = spec.commandLine().getOut();
         var table = new Table(
                 out,
                 passing.keySet().stream()
-                        .map(subject -> subject.target().name())
+                        .map(solution -> solution.target().name())
                         .toList());
         long startNanos = System.nanoTime();
         Duration elapsed;
         long round = firstRound;
         do {
-            for (Subject subject : List.copyOf(passing.keySet())) {
-                if (!passes(subject, passing.get(subject), round, table)) {
-                    passing.remove(subject);
+            for (Solution solution : List.copyOf(passing.keySet())) {
+                if (!passes(solution, passing.get(solution), round, table)) {
+                    passing.remove(solution);
                 }
             }
             elapsed = Duration.ofNanos(System.nanoTime() - startNanos);
@@ -99,7 +100,7 @@ final class SoakCommand implements Callable<Integer> {
     }
 
     /** The completed starters stay in {@code build/soak}, so that a failure can be replayed. */
-    private List<Subject> subjects() {
+    private List<Solution> solutions() {
         Path root = Repository.root();
         Catalog catalog = Catalog.read(root);
         for (String id : ids) {
@@ -108,30 +109,26 @@ final class SoakCommand implements Callable<Integer> {
                         + " The exercises are " + String.join(", ", catalog.ids()) + ".");
             }
         }
-        var subjects = new ArrayList<>(Subject.solutions(catalog.exercises()));
+        var solutions = new ArrayList<>(Solution.solutions(catalog.exercises()));
         Path folder = root.resolve("build").resolve("soak");
         try {
-            subjects.addAll(Subject.completedStarters(root, folder));
+            solutions.addAll(Solution.completedStarters(root, folder));
         } catch (IOException e) {
             throw new UserError(
                     "cannot write the completed starters to " + folder + ": " + UserError.reason(e), Bench.IO_ERROR);
         }
-        subjects.removeIf(
-                subject -> !ids.isEmpty() && !ids.contains(subject.exercise().id()));
-        return subjects;
+        solutions.removeIf(
+                solution -> !ids.isEmpty() && !ids.contains(solution.exercise().id()));
+        return solutions;
     }
 
     /** Prints the first failure of the round, if there is one. */
-    private boolean passes(Subject subject, NodeCheck check, long round, Table table) {
-        for (Batch batch : Batch.ofRound(subject, round)) {
-            var plan = new SeedPlan(batch.seeds(), true, SeedPlan.Histories.NONE);
-            StageResult result = check.run(batch.trialOfSeed(), UnaryOperator.identity(), plan, () -> {});
-            runs += result.seeds();
-            if (result.failed()) {
-                var words = new ArrayList<>(
-                        List.of(Repository.launcher(), "check", subject.target().words(), "--strict"));
-                words.addAll(batch.options());
-                table.print(result, new Details(List.of(), false), String.join(" ", words) + " --seed ");
+    private boolean passes(Solution solution, Subject subject, long round, Table table) {
+        for (CheckRequest request : Round.requests(solution, subject, round)) {
+            CheckResult result = Checks.run(request);
+            runs += result.runs().count();
+            if (result.verdict() == Verdict.FAIL) {
+                table.print(result, false);
                 return false;
             }
         }

@@ -1,11 +1,14 @@
 package cli;
 
-import bench.check.DecisiveRun;
-import bench.check.Reports;
+import bench.check.CheckResult;
+import bench.check.Run;
+import bench.report.CheckSummary;
 import bench.report.Excerpt;
-import bench.report.StageResult;
 import bench.report.html.HtmlReport;
+import bench.report.html.ReportedRun;
+import bench.report.html.Reports;
 import bench.run.Trial;
+import bench.source.SourceProblem;
 import bench.store.ResultsFolder;
 import bench.store.Store;
 import bench.support.UserError;
@@ -46,7 +49,7 @@ final class StoreOption {
      * @param replay the command that runs that seed again, with the program and its arguments
      * @param runs as {@code --json} writes them
      */
-    private record Summary(int version, Long seed, String replay, List<StageResult> runs) {}
+    private record Summary(int version, Long seed, String replay, List<CheckSummary> runs) {}
 
     /** Creates the folder for a check that is about to start. */
     void open(List<Trial> trials) {
@@ -71,24 +74,23 @@ final class StoreOption {
         return current;
     }
 
-    /**
-     * Completes the folder, if one is open, and says where it is.
-     *
-     * @param replay the command that runs a seed again, without the seed
-     */
-    void finish(List<Trial> trials, StageResult result, String replay) {
+    /** Completes the folder, if one is open, and says where it is. */
+    void finish(CheckResult result) throws SourceProblem {
         if (current.isEmpty()) {
             return;
         }
         ResultsFolder folder = current.get();
         current = Optional.empty();
-        Optional<DecisiveRun> decisive = DecisiveRun.of(trials, result);
-        decisive.ifPresent(run -> folder.promote(run.trial(), run.outcome().seed()));
-        Long seed = decisive.map(run -> run.outcome().seed()).orElse(null);
-        var summary = new Summary(FORMAT_VERSION, seed, seed == null ? null : replay + seed, List.of(result));
+        Optional<Run> decisive = result.decisiveRun();
+        Long seed = decisive.map(Run::seed).orElse(null);
+        String replay = decisive.map(result::replay).orElse(null);
+        var summary = new Summary(FORMAT_VERSION, seed, replay, List.of(CheckSummary.of(result)));
         folder.add("result.json", Output.json(summary)::writeTo);
-        decisive.map(run -> Reports.ofRecorded(result.stage(), run.outcome(), result.story(), replay + seed))
-                .ifPresent(run -> folder.add("report.html", out -> HtmlReport.write(run, out)));
+        if (decisive.isPresent()) {
+            folder.promote(decisive.get().trial(), seed);
+            ReportedRun report = Reports.of(result);
+            folder.add("report.html", out -> HtmlReport.write(report, out));
+        }
         Path latest = decisive.isPresent() ? folder.markAsLatest() : folder.path();
         PrintWriter out = spec.commandLine().getOut();
         String alias = latest.equals(folder.path()) ? "" : " (" + latest + ")";

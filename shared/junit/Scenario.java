@@ -1,15 +1,16 @@
 package junit;
 
-import bench.check.DecisiveRun;
-import bench.check.NodeCheck;
-import bench.check.Reports;
+import bench.check.CheckRequest;
+import bench.check.CheckResult;
+import bench.check.Checks;
+import bench.check.Run;
+import bench.check.SeedChoice;
+import bench.check.Subject;
 import bench.check.Target;
 import bench.checker.Anomaly;
-import bench.report.html.ReportedRun;
 import bench.run.Outcome;
 import bench.run.Script;
 import bench.run.ShortRuns;
-import bench.run.Simulation;
 import bench.run.Trial;
 import bench.source.NodeSource;
 import bench.source.SourceProblem;
@@ -17,7 +18,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 import sim.fault.FaultSchedule;
 
 /**
@@ -103,16 +103,20 @@ public final class Scenario {
      * @throws AssertionError if the node cannot be compiled or constructed
      */
     public void assertFixed(String anomaly) {
+        TestId test = TestId.ofCaller();
         try {
-            var node = new NodeCheck.Simulated(source, source.load());
-            Outcome outcome = Simulation.run(node.nodes(), trial.workload(), trial, seed);
+            Subject subject = Subject.simulated(target, source).replayedBy(test::replayCommand);
+            CheckResult result = Checks.run(CheckRequest.exactly(subject, List.of(trial), SeedChoice.only(seed)));
+            Run run = result.decisiveRun().orElseThrow();
+            Outcome outcome = run.outcome();
             List<Anomaly> failures = outcome.anomalies().stream()
                     .filter(found -> found.severity() == Anomaly.Severity.FAILS)
                     .filter(found ->
                             found.type().equals(anomaly) || trial.script().isEmpty() || ShortRuns.canProve(found))
                     .toList();
             if (!failures.isEmpty()) {
-                throw failure(node, outcome.withOnly(failures), TestId.ofCaller());
+                throw new FailedCheck(result.replacing(run, outcome.withOnly(failures)), test, Settings.SYSTEM)
+                        .unexplained();
             }
         } catch (SourceProblem e) {
             throw new AssertionError(e.getMessage());
@@ -122,16 +126,5 @@ public final class Scenario {
     /** As {@link #assertFixed}, for a run that has never failed. */
     public void assertPasses() {
         assertFixed("");
-    }
-
-    private WorkloadFailure failure(NodeCheck.Simulated node, Outcome outcome, TestId test) throws SourceProblem {
-        ReportedRun run =
-                Reports.ofSimulated(target.name(), node, new DecisiveRun(trial, outcome), test.replayCommand(seed));
-        ReportFile report = ReportFile.write(run, Settings.SYSTEM.reportFolder(), test.reportName(seed));
-        var lines = new ArrayList<String>();
-        outcome.anomalies().forEach(anomaly -> lines.add(FailedCheck.describe(target, outcome, anomaly)));
-        lines.add(report.line());
-        return new WorkloadFailure(
-                String.join("\n", lines), seed, outcome.gravest().type(), Optional.empty(), report.path());
     }
 }

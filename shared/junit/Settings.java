@@ -1,11 +1,11 @@
 package junit;
 
+import bench.check.SeedChoice;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
-import java.util.stream.LongStream;
 
 /**
  * What a command line can change about simulated tests.
@@ -35,19 +35,32 @@ record Settings(UnaryOperator<String> properties) {
      * @param pinned the seeds that the test names, if any. They are part of its scenario, so no property replaces them.
      */
     List<Long> seeds(int count, List<Long> pinned) {
-        if (!pinned.isEmpty()) {
-            return pinned;
+        SeedChoice choice = seeds(pinned.isEmpty() ? new SeedChoice.First(count) : new SeedChoice.Listed(pinned));
+        return choice instanceof SeedChoice.First(int last)
+                ? SeedChoice.range(1, last).seeds()
+                : ((SeedChoice.Listed) choice).seeds();
+    }
+
+    /** Returns the test's own choice, unless a property replaces it. */
+    SeedChoice seeds(SeedChoice own) {
+        if (own instanceof SeedChoice.Listed) {
+            return own;
         }
-        Optional<Long> only = number(SEED);
-        if (only.isPresent()) {
-            return List.of(only.get());
+        if (number(SEED).isPresent()) {
+            return SeedChoice.only(number(SEED).get());
         }
-        long last = number(SEEDS).orElse((long) count);
-        if (last < 1 || last > MAX_SEEDS) {
+        if (number(SEEDS).isPresent()) {
+            return first(number(SEEDS).get());
+        }
+        return own instanceof SeedChoice.First(int count) ? first(count) : own;
+    }
+
+    private static SeedChoice first(long count) {
+        if (count < 1 || count > MAX_SEEDS) {
             throw new IllegalArgumentException(
-                    "the number of seeds is " + last + "; it must be from 1 to " + MAX_SEEDS);
+                    "the number of seeds is " + count + "; it must be from 1 to " + MAX_SEEDS);
         }
-        return LongStream.rangeClosed(1, last).boxed().toList();
+        return new SeedChoice.First((int) count);
     }
 
     Path reportFolder() {

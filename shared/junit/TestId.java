@@ -1,5 +1,7 @@
 package junit;
 
+import bench.check.Phase;
+import bench.check.Run;
 import bench.support.Shell;
 import java.lang.StackWalker.StackFrame;
 import java.util.List;
@@ -28,12 +30,22 @@ record TestId(Class<?> type, String method) {
 
     /** Returns the command that runs this test with only one seed. */
     String replayCommand(long seed) {
+        boolean isMaven = System.getProperty(TEST_NODE_COMMAND) == null;
+        return command() + (isMaven ? " -D" + Settings.SEED + "=" : " --seed ") + seed;
+    }
+
+    /** Naming a seed would skip the small runs. They come first, so the whole test soon repeats such a failure. */
+    String replayCommand(Run run) {
+        return run.phase() == Phase.SMALL_RUNS ? command() : replayCommand(run.seed());
+    }
+
+    private String command() {
         String testNode = System.getProperty(TEST_NODE_COMMAND);
         if (testNode != null) {
-            return testNode + " --method " + Shell.quoted(method) + " --seed " + seed;
+            return testNode + " --method " + Shell.quoted(method);
         }
         String className = type.getName().substring(type.getName().lastIndexOf('.') + 1);
-        return "mvn test -Dtest=" + Shell.quoted(className + "#" + method) + " -D" + Settings.SEED + "=" + seed;
+        return "mvn test -Dtest=" + Shell.quoted(className + "#" + method);
     }
 
     /** Returns a file name without an extension. All invocations and overloads of the method share it. */

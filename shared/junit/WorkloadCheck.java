@@ -1,20 +1,25 @@
 package junit;
 
-import bench.check.NodeCheck;
-import bench.check.SeedPlan;
+import bench.check.CheckRequest;
+import bench.check.CheckRequest.Mode;
+import bench.check.CheckResult;
+import bench.check.Checks;
+import bench.check.Explanations;
+import bench.check.Monitor;
+import bench.check.Run;
+import bench.check.SeedChoice;
+import bench.check.StressRuns;
+import bench.check.Subject;
 import bench.check.Target;
-import bench.checker.Anomaly;
-import bench.report.StageResult;
 import bench.run.Arguments;
-import bench.run.Failure;
 import bench.run.Limits;
-import bench.run.Outcome;
+import bench.run.Stage;
 import bench.run.Stress;
 import bench.run.StressStyle;
 import bench.run.Trial;
-import bench.run.Verdict;
 import bench.source.NodeSource;
 import bench.source.SourceProblem;
+import bench.support.UserError;
 import bench.workload.Workload;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -48,15 +53,16 @@ public final class WorkloadCheck {
     private static final Duration NEVER = ChronoUnit.FOREVER.getDuration();
 
     private final NodeSource source;
-    private final Trial trial;
-    private final int seedCount;
-    private final List<Long> pinnedSeeds;
+    private final Runs runs;
+    private final SeedChoice seeds;
 
-    private WorkloadCheck(NodeSource source, Trial trial, int seedCount, List<Long> pinnedSeeds) {
+    /** The parts of a {@link CheckRequest} that say which runs to make. */
+    private record Runs(Target target, List<Trial> trials, List<String> options, Mode mode) {}
+
+    private WorkloadCheck(NodeSource source, Runs runs, SeedChoice seeds) {
         this.source = source;
-        this.trial = trial;
-        this.seedCount = seedCount;
-        this.pinnedSeeds = pinnedSeeds;
+        this.runs = runs;
+        this.seeds = seeds;
     }
 
     /**
@@ -87,13 +93,34 @@ public final class WorkloadCheck {
 
     private static WorkloadCheck of(NodeSource source, Workload<?> workload) {
         var trial = new Trial(workload, Arguments.parse("", List.of()), Limits.NONE);
-        return new WorkloadCheck(source, trial, Settings.DEFAULT_SEEDS, List.of());
+        var runs = new Runs(Target.of(source.file()), List.of(trial), List.of(), Mode.DEFAULT);
+        return new WorkloadCheck(source, runs, new SeedChoice.Default());
+    }
+
+    /**
+     * Judges the node as a solution of a stage, with the runs of {@code check STAGE FILE}. Call this first, because
+     * it replaces all earlier settings.
+     *
+     * @throws IllegalArgumentException if there is no such stage, or if it has another workload
+     */
+    public WorkloadCheck stage(String id) {
+        Stage stage = Stage.find(id)
+                .orElseThrow(() -> new IllegalArgumentException(
+                        "there is no simulated stage \"" + id + "\"; name one such as 3c"));
+        var target = new Target(runs.target().name(), source.file(), Optional.of(stage));
+        List<Trial> official = target.trials(List.of());
+        String workload = official.getFirst().workload().name();
+        if (!workload.equals(firstTrial().workload().name())) {
+            throw new IllegalArgumentException(
+                    "stage " + id + " needs the workload " + workload + "; pass it to WorkloadCheck.of");
+        }
+        return new WorkloadCheck(source, new Runs(target, official, List.of(), Mode.DEFAULT), new SeedChoice.Default());
     }
 
     /**
      * Sets the size of a run and its faults, in place of any earlier options.
      *
-     * @param line Maelstrom's options as {@code check} takes them, such as {@code --node-count 3 --faults crash}
+     * @param line options as {@code check} takes them, such as {@code --node-count 3 --faults crash --stress}
      * @throws IllegalArgumentException if an option is unknown or out of range
      */
     public WorkloadCheck options(String line) {
@@ -102,12 +129,33 @@ public final class WorkloadCheck {
             throw new IllegalArgumentException(
                     "remove --workload from the options: WorkloadCheck.of sets the workload");
         }
-        return adjust(current -> current.with(Arguments.parse("", words)));
+        List<String> runOptions =
+                words.stream().filter(word -> !word.equals(StressRuns.OPTION)).toList();
+        Mode mode = words.contains(StressRuns.OPTION) ? Mode.STRESS : Mode.DEFAULT;
+        var changed = new Runs(runs.target(), trials(runOptions), Arguments.normalised(runOptions), mode);
+        return new WorkloadCheck(source, changed, seeds);
+    }
+
+    private List<Trial> trials(List<String> options) {
+        if (runs.target().stage().isEmpty()) {
+            return List.of(firstTrial().with(Arguments.parse("", options)));
+        }
+        try {
+            return runs.target().trials(Arguments.normalised(options)).stream()
+                    .map(official -> firstTrial().with(official.options()).with(official.limits()))
+                    .toList();
+        } catch (UserError e) {
+            throw new IllegalArgumentException(e.getMessage());
+        }
+    }
+
+    private Trial firstTrial() {
+        return runs.trials().getFirst();
     }
 
     /** Treats warnings as failures. */
     public WorkloadCheck strict() {
-        return adjust(Trial::strict);
+        return withTrials(Trial::strict, runs.mode());
     }
 
     /** Fails a run that sends more messages, or takes longer, than this. */
@@ -157,7 +205,8 @@ public final class WorkloadCheck {
     }
 
     private WorkloadCheck adjustStress(UnaryOperator<Stress> change) {
-        Stress current = trial.stress()
+        Stress current = firstTrial()
+                .stress()
                 .orElseThrow(
                         () -> new IllegalStateException("this setting is for stress runs; call stress(seed) first"));
         return adjust(stressed -> stressed.with(change.apply(current)));
@@ -165,26 +214,30 @@ public final class WorkloadCheck {
 
     /** Changes the run in a way that has no option, for example to give it a script of operations. */
     public WorkloadCheck adjust(UnaryOperator<Trial> change) {
-        return new WorkloadCheck(source, change.apply(trial), seedCount, pinnedSeeds);
+        return withTrials(change, runs.mode() == Mode.STRESS ? Mode.STRESS : Mode.OFFICIAL);
     }
 
-    /** Runs the seeds from 1 to {@code count}, instead of 20. */
+    private WorkloadCheck withTrials(UnaryOperator<Trial> change, Mode mode) {
+        List<Trial> trials = runs.trials().stream().map(change).toList();
+        return new WorkloadCheck(source, new Runs(runs.target(), trials, runs.options(), mode), seeds);
+    }
+
+    /** Runs up to this many seeds, as {@code check --test-count} does. */
     public WorkloadCheck seeds(int count) {
-        return new WorkloadCheck(source, trial, count, List.of());
+        return new WorkloadCheck(source, runs, new SeedChoice.First(count));
     }
 
     /** Runs only this seed. */
     public WorkloadCheck seed(long seed) {
-        return new WorkloadCheck(source, trial, seedCount, List.of(seed));
+        return new WorkloadCheck(source, runs, SeedChoice.only(seed));
     }
 
     /** Returns the run of one seed, to which a test can add single operations and faults. */
     public Scenario scenario(long seed) {
-        return new Scenario(target(), source, trial, seed);
-    }
-
-    private Target target() {
-        return new Target(String.valueOf(source.file().getFileName()), source.file(), Optional.empty());
+        if (runs.mode() == Mode.STRESS) {
+            throw new IllegalStateException("a scenario is a single run; remove --stress, and call stress(seed)");
+        }
+        return new Scenario(runs.target(), source, firstTrial(), seed);
     }
 
     /**
@@ -198,35 +251,33 @@ public final class WorkloadCheck {
     }
 
     void assertPasses(TestId test, Settings settings) {
-        var plan = SeedPlan.untilFirstFailure(settings.seeds(seedCount, pinnedSeeds));
-        Target target = target();
+        SeedChoice choice = settings.seeds(seeds);
         try {
-            NodeCheck check = NodeCheck.simulated(target, source, List.of(trial));
-            StageResult result = check.run(plan, () -> {});
-            List<Outcome> outcomes = result.runs().getFirst();
-            for (Outcome outcome : outcomes) {
-                if (outcome.verdict() == Verdict.FAIL) {
-                    throw new FailedCheck(check, new Failure(trial, outcome), test).explain(settings);
-                }
+            Subject subject = Subject.simulated(runs.target(), source).replayedBy(test::replayCommand);
+            CheckResult result = Checks.run(CheckRequest.of(subject, runs.trials(), runs.options())
+                    .with(runs.mode())
+                    .with(choice));
+            switch (result.verdict()) {
+                case FAIL ->
+                    throw new FailedCheck(Explanations.of(result, Monitor.silent()), test, settings).explained();
+                case VACUOUS -> throw vacuous(result.firstOfVacuousSeries().orElseThrow());
+                case PASS -> printFirstWarnings(result);
             }
-            if (result.showsNothing()) {
-                throw new AssertionError(target.name() + ": every run was vacuous, so this test proves nothing: "
-                        + result.vacuous() + ". Try more seeds, a longer --time-limit or a higher --rate.");
-            }
-            printFirstWarnings(target, outcomes);
         } catch (SourceProblem e) {
             throw new AssertionError(e.getMessage());
         }
     }
 
-    private static void printFirstWarnings(Target target, List<Outcome> passed) {
-        passed.stream()
-                .filter(outcome -> !outcome.anomalies().isEmpty())
+    private AssertionError vacuous(Run run) {
+        return new AssertionError(runs.target().name() + ": every run was vacuous, so this test proves nothing: "
+                + run.outcome().opinion().vacuous() + ". Try more seeds, a longer --time-limit or a higher --rate.");
+    }
+
+    private static void printFirstWarnings(CheckResult passed) {
+        passed.runs()
+                .filter(run -> !run.outcome().anomalies().isEmpty())
                 .limit(1)
-                .forEach(outcome -> {
-                    for (Anomaly warning : outcome.anomalies()) {
-                        System.err.println("Warning: " + FailedCheck.describe(target, outcome, warning));
-                    }
-                });
+                .flatMap(run -> FailedCheck.describe(passed, run).stream())
+                .forEach(warning -> System.err.println("Warning: " + warning));
     }
 }

@@ -1,5 +1,6 @@
 package play;
 
+import bench.check.Replay;
 import bench.history.Operation;
 import bench.support.UserError;
 import bench.workload.Options;

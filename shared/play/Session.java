@@ -2,6 +2,7 @@ package play;
 
 import static play.PageState.NANOS_PER_MICRO;
 
+import bench.check.Replay;
 import bench.history.BadHistory;
 import bench.regression.TestFile;
 import bench.report.html.HtmlReport;
@@ -10,7 +11,6 @@ import bench.run.Failure;
 import bench.run.Limits;
 import bench.run.Outcome;
 import bench.run.Script;
-import bench.run.Simulation;
 import bench.run.Trial;
 import bench.run.Verdict;
 import bench.source.Nodes;
@@ -55,11 +55,11 @@ public final class Session {
         refresh();
     }
 
-    /** Starts with the operations and the faults of a run in which messages took random times. */
+    /** Starts with the operations and the faults of a run in which messages took random times. It needs its history. */
     public static Session of(Path file, Failure failure) {
         Trial trial = failure.trial();
         var session = new Session(file, trial, failure.seed());
-        Outcome outcome = Simulation.run(session.nodes(), trial.workload(), trial, failure.seed());
+        Outcome outcome = failure.outcome();
         Script script = trial.script().orElseGet(() -> Script.ofMainPhase(outcome.history(), trial.options()));
         if (script.cues().size() + 2 * outcome.faults().entries().size() > Plan.MAX_ACTIONS) {
             throw new UserError(
@@ -177,13 +177,11 @@ public final class Session {
     }
 
     private String verdict() {
-        if (latest.outcome().verdict() == Verdict.FAIL) {
-            return "fail";
-        }
-        if (!position.isJudged()) {
-            return "";
-        }
-        return latest.isFull() || latest.outcome().verdict() == Verdict.VACUOUS ? "inconclusive" : "pass";
+        return switch (latest.verdict()) {
+            case FAIL -> "fail";
+            case PASS -> position.isJudged() ? "pass" : "";
+            case VACUOUS -> position.isJudged() ? "inconclusive" : "";
+        };
     }
 
     private List<String> notes() {

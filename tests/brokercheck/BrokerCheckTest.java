@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import bench.check.Checks;
 import bench.report.html.ReportPage;
 import bench.run.Outcome;
 import bench.run.Verdict;
@@ -112,7 +113,9 @@ final class BrokerCheckTest {
     }
 
     private static Outcome judge(BrokerProgram program, String... options) {
-        return BrokerCheck.of(() -> program, List.of(options), false).runOnce(1).orElseThrow();
+        return Checks.run(BrokerCheck.of(() -> program, List.of(options)))
+                .measured()
+                .getFirst();
     }
 
     private static Path keptFolder(Outcome outcome) {

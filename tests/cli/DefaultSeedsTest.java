@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import bench.run.Arguments;
 import bench.run.DefaultSeeds;
-import bench.run.Judge;
 import bench.run.Limits;
+import bench.run.Opinions;
 import bench.run.Simulation;
 import bench.run.Trial;
 import bench.source.NodeSource;
@@ -40,7 +40,8 @@ final class DefaultSeedsTest {
         var chosen = DefaultSeeds.first(20, List.of(trial));
         var partitioned = LongStream.rangeClosed(1, chosen.getLast())
                 .mapToObj(seed -> Simulation.run(nodes, Workloads.named("echo"), trial, seed))
-                .filter(outcome -> !Judge.NO_PARTITION.equals(outcome.opinion().vacuous()))
+                .filter(outcome ->
+                        !Opinions.NO_PARTITION.equals(outcome.opinion().vacuous()))
                 .map(outcome -> outcome.seed())
                 .toList();
         assertEquals(20, chosen.size());

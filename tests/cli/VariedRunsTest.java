@@ -4,23 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import bench.check.NodeCheck;
-import bench.check.SeedPlan;
-import bench.check.SmallRuns;
-import bench.check.StressRuns;
-import bench.check.Target;
 import bench.run.Stage;
-import bench.run.Strictness;
-import bench.run.Trial;
-import bench.source.NodeSource;
-import bench.source.SourceProblem;
-import bench.workload.Options;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Set;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -102,29 +90,6 @@ class VariedRunsTest {
         Check.run("check", "3c", "--stress", "--search").isRefusedWith("--stress", "only one");
     }
 
-    private static <T> Set<T> drawn(String stage, List<String> given, Function<Options, T> setting) {
-        Target target = Target.named(stage);
-        var runs = new StressRuns(target, target.trials(given), given, StressRuns.Backend.SIMULATOR);
-        return runs.seeds().stream()
-                .map(runs::trial)
-                .map(Trial::options)
-                .map(setting)
-                .collect(Collectors.toSet());
-    }
-
-    @Test
-    void stressKeepsToTheStagesFaultsAndToGivenOptions() {
-        assertEquals(Set.of(2, 3, 5), drawn("6c", List.of(), Options::nodeCount));
-        assertEquals(Set.of(7), drawn("3c", List.of("--concurrency", "7"), Options::concurrency));
-        assertEquals(Set.of(1), drawn("6a", List.of(), Options::nodeCount));
-        assertEquals(Set.of(4), drawn("6c", List.of("--node-count", "4"), Options::nodeCount));
-        assertEquals(Set.of(Set.of(Fault.CRASH)), drawn("3b", List.of("--faults", "crash"), Options::faults));
-        Set<Fault> used = drawn("6c", List.of(), Options::faults).stream()
-                .flatMap(Set::stream)
-                .collect(Collectors.toSet());
-        assertEquals(Stage.find("6c").orElseThrow().chapter(), used);
-    }
-
     static Stream<String> stages() {
         return Stage.DEFAULT.stream().map(Stage::id);
     }
@@ -132,12 +97,7 @@ class VariedRunsTest {
     @ParameterizedTest
     @MethodSource("stages")
     @Tag("long")
-    void everySolutionPassesSmallRunsAndStress(String stage) throws SourceProblem {
-        Target target = Target.named(stage);
-        var small = new SmallRuns(target, List.of(), Strictness.STRICT);
-        NodeCheck check = NodeCheck.simulated(target, NodeSource.read(target.file()), List.of());
-        var result = small.run(check, SeedPlan.untilFirstFailure(small.seeds()), () -> {});
-        assertEquals(List.of(), result.anomalies());
+    void everySolutionPassesStress(String stage) {
 
         Check.run("check", stage, "--stress", "--strict", "--seeds", "15").passes();
     }

@@ -16,8 +16,8 @@ import workshop.ExerciseSource;
 import workshop.Setup;
 import workshop.exercise.Catalog;
 import workshop.exercise.Exercise;
+import workshop.judge.ExerciseCheck;
 import workshop.judge.Judgement;
-import workshop.judge.StepwiseJudge;
 
 /** Judges every exercise in a new workspace, exactly as {@code watch} does. */
 @Tag("long")
@@ -37,7 +37,7 @@ final class ExercisesTest {
     void starterFailsForItsStatedReason(String id) {
         Exercise exercise = exercise(id);
 
-        Judgement judgement = StepwiseJudge.judge(exercise, fileInNewWorkspace(exercise));
+        Judgement judgement = ExerciseCheck.judge(exercise, fileInNewWorkspace(exercise));
 
         var failed = assertInstanceOf(Judgement.Failed.class, judgement, judgement::summary);
         assertEquals(exercise.anomaly(), failed.anomaly(), judgement::summary);
@@ -59,7 +59,7 @@ final class ExercisesTest {
     private void assertPasses(Exercise solved, Exercise judgedAs) throws IOException {
         Path file = Files.writeString(fileInNewWorkspace(solved), ExerciseSource.solution(solved));
 
-        Judgement judgement = StepwiseJudge.judge(judgedAs, file);
+        Judgement judgement = ExerciseCheck.judge(judgedAs, file);
 
         assertInstanceOf(Judgement.Passed.class, judgement, judgement::summary);
     }

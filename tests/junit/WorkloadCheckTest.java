@@ -7,12 +7,15 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import bench.explain.Explanation;
+import bench.explain.ExplanationText;
 import bench.run.Stress;
 import bench.run.StressStyle;
 import bench.source.Compilation;
 import bench.source.NodeSource;
 import bench.source.SourceProblem;
+import bench.support.ExitCodes;
 import bench.workload.Workloads;
+import cli.Check;
 import java.io.IOException;
 import java.net.URL;
 import java.net.URLClassLoader;
@@ -27,6 +30,8 @@ import node.Request;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class WorkloadCheckTest {
     private static final String SMALL = "--node-count 2 --rate 20 --time-limit 1";
@@ -178,6 +183,31 @@ class WorkloadCheckTest {
         assertThrows(IllegalStateException.class, uniqueIds(RandomIds.class)::requireRecovery);
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "3c, ''",
+        "3c, --stress",
+        "'', --node-count 2 --time-limit 5 --nemesis partition",
+        "'', --stress --node-count=3 --faults loss"
+    })
+    void theVerdictAndTheShrunkRunAreThoseOfCheck(String stage, String options) throws IOException {
+        Path file = Files.copy(Path.of("challenges/exercises/3c-broadcast.java"), folder.resolve("Mine.java"));
+        WorkloadCheck plain = WorkloadCheck.of(file, Workloads.named("broadcast"));
+        WorkloadCheck check = (stage.isEmpty() ? plain : plain.stage(stage)).options(options);
+        Explanation explanation = assertThrows(WorkloadFailure.class, () -> run(check))
+                .explanation()
+                .orElseThrow();
+
+        String line = "check " + (stage.isEmpty() ? "-w broadcast" : stage) + " " + options;
+        var words = new ArrayList<>(List.of(line.split(" ")));
+        words.add(file.toString());
+        Check command = Check.run(words.toArray(String[]::new));
+
+        assertEquals(ExitCodes.FAIL, command.exit());
+        String expected = String.join("\n", ExplanationText.of(explanation)).split("Replay: ")[0];
+        assertTrue(command.out().contains(expected), () -> expected + command.out());
+    }
+
     @Test
     void vacuousRunsDoNotPass() {
         WorkloadCheck idle =
@@ -190,6 +220,8 @@ class WorkloadCheckTest {
     void mistakesAreNamed() {
         WorkloadCheck check = uniqueIds(RandomIds.class);
         assertMistake("--nodes", () -> check.options("--nodes 3"));
+        assertMistake("no simulated stage", () -> check.stage("7"));
+        assertMistake("needs the workload broadcast", () -> check.stage("3c"));
         assertMistake("remove --workload", () -> check.options("-w echo"));
         assertMistake("the number of seeds is 0", () -> run(check.seeds(0)));
         assertMistake("there is no file", () -> WorkloadCheck.of(folder.resolve("A.java"), Workloads.named("echo")));

@@ -1,14 +1,13 @@
 package bench.check;
 
 import bench.backend.WireListener;
-import bench.run.Judge;
+import bench.run.OutOfMemory;
 import bench.run.Outcome;
 import bench.run.ProcessRun;
 import bench.run.Simulation;
 import bench.run.Trial;
 import bench.store.NodeLogs;
 import bench.store.ResultsFolder;
-import bench.workload.Workload;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongFunction;
@@ -27,29 +26,44 @@ public record ProcessRunner(
         List<String> command,
         List<String> hazards,
         Supplier<Optional<ResultsFolder>> folder,
-        LongFunction<WireListener> listeners)
-        implements NodeCheck.Runner {
+        LongFunction<WireListener> listeners,
+        int parallelism)
+        implements Runner {
 
-    @Override
-    public Optional<Outcome> run(Workload<?> workload, Trial trial, long seed, boolean isFirstSeed) {
-        Optional<ResultsFolder> results = folder.get();
-        Optional<Outcome> outcome = results.isPresent()
-                ? runAndKeep(workload, trial, seed, results.get())
-                : run(workload, trial, seed, listeners.apply(seed));
-        return outcome.map(judged -> isFirstSeed ? Simulation.withHazards(judged, hazards, trial) : judged);
+    /** Returns a runner without listeners, which makes as many of these runs at a time as the machine can take. */
+    public static ProcessRunner of(
+            List<String> command, List<String> hazards, Supplier<Optional<ResultsFolder>> folder, List<Trial> trials) {
+        int parallelism = SideBySide.runs(trials, Runtime.getRuntime().availableProcessors());
+        return new ProcessRunner(command, hazards, folder, _ -> WireListener.NONE, parallelism);
     }
 
-    private Optional<Outcome> runAndKeep(Workload<?> workload, Trial trial, long seed, ResultsFolder results) {
+    /** Returns a runner for measurements. It makes one run at a time, and records no trace. */
+    public static Runner untraced(List<String> command) {
+        return (trial, seed, _) -> Optional.of(ProcessRun.untraced(command, trial.workload(), trial, seed));
+    }
+
+    @Override
+    public Optional<Outcome> run(Trial trial, long seed, boolean inspectsNode) {
+        Optional<ResultsFolder> results = folder.get();
+        Optional<Outcome> outcome =
+                results.isPresent() ? runAndKeep(trial, seed, results.get()) : run(trial, seed, listeners.apply(seed));
+        return outcome.map(judged -> inspectsNode ? Simulation.withHazards(judged, hazards, trial) : judged);
+    }
+
+    private Optional<Outcome> runAndKeep(Trial trial, long seed, ResultsFolder results) {
         try (NodeLogs logs = results.openLogs(trial, seed)) {
-            Optional<Outcome> outcome = run(workload, trial, seed, new Both(logs, listeners.apply(seed)));
+            Optional<Outcome> outcome = run(trial, seed, new Both(logs, listeners.apply(seed)));
             outcome.ifPresent(judged -> results.writeHistory(trial, judged));
             return outcome;
         }
     }
 
-    private Optional<Outcome> run(Workload<?> workload, Trial trial, long seed, WireListener listener) {
-        return Judge.withinMemory(
-                seed, workload, trial, () -> ProcessRun.unlessInterrupted(command, workload, trial, seed, listener));
+    private Optional<Outcome> run(Trial trial, long seed, WireListener listener) {
+        return OutOfMemory.guard(
+                seed,
+                trial.workload(),
+                trial,
+                () -> ProcessRun.unlessInterrupted(command, trial.workload(), trial, seed, listener));
     }
 
     private record Both(WireListener first, WireListener second) implements WireListener {

@@ -1,7 +1,6 @@
 package bench.check;
 
 import bench.checker.Anomaly;
-import bench.report.StageResult;
 import bench.run.Arguments;
 import bench.run.Outcome;
 import bench.run.ShortRuns;
@@ -16,7 +15,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.random.RandomGenerator;
-import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import sim.fault.Chance;
 import sim.runtime.Randomness;
@@ -26,8 +24,8 @@ import sim.runtime.Randomness;
  * quick to explain. They keep the stage's nodes, clients and kinds of fault, and vary length, keys and timing. Only
  * safety counts in them.
  */
-public final class SmallRuns implements VariedRuns {
-    private static final int RUNS = 48;
+final class SmallRuns implements RunSeries {
+    static final int RUNS = 48;
 
     private static final double FIRST_OPERATIONS = 4;
 
@@ -53,7 +51,7 @@ public final class SmallRuns implements VariedRuns {
     private final Strictness strictness;
 
     /** @param given options and their values, which apply to the official runs too */
-    public SmallRuns(Target target, List<String> given, Strictness strictness) {
+    SmallRuns(Target target, List<String> given, Strictness strictness) {
         this.target = target;
         this.given = given;
         this.official = target.trials(given);
@@ -61,13 +59,8 @@ public final class SmallRuns implements VariedRuns {
     }
 
     @Override
-    public List<Long> seeds() {
-        return LongStream.rangeClosed(1, RUNS).boxed().toList();
-    }
-
-    @Override
     public Trial trial(long seed) {
-        return target.trials(options(seed)).getFirst().with(strictness);
+        return target.trials(options(seed)).getFirst();
     }
 
     @Override
@@ -105,27 +98,30 @@ public final class SmallRuns implements VariedRuns {
         return new BigDecimal(number, TWO_DIGITS).stripTrailingZeros().toPlainString();
     }
 
+    @Override
+    public Outcome narrow(Outcome outcome) {
+        return ShortRuns.safetyOnly(outcome);
+    }
+
     /**
-     * Returns a result with a single run: the first that fails, or else the first with a warning. A warning does not
-     * end the runs even if it counts as a failure, because a proven violation makes the better lesson.
+     * Selects the first run that fails, or else the first with a warning. Strictness applies only now, so a warning
+     * does not end the runs: a proven violation makes the better lesson.
      */
     @Override
-    public StageResult run(NodeCheck check, SeedPlan plan, Runnable afterEachRun) {
-        var keepingAll = new SeedPlan(plan.seeds(), true, SeedPlan.Histories.ALL);
-        StageResult lenient = check.run(
-                seed -> trial(seed).with(Strictness.DEFAULT), ShortRuns::safetyOnly, keepingAll, afterEachRun);
-        List<Outcome> outcomes = lenient.runs().getFirst();
-        Outcome chosen = lenient.failed()
-                ? outcomes.getLast()
-                : outcomes.stream()
-                        .filter(outcome -> !outcome.anomalies().isEmpty())
+    public List<Run> select(List<Run> runs) {
+        Run chosen = runs.getLast().failed()
+                ? runs.getLast()
+                : runs.stream()
+                        .filter(run -> !run.outcome().anomalies().isEmpty())
                         .findFirst()
-                        .orElse(outcomes.getFirst());
-        Stream<Anomaly> ofSource = outcomes.getFirst().anomalies().stream().filter(Simulation::isOfTheSource);
-        List<Anomaly> anomalies = Stream.concat(chosen.anomalies().stream(), ofSource)
+                        .orElse(runs.getFirst());
+        Stream<Anomaly> ofSource =
+                runs.getFirst().outcome().anomalies().stream().filter(Simulation::isOfTheSource);
+        List<Anomaly> anomalies = Stream.concat(chosen.outcome().anomalies().stream(), ofSource)
                 .distinct()
                 .map(strictness::apply)
                 .toList();
-        return check.result(List.of(List.of(chosen.withOnly(anomalies))), lenient.wallS());
+        Outcome outcome = chosen.outcome().withOnly(anomalies);
+        return List.of(new Run(chosen.phase(), chosen.trial().with(strictness), chosen.options(), outcome));
     }
 }

@@ -14,7 +14,6 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.random.RandomGenerator;
-import java.util.stream.LongStream;
 import sim.fault.Chance;
 import sim.fault.Fault;
 import sim.runtime.Randomness;
@@ -23,11 +22,11 @@ import sim.runtime.Randomness;
  * The runs of {@code --stress}. Each seed draws a cluster, clients, latency, and some of the allowed faults at a pace of
  * their own. Whatever the user has set with an option stays as it is.
  */
-public final class StressRuns implements VariedRuns {
+public final class StressRuns implements RunSeries {
     public static final String OPTION = "--stress";
 
     /** The limits of what a backend can run. */
-    public enum Backend {
+    enum Backend {
         SIMULATOR(200, 0.01, 40),
 
         /** Processes run in real time, and need time to restart. */
@@ -41,6 +40,10 @@ public final class StressRuns implements VariedRuns {
             this.runs = runs;
             this.minPaceSeconds = minPaceSeconds;
             this.maxFaultSeconds = maxFaultSeconds;
+        }
+
+        int runs() {
+            return runs;
         }
     }
 
@@ -81,7 +84,7 @@ public final class StressRuns implements VariedRuns {
      * @param trials the runs that the target would get without stress
      * @param given Maelstrom's options from the command line
      */
-    public StressRuns(Target target, List<Trial> trials, List<String> given, Backend backend) {
+    StressRuns(Target target, List<Trial> trials, List<String> given, Backend backend) {
         this.base = trials.getLast();
         this.given = given;
         this.backend = backend;
@@ -107,11 +110,6 @@ public final class StressRuns implements VariedRuns {
             faults.remove(Fault.CRASH);
         }
         return faults;
-    }
-
-    @Override
-    public List<Long> seeds() {
-        return LongStream.rangeClosed(1, backend.runs).boxed().toList();
     }
 
     @Override

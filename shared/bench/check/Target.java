@@ -1,7 +1,6 @@
 package bench.check;
 
 import bench.run.Arguments;
-import bench.run.Limits;
 import bench.run.Stage;
 import bench.run.Trial;
 import bench.support.Repository;
@@ -150,8 +149,7 @@ public record Target(String name, Path file, Optional<Stage> stage) {
      */
     public List<Trial> trials(List<String> given) {
         try {
-            if (stage.isEmpty())
-                return List.of(judgeable(new Trial(Arguments.parse("", requireWorkload(given)), Limits.NONE)));
+            if (stage.isEmpty()) return List.of(judgeable(Arguments.trial("", requireWorkload(given))));
             var words = withChapter(given, stage.get());
             return stage.get().runs().stream()
                     .map(run -> judgeable(run.with(words)))

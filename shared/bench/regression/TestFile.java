@@ -1,5 +1,6 @@
 package bench.regression;
 
+import bench.check.CheckResult;
 import bench.run.Failure;
 import bench.run.Outcome;
 import bench.run.Simulation;
@@ -59,23 +60,26 @@ public final class TestFile {
     /**
      * Writes the most readable test that fails: the steps of the shrunk run, or else the seed of the original one.
      *
-     * @param nodes compiled from {@code nodeFile}
+     * @param failed the result of a simulated node
      * @return why no test was written, or nothing if one was
      * @throws UserError if the file cannot be written
      */
-    public Optional<String> save(Path nodeFile, Nodes nodes, Failure original, Optional<Failure> shrunk) {
+    public Optional<String> save(CheckResult failed) {
+        Failure original = failed.firstFailure().orElseThrow().asFailure();
+        Nodes nodes = failed.request().subject().simulator().orElseThrow().nodes();
         Optional<String> obstacle = obstacle(original);
         if (obstacle.isPresent()) {
             return obstacle;
         }
         String anomaly = original.outcome().gravest().type();
-        Optional<Reproduction> run = shrunk.flatMap(failure -> Reproduction.ofSteps(nodes, failure, anomaly))
+        Optional<Reproduction> run = failed.explanation()
+                .flatMap(found -> Reproduction.ofSteps(nodes, found.failure(), anomaly))
                 .or(() -> Reproduction.ofSeed(nodes, original));
         if (run.isEmpty()) {
             return Optional.of("the run did not fail when it was repeated");
         }
         try {
-            write(run.get(), nodeFile);
+            write(run.get(), failed.request().target().file());
             return Optional.empty();
         } catch (IOException e) {
             throw new UserError("cannot save a test as " + path + ": " + UserError.reason(e), ExitCodes.IO_ERROR);

@@ -14,11 +14,11 @@ import java.util.Set;
 import sim.event.Event;
 
 /** Chooses the few log entries of a failed run that are quoted below its verdict. */
-final class LogExcerpt {
+public final class LogExcerpt {
     private LogExcerpt() {}
 
     /** Returns up to {@code count} different entries, in order: those of processes from around the failure. */
-    static List<String> of(Outcome outcome, int count) {
+    public static List<String> of(Outcome outcome, int count) {
         if (outcome.trace().isEmpty()) {
             return outcome.log().stream().distinct().limit(count).toList();
         }

@@ -1,7 +1,7 @@
 package bench.report;
 
 /** What came of one stage or file. */
-public sealed interface Result permits StageResult, SearchResult {
+public sealed interface Result permits CheckSummary, SearchResult {
     boolean failed();
 
     boolean showsNothing();

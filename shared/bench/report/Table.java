@@ -2,11 +2,13 @@ package bench.report;
 
 import static java.util.stream.Collectors.joining;
 
+import bench.check.CheckResult;
+import bench.check.Monitor;
 import bench.explain.Explanation;
 import bench.explain.ExplanationText;
-import bench.report.StageResult.Latencies;
-import bench.report.StageResult.Messages;
-import bench.run.Judge;
+import bench.report.CheckSummary.Latencies;
+import bench.report.CheckSummary.Messages;
+import bench.run.Opinions;
 import bench.support.Colour;
 import java.io.PrintWriter;
 import java.util.List;
@@ -22,7 +24,7 @@ public final class Table {
     private static final String TIME_HEADER = "                   time (s)";
 
     /** For {@link #progress}, where nobody knows how much is to be done. */
-    public static final long UNKNOWN = -1;
+    public static final long UNKNOWN = Monitor.UNKNOWN;
 
     private static final int NAME_WIDTH = 5;
     private static final int WIDTH = 79;
@@ -82,8 +84,9 @@ public final class Table {
                 .build());
     }
 
-    /** @param replay the command that runs a seed again, without the seed */
-    public void print(StageResult result, Details details, String replay) {
+    public void print(CheckResult check, boolean isVerbose) {
+        var result = CheckSummary.of(check);
+        var details = new Details(check.request().trials().getFirst().options().consistencyModels(), isVerbose);
         if (!begun) out.println(nameFormat.formatted("stage") + HEADER + (isTimed ? TIME_HEADER : ""));
         begun = true;
         var line = nameFormat.formatted(result.stage()) + line(result);
@@ -109,9 +112,13 @@ public final class Table {
                     .limit(1)
                     .anyMatch(next -> next.fails() && next.seed() == anomaly.seed());
             if (anomaly.fails() && !isToldBelow)
-                out.printf(Locale.ROOT, "        replay: %s%d%n", replay, anomaly.seed());
+                check.runs()
+                        .filter(run -> run.seed() == anomaly.seed())
+                        .findFirst()
+                        .ifPresent(run -> out.println("        replay: " + check.replay(run)));
         }
-        result.strictnessNote().ifPresent(note -> out.println("    " + note));
+        StrictnessNote.of(result.verdict(), check.anomalies(), "Maelstrom")
+                .ifPresent(note -> out.println("    " + note));
         for (var entry : result.log())
             out.println("    log of "
                     + entry.lines()
@@ -121,12 +128,12 @@ public final class Table {
         out.flush();
     }
 
-    private static String vacuousSeeds(StageResult result) {
+    private static String vacuousSeeds(CheckSummary result) {
         boolean isSingle = result.seeds() == 1;
         var seeds = isSingle
                 ? "seed " + result.seedsRun().getFirst()
                 : result.vacuousSeeds() + " of " + result.seeds() + " seeds";
-        if (result.vacuous().equals(Judge.NO_PARTITION)) {
+        if (result.vacuous().equals(Opinions.NO_PARTITION)) {
             return seeds + " had no partition";
         }
         return seeds + (result.vacuousSeeds() == 1 ? " was" : " were") + " inconclusive: " + result.vacuous();
@@ -176,7 +183,7 @@ public final class Table {
         out.flush();
     }
 
-    private static String line(StageResult result) {
+    private static String line(CheckSummary result) {
         return String.format(
                 Locale.ROOT,
                 "  %-7s %6d %11d %s  %-39s",

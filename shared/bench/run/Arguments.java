@@ -184,14 +184,31 @@ public final class Arguments {
         var words = new ArrayList<>(line.isBlank() ? List.of() : List.of(line.split(" ")));
         words.addAll(overrides);
         var arguments = new Arguments();
-        var spec = CommandSpec.forAnnotatedObject(arguments);
+        arguments.read(words);
+        return arguments.options();
+    }
+
+    /** As {@link #parse}, but returns a run of the workload that the line names, without limits. */
+    public static Trial trial(String line, List<String> overrides) {
+        Options options = parse(line, overrides);
+        return new Trial(Workloads.named(options.workload()), options, Limits.NONE);
+    }
+
+    /** Returns these options in the form of {@link #givenIn}: each long name followed by its value. */
+    public static List<String> normalised(List<String> words) {
+        return givenIn(new Arguments().read(words));
+    }
+
+    private ParseResult read(List<String> words) {
+        var spec = CommandSpec.forAnnotatedObject(this);
         try {
-            new CommandLine(spec).setOverwrittenOptionsAllowed(true).parseArgs(words.toArray(String[]::new));
+            ParseResult parsed =
+                    new CommandLine(spec).setOverwrittenOptionsAllowed(true).parseArgs(words.toArray(String[]::new));
+            spec.options().forEach(Arguments::requireInRange);
+            return parsed;
         } catch (CommandLine.ParameterException e) {
             throw new IllegalArgumentException(e.getMessage(), e);
         }
-        spec.options().forEach(Arguments::requireInRange);
-        return arguments.options();
     }
 
     /** Those of a command's options that are Maelstrom's, as they were given. */

@@ -4,7 +4,6 @@ import bench.workload.Client;
 import bench.workload.Options;
 import bench.workload.ReadBack;
 import bench.workload.Workload;
-import bench.workload.Workloads;
 import com.fasterxml.jackson.annotation.JsonValue;
 import java.time.Duration;
 import java.util.List;
@@ -45,8 +44,9 @@ public enum Durability {
     }
 
     /** @return nothing where the workload has no {@link ReadBack} */
-    public static Optional<Durability> of(Supplier<? extends Node> nodes, Options options) {
-        var workload = Workloads.named(options.workload());
+    public static Optional<Durability> of(Supplier<? extends Node> nodes, Trial trial) {
+        var workload = trial.workload();
+        var options = trial.options();
         if (workload.readBack().isEmpty()) return Optional.empty();
         Predicate<Durability> holds = crash -> IntStream.range(0, options.nodeCount())
                 .allMatch(node -> new Experiment<>(nodes, workload, options).outlives(crash, node));

@@ -2,8 +2,6 @@ package bench.run;
 
 import bench.checker.Anomaly;
 import bench.history.History;
-import bench.history.Op;
-import bench.history.Operation;
 import bench.workload.Workload;
 import java.time.Duration;
 import java.util.List;
@@ -76,7 +74,7 @@ public final class ExternalRun<A> {
     private final Trial trial;
     private final long seed;
     private final Engine engine;
-    private Crew<A> clients;
+    private Dispatcher<A> dispatcher;
 
     private ExternalRun(Servers servers, Workload<A> workload, Trial trial, long seed) {
         this.servers = servers;
@@ -94,7 +92,7 @@ public final class ExternalRun<A> {
     /** Returns the outcome of a run whose servers did not even start. */
     public static <A> Outcome failedToStart(String reason, Workload<A> workload, Trial trial, long seed) {
         var history = new History<A>(List.of());
-        return outcome(seed, history, cutShort(reason, Judge.judge(history, workload, trial)));
+        return outcome(seed, history, cutShort(reason, Opinions.of(history, workload, trial)));
     }
 
     private Outcome run() {
@@ -105,8 +103,8 @@ public final class ExternalRun<A> {
             Thread.currentThread().interrupt();
             throw new IllegalStateException("interrupted while the servers were running", e);
         }
-        var history = clients.history();
-        var opinion = Judge.judge(history, workload, trial);
+        var history = dispatcher.clients().history();
+        var opinion = Opinions.of(history, workload, trial);
         return outcome(
                 seed,
                 history,
@@ -118,14 +116,14 @@ public final class ExternalRun<A> {
             engine.addServer(id, new SimulatedServer<Node>(engine, id, () -> servers.adapter(id, calls)));
             engine.start(id);
         }
-        clients = new Crew<>(engine, workload, trial);
+        dispatcher = new Dispatcher<>(engine, workload, trial);
         var timeLimit = trial.options().timeLimit();
         var faults = calls.run(() -> servers.injectFaults(timeLimit));
-        clients.work(timeLimit);
+        dispatcher.generate(timeLimit);
         faults.get();
         calls.run(servers::recover).get();
         if (servers.failure().isEmpty()) {
-            clients.finish(Optional.empty());
+            dispatcher.finish(Optional.empty());
         }
         loop.close();
     }
@@ -144,13 +142,8 @@ public final class ExternalRun<A> {
     }
 
     private static Outcome outcome(long seed, History<?> history, Judge.Opinion opinion) {
-        long invocations =
-                history.ops().stream().filter(op -> op.type() == Op.Type.INVOKE).count();
-        var successes = history.operations().stream().filter(Operation::isOk).toList();
-        long waitedNanos = successes.stream()
-                .mapToLong(operation -> operation.endNanos() - operation.startNanos())
-                .sum();
-        var stats = new Outcome.Stats(invocations, successes.size(), 0, 0, 0, waitedNanos);
+        var counts = new OperationCounts(history);
+        var stats = new Outcome.Stats(counts.invocations(), counts.successes(), 0, 0, 0, counts.waitedNanos());
         return new Outcome(seed, history, opinion, stats, List.of());
     }
 }

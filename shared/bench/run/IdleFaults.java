@@ -29,7 +29,7 @@ final class IdleFaults {
         boolean testsSingleNode =
                 engine.nodeIds().size() == 1 && !options.faults().isEmpty();
         if (options.partition() && !hasSeparatedNodes(log) && !testsSingleNode) {
-            return Optional.of(Judge.NO_PARTITION);
+            return Optional.of(Opinions.NO_PARTITION);
         }
         boolean hasAnyStruck = options.faults().stream().anyMatch(fault -> log.strikes(fault) > 0);
         List<String> idle = options.faults().stream()

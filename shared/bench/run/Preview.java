@@ -54,7 +54,7 @@ public record Preview(Outcome outcome, long originNanos, long setUpNanos, long e
         Engines.run(engine, () -> run.run(mainPhase));
 
         boolean wasStopped = !run.isComplete() && !engine.incidents().hasFailures();
-        Outcome outcome = wasStopped ? unjudged(seed, run) : Judge.judge(seed, run);
+        Outcome outcome = wasStopped ? unjudged(seed, run) : Opinions.outcome(seed, run);
         return new Preview(
                 outcome, run.originNanos(), run.setUpNanos(), time.nanoTime() - run.originNanos(), wasStopped);
     }

@@ -108,7 +108,7 @@ public final class ProcessRun<A> {
         if (Children.areEnding()) {
             return Optional.empty();
         }
-        var outcome = explainSilence(run.excuse(Judge.judge(seed, run.workloadRun)));
+        var outcome = explainSilence(run.excuse(Opinions.outcome(seed, run.workloadRun)));
         return Optional.of(lateInit.map(outcome::with).orElse(outcome));
     }
 
@@ -140,7 +140,7 @@ public final class ProcessRun<A> {
         if (lateNanos < LOOK_EVERY_NANOS) nodes.forEach(ProcessNode::checkProgress);
         checkDiskQuota();
         long dueNanos = loop.nanoTime() + LOOK_EVERY_NANOS;
-        boolean isAtWork = workloadRun.crew() != null; // to start nodes makes any machine busy
+        boolean isAtWork = workloadRun.dispatcher() != null; // to start nodes makes any machine busy
         if (engine.incidents().hasFailures()) loop.close();
         else
             loop.after(LOOK_EVERY_NANOS, () -> {

@@ -62,7 +62,7 @@ public final class Simulation {
             Trace trace,
             Consumer<Loop> beforeItBegins) {
         Recorder recorder = trace == null ? Recorder.NONE : trace;
-        return Judge.withinMemory(seed, workload, trial, () -> {
+        return OutOfMemory.guard(seed, workload, trial, () -> {
                     if (trial.schedule().isPresent()) {
                         var scheduler = trial.schedule().get().scheduler(recorder);
                         beforeItBegins.accept(scheduler);
@@ -72,7 +72,7 @@ public final class Simulation {
                     beforeItBegins.accept(engine.loop());
                     var run = new WorkloadRun<>(engine, workload, trial, "");
                     Engines.run(engine, () -> run.run(() -> run.runOperations(run.startFaults())));
-                    return Optional.of(Judge.judge(seed, run));
+                    return Optional.of(Opinions.outcome(seed, run));
                 })
                 .orElseThrow();
     }
@@ -84,7 +84,7 @@ public final class Simulation {
      */
     public static <A> Optional<Outcome> explore(
             Supplier<? extends Node> nodes, Workload<A> workload, Trial trial, long seed, Scheduler scheduler) {
-        return Judge.withinMemory(seed, workload, trial, () -> {
+        return OutOfMemory.guard(seed, workload, trial, () -> {
             var outcome = runScheduled(nodes, workload, trial, seed, scheduler, Recorder.NONE);
             return scheduler.wasAbandoned() ? Optional.empty() : Optional.of(outcome);
         });
@@ -100,7 +100,7 @@ public final class Simulation {
         var engine = Engines.scheduled(nodes, trial, seed, scheduler, recorder);
         var run = new WorkloadRun<>(engine, workload, trial, "");
         Engines.run(engine, () -> run.run(() -> new Waves<>(run, scheduler).run()));
-        return Judge.judge(seed, run);
+        return Opinions.outcome(seed, run);
     }
 
     /**
@@ -111,7 +111,7 @@ public final class Simulation {
     public static <A> Outcome runTwice(Nodes nodes, Workload<A> workload, Trial trial, long seed) {
         var once = run(nodes, workload, trial, seed);
         var again = once.hasNodeFailure() ? once : run(nodes.reloader().get(), workload, trial, seed);
-        boolean isOverfull = Judge.wasOverfull(again); // there was no room for two: that is no difference between them
+        boolean isOverfull = OutOfMemory.ended(again); // there was no room for two: that is no difference between them
         var difference = isOverfull ? Optional.<String>empty() : difference(once, again);
         if (isOverfull && once.verdict() != Verdict.FAIL) once = again;
         once = withHazards(once, nodes.hazards(), trial);

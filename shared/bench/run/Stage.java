@@ -37,9 +37,9 @@ public record Stage(
          * @throws IllegalArgumentException where one of them is none of Maelstrom's
          */
         public Trial with(List<String> more) {
-            var options = Arguments.parse(arguments, more);
-            boolean isOfficial = options.equals(Arguments.parse(arguments, List.of()));
-            return new Trial(options, isOfficial ? limits : Limits.NONE);
+            var trial = Arguments.trial(arguments, more);
+            boolean isOfficial = more.isEmpty() || trial.options().equals(Arguments.parse(arguments, List.of()));
+            return isOfficial ? trial.with(limits) : trial;
         }
     }
 

@@ -4,7 +4,7 @@ import bench.checker.Anomaly;
 import bench.checker.Evidence;
 import java.util.Optional;
 
-/** Says which failure an anomaly of the {@link Judge} is, as data, where its type alone does not. */
+/** Says which failure an anomaly of a run is, as data, where its type alone does not. */
 public sealed interface Symptom {
     /** A node looped, blocked, flooded the network or filled the memory, so every re-run takes seconds. */
     record Runaway() implements Symptom {}

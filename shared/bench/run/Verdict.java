@@ -1,9 +1,16 @@
 package bench.run;
 
+import java.util.Locale;
+
 /** What is to be said of a run, the worst last. */
 public enum Verdict {
     PASS,
     /** Nothing was read, no fault struck, or it could not be decided: this shows nothing, so it is no pass. */
     VACUOUS,
-    FAIL
+    FAIL;
+
+    /** Returns the name that tables and JSON use. */
+    public String word() {
+        return name().toLowerCase(Locale.ROOT);
+    }
 }

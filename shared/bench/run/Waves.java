@@ -19,7 +19,7 @@ final class Waves<A> {
 
     private final WorkloadRun<A> run;
     private final Engine engine;
-    private final Crew<A> crew;
+    private final Dispatcher<A> dispatcher;
     private final Scheduler scheduler;
     private final Schedule schedule;
     private final List<Script.Cue> cues;
@@ -28,7 +28,7 @@ final class Waves<A> {
     Waves(WorkloadRun<A> run, Scheduler scheduler) {
         this.run = run;
         this.engine = run.engine();
-        this.crew = run.crew();
+        this.dispatcher = run.dispatcher();
         this.scheduler = scheduler;
         var trial = run.trial();
         this.schedule = trial.schedule().orElseThrow();
@@ -42,7 +42,7 @@ final class Waves<A> {
     void run() {
         var silent = engine.loop().<Void>await(this);
         engine.loop().after(TIME_TO_BEGIN_NANOS, () -> {
-            scheduler.explore(() -> oneIsComing || crew.isBusy(), () -> silent.complete(null));
+            scheduler.explore(() -> oneIsComing || dispatcher.isBusy(), () -> silent.complete(null));
             begin();
         });
         silent.get();
@@ -76,7 +76,7 @@ final class Waves<A> {
 
     /** @param isPatient whether time may pass before the operations begin */
     private void offer(List<Script.Cue> operations, boolean isPatient) {
-        crew.begin(operations, (client, start) -> scheduler.offer(client, isPatient, start));
+        operations.forEach(cue -> dispatcher.submit(cue, (client, start) -> scheduler.offer(client, isPatient, start)));
     }
 
     private List<Script.Cue> wave(int number) {

@@ -36,7 +36,8 @@ final class WorkloadRun<A> {
     private final Trial trial;
     private final RunLog log;
     private final String initTimeoutAdvice;
-    private Crew<A> crew;
+    private Dispatcher<A> dispatcher;
+    private ClientPool<A> clients;
     private long originNanos;
     private long mainPhaseStartNanos;
     private List<String> remarks = List.of();
@@ -60,20 +61,21 @@ final class WorkloadRun<A> {
             return;
         }
         originNanos = engine.loop().nanoTime();
-        crew = new Crew<>(engine, workload, trial);
+        dispatcher = new Dispatcher<>(engine, workload, trial);
+        clients = dispatcher.clients();
         try {
-            engine.nodeIds().forEach(crew::setUp);
+            engine.nodeIds().forEach(clients::setUp);
         } catch (RpcError e) {
             failToSetUp(e);
             return;
         }
         mainPhaseStartNanos = engine.loop().nanoTime();
         mainPhase.run();
-        if (crew.hasFinalPhase()) {
+        if (dispatcher.hasFinalPhase()) {
             var growth = engine.network().measureGrowth(QUIET_PERIOD);
             sleep(quietPeriod());
             remarks = growth.remark().stream().toList();
-            crew.finish(trial.script().flatMap(Script::lastReader));
+            dispatcher.finish(trial.script().flatMap(Script::lastReader));
         }
         isComplete = true;
     }
@@ -129,16 +131,16 @@ final class WorkloadRun<A> {
     void runOperations(Nemesis nemesis) {
         Options options = trial.options();
         if (trial.script().isPresent()) {
-            crew.follow(trial.script().get(), options.timeLimit());
+            dispatcher.follow(trial.script().get(), options.timeLimit());
         } else {
-            crew.work(options.timeLimit());
+            dispatcher.generate(options.timeLimit());
         }
         nemesis.stop();
     }
 
     /** Starts a crashed node, and repeats the messages that it got before the first operation. */
     void restart(String node) {
-        engine.restart(node, crew.nextClientId(node), () -> crew.setUp(node));
+        engine.restart(node, clients.nextClientId(node), () -> clients.setUp(node));
     }
 
     private void sleep(Duration duration) {
@@ -159,9 +161,9 @@ final class WorkloadRun<A> {
         return trial;
     }
 
-    /** Returns the clients, or null before all nodes are initialised. */
-    Crew<A> crew() {
-        return crew;
+    /** Returns null before all nodes are initialised. */
+    Dispatcher<A> dispatcher() {
+        return dispatcher;
     }
 
     /** Whether a node's failure ended the run before the clients had their last replies. */
@@ -189,7 +191,7 @@ final class WorkloadRun<A> {
 
     /** Whether {@code clientId} runs operations at present, as opposed to setting up a node. */
     boolean isWorker(String clientId) {
-        return crew != null && crew.isWorker(clientId);
+        return clients != null && clients.hasClient(clientId);
     }
 
     /** Returns observations about the run that do not affect its verdict. */
@@ -201,16 +203,16 @@ final class WorkloadRun<A> {
 
     /** See {@link Liveness#anomalies}. */
     List<Anomaly> livenessAnomalies(Set<String> reported) {
-        return crew == null ? List.of() : crew.liveness().anomalies(reported);
+        return clients == null ? List.of() : clients.liveness().anomalies(reported);
     }
 
     /** See {@link Liveness#missedFailover}. */
     Optional<Anomaly> missedFailover() {
-        return crew == null ? Optional.empty() : crew.liveness().missedFailover(appliedFaults());
+        return clients == null ? Optional.empty() : clients.liveness().missedFailover(appliedFaults());
     }
 
     History<A> history() {
-        History<A> history = crew == null ? new History<>(List.of()) : crew.history();
+        History<A> history = clients == null ? new History<>(List.of()) : clients.history();
         return history.with(log.installations());
     }
 
@@ -226,11 +228,11 @@ final class WorkloadRun<A> {
 
     /** Returns the anomaly for replies that clients could not read. */
     Optional<Anomaly> malformed() {
-        return crew == null ? Optional.empty() : crew.malformed();
+        return clients == null ? Optional.empty() : clients.malformed();
     }
 
     /** Returns how many operations of each type failed while their node was down or paused. */
     Map<String, Long> excused() {
-        return crew == null ? Map.of() : crew.excused();
+        return clients == null ? Map.of() : clients.excused();
     }
 }

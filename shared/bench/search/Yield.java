@@ -1,7 +1,7 @@
 package bench.search;
 
 import bench.history.Op;
-import bench.run.Judge;
+import bench.run.OperationCounts;
 import bench.run.Outcome;
 import bench.run.Verdict;
 import java.util.HashSet;
@@ -26,7 +26,8 @@ final class Yield {
             firstReason = outcome.opinion().vacuous();
         for (var op : outcome.history().ops()) {
             if (op.type() == Op.Type.OK) succeeded.add(op.f());
-            else if (op.error() != null && !Judge.isCrash(op)) firstErrors.putIfAbsent(op.f(), op.error());
+            else if (op.error() != null && !op.f().equals(OperationCounts.CLIENT_CRASH))
+                firstErrors.putIfAbsent(op.f(), op.error());
         }
     }
 

@@ -3,7 +3,6 @@ package tools.gallery;
 import bench.checker.Anomaly;
 import bench.checker.Anomaly.Severity;
 import bench.run.Arguments;
-import bench.run.Limits;
 import bench.run.Stage;
 import bench.run.Trial;
 import bench.source.NodeSource;
@@ -161,7 +160,7 @@ public record Exhibit(Path file, String run, List<Claim> claims, int mostSeeds, 
     public static List<Trial> trials(String run) {
         var words = List.of(run.split(" "));
         var stage = Stage.find(words.getFirst());
-        if (stage.isEmpty()) return List.of(new Trial(Arguments.parse(run, List.of()), Limits.NONE));
+        if (stage.isEmpty()) return List.of(Arguments.trial(run, List.of()));
         var more = words.subList(1, words.size());
         return stage.get().runs().stream().map(official -> official.with(more)).toList();
     }

@@ -1,8 +1,14 @@
 package tools.score;
 
+import bench.check.CheckRequest;
+import bench.check.Checks;
+import bench.check.ProcessRunner;
+import bench.check.SeedChoice;
+import bench.check.Subject;
+import bench.check.Target;
 import bench.run.Outcome;
-import bench.run.ProcessRun;
 import bench.run.Stage;
+import java.nio.file.Path;
 import java.util.List;
 
 /**
@@ -22,7 +28,10 @@ public record Capacity(Outcome outcome, double operationsPerSecond) {
     /** @param command starts a node */
     public static Capacity of(List<String> command, Stage stage) {
         var trial = stage.runs().getFirst().with(DEMAND);
-        var outcome = ProcessRun.untraced(command, trial.workload(), trial, 1);
+        var subject = new Subject(Target.of(Path.of(command.getFirst())), ProcessRunner.untraced(command));
+        var outcome = Checks.run(CheckRequest.exactly(subject, List.of(trial), SeedChoice.only(1)))
+                .measured()
+                .getFirst();
         return new Capacity(outcome.withoutHistory(), (double) outcome.stats().oks() / SECONDS);
     }
 }

@@ -1,5 +1,7 @@
 package tools.score;
 
+import bench.checker.Anomaly;
+import bench.report.Cost;
 import bench.run.Durability;
 import java.util.List;
 
@@ -52,5 +54,21 @@ public record Row(
                 codeLines,
                 boundPerOp,
                 true);
+    }
+
+    /** Names the first anomaly that fails a run, or else the first warning. It is empty if there is neither. */
+    static String problemOf(List<Anomaly> anomalies) {
+        return anomalies.stream()
+                .filter(anomaly -> anomaly.severity() == Anomaly.Severity.FAILS)
+                .findFirst()
+                .map(Anomaly::type)
+                .orElse(
+                        anomalies.isEmpty()
+                                ? ""
+                                : "warned: " + anomalies.getFirst().type());
+    }
+
+    static String verdictCell(String verdict, String problem) {
+        return problem.isEmpty() ? verdict : verdict + " (" + problem + ")";
     }
 }

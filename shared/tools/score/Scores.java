@@ -2,6 +2,8 @@ package tools.score;
 
 import static tools.measure.kit.Grid.number;
 
+import bench.report.Cost;
+import bench.report.Spread;
 import bench.run.Stage;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
@@ -63,7 +65,7 @@ public record Scores(
             var servers = row.cost().serverMsgsPerOp();
             return List.of(
                     row.name(),
-                    Sampling.verdictCell(row.verdict(), row.problem()),
+                    Row.verdictCell(row.verdict(), row.problem()),
                     number("%.2f", servers.mean()),
                     number("%.2f-%.2f", servers.min(), servers.max()),
                     number("%.2f", row.cost().allMsgsPerOp().mean()),

@@ -1,8 +1,15 @@
 package tools.score;
 
-import bench.check.NodeCheck;
+import bench.check.CheckRequest;
+import bench.check.CheckResult;
+import bench.check.Checks;
+import bench.check.Monitor;
+import bench.check.Plan;
+import bench.check.SeedChoice;
+import bench.check.StopRule;
+import bench.check.Subject;
+import bench.report.Cost;
 import bench.run.Durability;
-import bench.run.Outcome;
 import bench.run.Stage;
 import bench.run.Trial;
 import bench.run.Verdict;
@@ -65,29 +72,31 @@ public record Scoring(int seeds, int faultSeeds, boolean isQuick, Runnable whenO
 
     private Row measure(Stage stage, Entrant entrant) throws SourceProblem {
         var source = NodeSource.read(entrant.file());
-        var nodes = Sampling.compile(source);
-        var sampling = new Sampling(whenOneIsDone);
-        var runs = new ArrayList<List<Outcome>>();
-        for (var run : stage.runs()) runs.add(sampling.run(nodes, run.with(List.of()), seeds));
-        var verdict =
-                runs.stream().map(Sampling::verdict).max(Verdict::compareTo).orElseThrow();
+        var subject = Subject.simulated(entrant.file());
+        // Each run gets its own seeds, so that its figures do not depend on the stage's other runs.
+        var results = stage.runs().stream()
+                .map(run -> run(request(subject, run.with(List.of()), seeds)))
+                .toList();
+        var verdict = results.stream()
+                .map(CheckResult::verdict)
+                .max(Verdict::compareTo)
+                .orElseThrow();
         Map<Verdict, List<String>> underFaults = isQuick && verdict == Verdict.FAIL
                 ? Map.of(Verdict.PASS, List.of(), Verdict.FAIL, List.of(), Verdict.VACUOUS, List.of())
-                : underFaults(stage, entrant, nodes, sampling, Sampling.verdict(runs.getLast()));
-        var problem = Sampling.problem(runs.stream().flatMap(List::stream).toList());
+                : underFaults(stage, entrant, subject, results.getLast().verdict());
+        var problem = Row.problemOf(
+                results.stream().flatMap(result -> result.anomalies().stream()).toList());
         return new Row(
                 entrant.name(),
                 entrant.idea(),
                 entrant.source(),
-                Sampling.word(verdict),
+                verdict.word(),
                 verdict == Verdict.PASS && problem.isEmpty() ? entrant.knownProblem() : problem,
-                Cost.of(runs.getFirst()),
+                Cost.of(results.getFirst().measured()),
                 underFaults.get(Verdict.PASS),
                 underFaults.get(Verdict.FAIL),
                 underFaults.get(Verdict.VACUOUS),
-                Durability.of(
-                                nodes.simulated().orElseThrow().nodes(),
-                                first(stage).options())
+                Durability.of(subject.simulator().orElseThrow().nodes(), first(stage))
                         .orElse(null),
                 CodeLines.in(source),
                 Bound.serverMessagesPerOp(first(stage).options(), first(stage).limits()),
@@ -99,18 +108,19 @@ public record Scoring(int seeds, int faultSeeds, boolean isQuick, Runnable whenO
      *
      * @param ofLastRun where its partitions fail the answer, it does not count that the shorter ones of the fault do not
      */
-    private Map<Verdict, List<String>> underFaults(
-            Stage stage, Entrant entrant, NodeCheck nodes, Sampling sampling, Verdict ofLastRun) {
+    private Map<Verdict, List<String>> underFaults(Stage stage, Entrant entrant, Subject subject, Verdict ofLastRun) {
         boolean hasCuts = stage.runs().getLast().with(List.of()).options().partition();
         var faults = new EnumMap<Verdict, List<String>>(Verdict.class);
         for (var verdict : Verdict.values()) faults.put(verdict, new ArrayList<>());
         for (var fault : Fault.STANDARD) {
             var trial = faultTrial(stage.runs().getLast(), fault);
-            var verdict = sampling.verdict(nodes, trial, faultSeeds(trial.options()));
+            var verdict = run(request(subject, trial, faultSeeds(trial.options()))
+                            .until(StopRule.When.RUN_FAILS))
+                    .verdict();
             boolean isSuspected =
                     !entrant.survives().isEmpty() && !entrant.survives().contains(fault.word());
             if (isQuick && isSuspected && isWorthRetrying(verdict, fault, trial)) {
-                verdict = fullVerdict(stage, nodes, fault);
+                verdict = fullVerdict(stage, subject, fault);
             }
             boolean failsByCuts = fault == Fault.PARTITION && hasCuts && ofLastRun == Verdict.FAIL;
             faults.get(failsByCuts ? Verdict.FAIL : verdict).add(fault.word());
@@ -128,9 +138,18 @@ public record Scoring(int seeds, int faultSeeds, boolean isQuick, Runnable whenO
     }
 
     /** Tries a fault at the full rate. A quick run can be too small to show a failure that the header expects. */
-    private Verdict fullVerdict(Stage stage, NodeCheck nodes, Fault fault) {
+    private Verdict fullVerdict(Stage stage, Subject subject, Fault fault) {
         Trial trial = stage.runs().getLast().with(List.of("--faults", fault.word()));
-        return new Sampling(() -> {}).verdict(nodes, trial, faultSeeds);
+        return Checks.run(request(subject, trial, faultSeeds).until(StopRule.When.RUN_FAILS))
+                .verdict();
+    }
+
+    static CheckRequest request(Subject subject, Trial trial, int seeds) {
+        return CheckRequest.exactly(subject, List.of(trial), new SeedChoice.First(seeds));
+    }
+
+    private CheckResult run(CheckRequest request) {
+        return Checks.run(Plan.of(request), Monitor.counting(whenOneIsDone));
     }
 
     /** A quick run lowers the rate and keeps the duration, so that faults last as long as in a full run. */

@@ -127,7 +127,7 @@ public record Sweep(Dimension dimension, List<Integer> values) {
                                     1,
                                     options.latencyMillis() / official.options().latencyMillis());
                     var scaled = new Limits(null, times(limits.medianMillis(), hops), times(limits.maxMillis(), hops));
-                    return new Step(value, arguments, new Trial(options, scaled));
+                    return new Step(value, arguments, official.with(options).with(scaled));
                 })
                 .toList();
     }

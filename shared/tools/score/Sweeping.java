@@ -1,7 +1,11 @@
 package tools.score;
 
+import bench.check.Checks;
+import bench.check.Monitor;
+import bench.check.Plan;
+import bench.check.Subject;
+import bench.report.Cost;
 import bench.run.Stage;
-import bench.source.NodeSource;
 import bench.source.SourceProblem;
 import bench.workload.Options;
 import java.time.Duration;
@@ -20,20 +24,21 @@ public record Sweeping(int seeds, Runnable whenOneIsDone) {
      */
     public Sweeps.OfAnswer measure(Stage stage, Entrant entrant, Sweep sweep) throws SourceProblem {
         var steps = sweep.steps(stage);
-        var nodes = Sampling.compile(NodeSource.read(entrant.file()));
+        var subject = Subject.simulated(entrant.file());
         boolean isCompared = steps.size() > 1; // then the first row must not pay for all
-        if (isCompared) new Sampling(() -> {}).run(nodes, steps.getFirst().trial(), 1);
+        if (isCompared) Checks.run(Scoring.request(subject, steps.getFirst().trial(), 1));
         var rows = new ArrayList<Sweeps.Row>();
         for (var step : steps) {
             var cpuBefore = cpu();
-            var outcomes = new Sampling(whenOneIsDone).run(nodes, step.trial(), seeds);
+            var plan = Plan.of(Scoring.request(subject, step.trial(), seeds));
+            var result = Checks.run(plan, Monitor.counting(whenOneIsDone));
             double cpuSeconds = cpu().minus(cpuBefore).toNanos() / 1e9;
-            var cost = Cost.of(outcomes);
+            var cost = Cost.of(result.measured());
             rows.add(new Sweeps.Row(
                     step.value(),
                     String.join(" ", step.arguments()),
-                    Sampling.word(Sampling.verdict(outcomes)),
-                    Sampling.problem(outcomes),
+                    result.verdict().word(),
+                    Row.problemOf(result.anomalies()),
                     cost,
                     Bound.serverMessagesPerOp(
                             asServed(step.trial().options(), cost), step.trial().limits()),

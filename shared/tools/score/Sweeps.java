@@ -2,6 +2,7 @@ package tools.score;
 
 import static tools.measure.kit.Grid.number;
 
+import bench.report.Cost;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import java.util.ArrayList;
 import java.util.List;
@@ -71,7 +72,7 @@ public record Sweeps(int seeds, List<OfAnswer> sweeps) implements Paper {
             var servers = cost.serverMsgsPerOp();
             return List.of(
                     String.valueOf(value),
-                    Sampling.verdictCell(verdict, problem),
+                    tools.score.Row.verdictCell(verdict, problem),
                     number("%.3f", servers.mean()),
                     number("%.3f-%.3f", servers.min(), servers.max()),
                     number("%.2f", cost.allMsgsPerOp().mean()),

@@ -1,9 +1,9 @@
 package workshop.judge;
 
+import bench.report.Cost;
 import java.util.EnumMap;
 import java.util.Locale;
 import java.util.Map;
-import tools.score.Cost;
 
 /** A measure of a passing solution, computed as in the book's score tables. Less is better. */
 public enum Figure {
@@ -12,9 +12,6 @@ public enum Figure {
     MAX_LATENCY("max_latency_ms", "Max latency (ms)", "%.0f"),
     WORST_LAG("worst_lag_ms", "Worst lag (ms)", "%.0f"),
     WAIT("wait_ms", "Mean wait for a reply (ms)", "%.1f");
-
-    /** The number of seeds that figures are measured over. The tables in {@code docs/measured/score} use as many. */
-    public static final int SEEDS = 3;
 
     private final String key;
     private final String label;

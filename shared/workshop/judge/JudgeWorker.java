@@ -12,7 +12,6 @@ import java.io.InputStreamReader;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.TimeZone;
@@ -37,7 +36,7 @@ public final class JudgeWorker {
     /** Saves an export from judging its submission again. Used on the {@link #judging} thread only. */
     private Optional<Judged> latest = Optional.empty();
 
-    private record Judged(Submission submission, StepwiseJudge judge) {}
+    private record Judged(Submission submission, ExerciseCheck judge) {}
 
     /** Unwinds the runs of a cancelled submission. */
     private static final class Cancelled extends Error {
@@ -105,8 +104,7 @@ public final class JudgeWorker {
         try {
             latest = latest.filter(judged ->
                     request.export().isPresent() && judged.submission().equals(request.submission()));
-            StepwiseJudge judge =
-                    latest.map(Judged::judge).orElseGet(() -> new StepwiseJudge(request.submission(), this::report));
+            ExerciseCheck judge = latest.map(Judged::judge).orElseGet(() -> new ExerciseCheck(this::report));
             workUntilCancelled(judge, request);
             isReusable = !judge.mayHaveDamagedJvm();
         } catch (RuntimeException | Error e) {
@@ -117,14 +115,13 @@ public final class JudgeWorker {
         replies.println(WorkerProtocol.encode(new WorkerProtocol.Idle(isReusable)));
     }
 
-    private void workUntilCancelled(StepwiseJudge judge, WorkerProtocol.Judge request) {
+    private void workUntilCancelled(ExerciseCheck judge, WorkerProtocol.Judge request) {
         try {
             if (latest.isEmpty()) {
-                Judgement judgement = judge.judge();
+                Judgement judgement = judge.judge(request.submission());
                 report(new JudgeEvent.Judged(judgement));
                 if (request.explains() && judgement instanceof Judgement.Failed) {
-                    List<String> explanation = judge.explain();
-                    report(new JudgeEvent.Explained(explanation, judge.explainedLog()));
+                    report(judge.explain());
                 }
                 latest = Optional.of(new Judged(request.submission(), judge));
             }
@@ -141,7 +138,7 @@ public final class JudgeWorker {
         }
     }
 
-    private static JudgeEvent write(WorkerProtocol.Export export, StepwiseJudge judge) {
+    private static JudgeEvent write(WorkerProtocol.Export export, ExerciseCheck judge) {
         return switch (export) {
             case WorkerProtocol.HtmlFile(String path) -> judge.writeReport(Path.of(path));
             case WorkerProtocol.JUnitFile(String path) -> judge.saveTest(Path.of(path));

@@ -1,5 +1,11 @@
 package workshop.judge;
 
+import bench.check.Plan;
+import bench.check.ProcessRunner;
+import bench.check.Program;
+import bench.check.Subject;
+import bench.check.Target;
+import bench.run.Trial;
 import bench.source.SourceProblem;
 import bench.store.ResultsFolder;
 import bench.store.Store;
@@ -33,11 +39,10 @@ public final class ProgramJudge implements AutoCloseable {
             Thread.ofPlatform().daemon().name("program-judge").factory());
     private Future<?> running = CompletableFuture.completedFuture(null);
 
-    /** Used on {@link #thread} only. */
-    private Optional<ResultsFolder> previousResults = Optional.empty();
+    private volatile Optional<ResultsFolder> latestResults = Optional.empty();
 
     /** The judge of those results, once it has a verdict. Used on {@link #thread} only. */
-    private Optional<StepwiseJudge> finished = Optional.empty();
+    private Optional<ExerciseCheck> finished = Optional.empty();
 
     /** @param store gets the logs and histories of the newest version; this judge deletes its earlier ones */
     public ProgramJudge(Launcher launcher, Store store) {
@@ -54,7 +59,11 @@ public final class ProgramJudge implements AutoCloseable {
         running.cancel(true);
         running = thread.submit(() -> {
             try {
-                judge(new ProgramCandidate(exercise, project, launcher), listener);
+                finished = Optional.empty();
+                listener.accept(new JudgeEvent.Progressed(Step.COMPILE, 0, 1));
+                judge(build(exercise, project), listener);
+            } catch (SourceProblem | UserError e) {
+                listener.accept(new JudgeEvent.Judged(new Judgement.NotRunnable(e.getMessage())));
             } catch (IOException e) {
                 listener.accept(aborted("The results cannot be kept: " + UserError.reason(e)));
             } catch (RuntimeException | OutOfMemoryError e) {
@@ -64,35 +73,49 @@ public final class ProgramJudge implements AutoCloseable {
         });
     }
 
-    private void judge(ProgramCandidate candidate, Consumer<JudgeEvent> listener) throws IOException {
-        finished = Optional.empty();
-        previousResults.ifPresent(ResultsFolder::delete);
-        var results = new ResultsFolder(store, candidate.trials());
-        previousResults = Optional.of(results);
-        candidate.keepResultsIn(results);
+    private Plan build(Exercise exercise, Project project) throws SourceProblem {
+        if (project.buildCommand().isPresent()) {
+            Build.run(project.buildCommand().get());
+        }
+        Program program = project.program();
+        var command = new ArrayList<>(launcher.command(program.path()));
+        command.addAll(program.arguments());
+        var target = new Target(exercise.stage().id(), program.path(), Optional.of(exercise.stage()));
+        var runner = ProcessRunner.of(command, List.of(), () -> latestResults, target.trials(exercise.options()));
+        return ExerciseCheck.plan(
+                new Subject(target, runner), target.words() + " " + program.asOptions(), exercise.options());
+    }
 
-        var judge = new StepwiseJudge(candidate, listener);
-        Judgement judgement = judge.judge();
+    private void judge(Plan plan, Consumer<JudgeEvent> listener) throws IOException {
+        latestResults.ifPresent(ResultsFolder::delete);
+        List<Trial> trials = plan.batches().stream()
+                .map(batch -> batch.series().trial(batch.seeds().getFirst()))
+                .distinct()
+                .toList();
+        var results = new ResultsFolder(store, trials);
+        latestResults = Optional.of(results);
+        var judge = new ExerciseCheck(listener);
+        Judgement judgement = judge.run(plan);
         finished = Optional.of(judge);
-        judge.failure()
-                .ifPresent(run -> results.promote(run.trial(), run.outcome().seed()));
+        judge.failure().ifPresent(run -> results.promote(run.trial(), run.seed()));
         Path latest = results.markAsLatest();
         listener.accept(new JudgeEvent.Judged(judgement));
         if (judgement instanceof Judgement.Failed) {
-            var lines = new ArrayList<>(judge.explain());
+            JudgeEvent.Explained explained = judge.explain();
+            var lines = new ArrayList<>(explained.lines());
             lines.add("");
             lines.add(results.problem()
                     .map(problem -> "The logs of this run were not written completely: " + UserError.reason(problem))
                     .orElse("The logs and the history of this run are in " + latest + "."));
             lines.add("A replay of processes is not exact, so it may pass.");
-            listener.accept(new JudgeEvent.Explained(lines, judge.explainedLog()));
+            listener.accept(new JudgeEvent.Explained(lines, explained.log()));
         }
     }
 
     /** Adds the HTML report to the results of the latest submission, once that has been judged. */
     public void writeReport(Consumer<JudgeEvent> listener) {
         thread.execute(() -> listener.accept(finished.map(judge ->
-                        judge.writeReport(previousResults.orElseThrow().path().resolve("report.html")))
+                        judge.writeReport(latestResults.orElseThrow().path().resolve("report.html")))
                 .orElse(new JudgeEvent.NotWritten("No run has finished."))));
     }
 

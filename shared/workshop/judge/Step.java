@@ -1,5 +1,7 @@
 package workshop.judge;
 
+import bench.check.Phase;
+
 /** The steps of judging, from the cheapest to the most thorough. */
 public enum Step {
     COMPILE("compile"),
@@ -11,6 +13,14 @@ public enum Step {
 
     Step(String label) {
         this.label = label;
+    }
+
+    static Step of(Phase phase) {
+        return switch (phase) {
+            case SMALL_RUNS -> SMALL_RUN;
+            case OFFICIAL_RUNS -> OFFICIAL_RUN;
+            default -> MORE_SEEDS;
+        };
     }
 
     public String label() {

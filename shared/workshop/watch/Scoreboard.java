@@ -1,5 +1,7 @@
 package workshop.watch;
 
+import bench.check.Plan;
+import bench.report.Cost;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
@@ -9,7 +11,6 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.PropertyNamingStrategies;
 import tools.jackson.databind.json.JsonMapper;
-import tools.score.Cost;
 import workshop.exercise.Exercise;
 import workshop.judge.Figure;
 
@@ -52,7 +53,7 @@ record Scoreboard(Entry reference, Optional<Entry> best) {
         Path file = course.resolve("docs/measured/score/" + exercise.stage().id() + ".json");
         try {
             ScoreFile scores = MAPPER.readValue(file, ScoreFile.class);
-            return scores.seeds() == Figure.SEEDS
+            return scores.seeds() == Plan.MEASURED_SEEDS
                     ? Optional.of(of(scores.stages().getFirst().rows()))
                     : Optional.empty();
         } catch (JacksonException e) {

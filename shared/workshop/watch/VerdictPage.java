@@ -1,5 +1,6 @@
 package workshop.watch;
 
+import bench.check.Plan;
 import bench.support.Repository;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -84,7 +85,7 @@ final class VerdictPage {
         best.ifPresent(entry -> columns.put("Record", entry.figures()));
 
         var lines = new ArrayList<Line>();
-        lines.add(Line.heading(row("First " + Figure.SEEDS + " seeds", columns.keySet().stream())));
+        lines.add(Line.heading(row("First " + Plan.MEASURED_SEEDS + " seeds", columns.keySet().stream())));
         for (Figure figure : Figure.values()) {
             if (own.containsKey(figure)) {
                 Stream<String> cells = columns.values().stream()

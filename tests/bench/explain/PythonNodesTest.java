@@ -16,7 +16,7 @@ import bench.explain.graph.EventGraph;
 import bench.explain.graph.FailedRun;
 import bench.explain.graph.TracedMessage;
 import bench.explain.graph.TracedOperation;
-import bench.report.StageResult;
+import bench.report.LogExcerpt;
 import bench.run.Arguments;
 import bench.run.Failure;
 import bench.run.Limits;
@@ -95,9 +95,7 @@ class PythonNodesTest {
 
     @Test
     void theLogIsQuotedFromAroundTheFailure() throws Exception {
-        List<String> log = new StageResult(
-                        "lin-kv", "forwards.py", List.of(List.of(forwards.get().outcome())), 0)
-                .log();
+        List<String> log = LogExcerpt.of(forwards.get().outcome(), 3);
         assertEquals(3, log.size(), log::toString);
         assertTrue(log.stream().allMatch(entry -> entry.matches("n.: forwarding .*")), log::toString);
     }

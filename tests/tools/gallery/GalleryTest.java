@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import bench.check.Monitor;
 import bench.checker.Checker;
 import bench.source.NodeSource;
 import bench.source.SourceProblem;
@@ -66,7 +67,7 @@ final class GalleryTest {
     @ParameterizedTest(name = "{0}")
     @MethodSource("lookAlikes")
     void isClean(LookAlike lookAlike) {
-        var clearance = Gallery.clear(lookAlike, SEEDS_OF_LOOK_ALIKES, 1, () -> {});
+        var clearance = Gallery.clear(lookAlike, SEEDS_OF_LOOK_ALIKES, Monitor.silent());
         assertTrue(clearance.isClean(), clearance.alarm());
     }
 

@@ -3,6 +3,8 @@ package tools.score;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import bench.report.Cost;
+import bench.report.Spread;
 import bench.run.Durability;
 import bench.run.Stage;
 import bench.source.SourceProblem;

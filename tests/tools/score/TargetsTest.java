@@ -106,8 +106,6 @@ final class TargetsTest {
         "6c-lin-kv-root, ALL_CRASH"
     })
     void anAcknowledgedWriteOutlives(String answer, Durability crash) throws SourceProblem {
-        assertEquals(
-                crash,
-                Durability.of(nodes(answer), trial(answer, null).options()).orElse(null));
+        assertEquals(crash, Durability.of(nodes(answer), trial(answer, null)).orElse(null));
     }
 }

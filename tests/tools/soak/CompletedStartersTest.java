@@ -23,11 +23,11 @@ class CompletedStartersTest {
     @TempDir
     private static Path workspace;
 
-    private static List<Subject> starters;
+    private static List<Solution> starters;
 
     @BeforeAll
     static void completeStarters() throws IOException {
-        starters = Subject.completedStarters(Path.of(""), workspace);
+        starters = Solution.completedStarters(Path.of(""), workspace);
     }
 
     private static Path fileOf(String stage) {

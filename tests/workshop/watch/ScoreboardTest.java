@@ -11,9 +11,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import workshop.exercise.Catalog;
 import workshop.exercise.Exercise;
+import workshop.judge.ExerciseCheck;
 import workshop.judge.Figure;
 import workshop.judge.Judgement;
-import workshop.judge.StepwiseJudge;
 
 class ScoreboardTest {
     private static final Path COURSE = Path.of("").toAbsolutePath();
@@ -54,7 +54,7 @@ class ScoreboardTest {
     void referenceSolutionGetsExactlyTheReferenceFigures() {
         Exercise exercise = exercise("3c");
 
-        var passed = assertInstanceOf(Judgement.Passed.class, StepwiseJudge.judge(exercise, exercise.solution()));
+        var passed = assertInstanceOf(Judgement.Passed.class, ExerciseCheck.judge(exercise, exercise.solution()));
 
         assertEquals(Scoreboard.of(exercise, COURSE).orElseThrow().reference().figures(), passed.figures());
     }

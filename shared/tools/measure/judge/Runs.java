@@ -1,16 +1,15 @@
 package tools.measure.judge;
 
-import bench.run.Outcome;
-import bench.run.Seeds;
-import bench.run.Simulation;
+import bench.check.CheckRequest;
+import bench.check.CheckResult;
+import bench.check.Checks;
+import bench.check.SeedChoice;
+import bench.check.Subject;
 import bench.run.Stage;
 import bench.run.Trial;
-import bench.source.NodeSource;
-import bench.source.Nodes;
 import bench.source.SourceProblem;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.LongStream;
 
 /** Measures simulated runs, judging included: a stage's answer in its first official run. */
 public final class Runs {
@@ -18,13 +17,13 @@ public final class Runs {
     public static final List<String> STAGES = List.of("3c", "3d", "5c", "6c");
 
     private final String stage;
-    private final Nodes nodes;
+    private final Subject subject;
     private final Trial trial;
 
     private Runs(Path challenges, String stage) throws SourceProblem {
         this.stage = stage;
         var official = Stage.find(stage).orElseThrow().runs().getFirst();
-        nodes = NodeSource.read(challenges.resolve(stage + ".java")).load();
+        subject = Subject.simulated(challenges.resolve(stage + ".java"));
         trial = official.with(List.of());
     }
 
@@ -45,12 +44,8 @@ public final class Runs {
     }
 
     private void measure(int seeds, Double goalSeconds, Sheet sheet) {
-        var all = LongStream.rangeClosed(1, seeds).boxed().toList();
-        int cores = Runtime.getRuntime().availableProcessors();
-        sheet.once(
-                Sheet.grouped(seeds) + " seeds of " + stage,
-                () -> Seeds.each(all, cores, this::run, _ -> false, () -> {}),
-                goalSeconds);
+
+        sheet.once(Sheet.grouped(seeds) + " seeds of " + stage, () -> run(seeds), goalSeconds);
     }
 
     private void measureOne(Double goalSeconds, Sheet sheet) {
@@ -58,7 +53,7 @@ public final class Runs {
         sheet.many("a run of " + stage, () -> run(1), goalSeconds);
     }
 
-    private Outcome run(long seed) {
-        return Simulation.run(nodes, trial.workload(), trial, seed).withoutHistory();
+    private CheckResult run(int seeds) {
+        return Checks.run(CheckRequest.exactly(subject, List.of(trial), SeedChoice.range(1, seeds)));
     }
 }

@@ -1,0 +1,106 @@
+package bench.check;
+
+import bench.run.Outcome;
+import bench.run.Preview;
+import bench.run.ShortRuns;
+import bench.run.Trial;
+import bench.run.Verdict;
+import bench.source.Nodes;
+import java.time.Duration;
+import java.util.function.LongPredicate;
+import java.util.stream.IntStream;
+import sim.event.Event;
+import sim.event.Trace;
+
+/** One traced run of listed operations and faults, from the beginning. {@code play} makes one after every action. */
+public record Replay(Trial trial, Preview run, Trace trace) {
+    public static final int MAX_EVENTS = 300_000;
+
+    /** A run goes on beyond the cursor for this long, or for this many messages, so that the page can play it. */
+    private static final Duration LOOK_AHEAD = Duration.ofSeconds(10);
+
+    private static final int LOOK_AHEAD_MESSAGES = 100;
+    private static final long MAX_STATE_VALUES = 10_000_000;
+
+    /**
+     * Runs to the end, unless that takes too many events. Whether a missing value is a failure or a warning depends on
+     * which node makes the last final read, so after a warning each node gets to be the last.
+     */
+    public static Replay judged(Nodes nodes, Trial trial, long seed) {
+        Replay first = whole(nodes, trial, seed);
+        if (first.outcome().verdict() == Verdict.FAIL
+                || first.outcome().anomalies().isEmpty()) {
+            return first;
+        }
+        return IntStream.range(
+                        0, Math.min(trial.options().nodeCount(), trial.options().concurrency()))
+                .mapToObj(trial.script().orElseThrow()::withLastReader)
+                .map(script -> whole(nodes, trial.with(script), seed))
+                .filter(other -> other.outcome().verdict() == Verdict.FAIL)
+                .findFirst()
+                .orElse(first);
+    }
+
+    private static Replay whole(Nodes nodes, Trial trial, long seed) {
+        return run(nodes, trial, seed, Trace.withoutLines(MAX_STATE_VALUES), Duration.ofDays(1), _ -> false);
+    }
+
+    /** Runs until the nodes are set up. */
+    public static Replay setUp(Nodes nodes, Trial trial, long seed) {
+        return run(nodes, trial, seed, Trace.withoutLines(MAX_STATE_VALUES), Duration.ZERO, _ -> true);
+    }
+
+    /** Runs a little beyond a time. */
+    public static Replay beyond(long cursorNanos, Nodes nodes, Trial trial, long seed) {
+        var trace = Trace.withoutLines(MAX_STATE_VALUES);
+        var lookAhead = new LookAhead(cursorNanos);
+        trace.subscribe(lookAhead::observe);
+        return run(nodes, trial, seed, trace, LOOK_AHEAD.plusNanos(cursorNanos), lookAhead::isDone);
+    }
+
+    private static Replay run(
+            Nodes nodes, Trial trial, long seed, Trace trace, Duration deadline, LongPredicate isDone) {
+        LongPredicate stopsAt = isDone.or(_ -> trace.events().size() >= MAX_EVENTS);
+        return new Replay(trial, Preview.run(nodes, trial.workload(), trial, seed, trace, deadline, stopsAt), trace);
+    }
+
+    /** Returns the outcome without the anomalies that only say that the run was short. */
+    public Outcome outcome() {
+        return run.outcome()
+                .withOnly(run.outcome().anomalies().stream()
+                        .filter(ShortRuns::canProve)
+                        .toList());
+    }
+
+    /** A run that was stopped early, or that had too many events, can fail but not pass. */
+    public Verdict verdict() {
+        Verdict soFar = outcome().verdict();
+        return soFar == Verdict.PASS && run.wasStopped() ? Verdict.VACUOUS : soFar;
+    }
+
+    public boolean isFull() {
+        return run.wasStopped() && trace.events().size() >= MAX_EVENTS;
+    }
+
+    private static final class LookAhead {
+        private final long cursorNanos;
+        private int messages;
+
+        LookAhead(long cursorNanos) {
+            this.cursorNanos = cursorNanos;
+        }
+
+        void observe(Event event) {
+            if (event instanceof Event.Sent) {
+                messages++;
+            }
+        }
+
+        boolean isDone(long nowNanos) {
+            if (nowNanos <= cursorNanos) {
+                messages = 0;
+            }
+            return messages >= LOOK_AHEAD_MESSAGES;
+        }
+    }
+}

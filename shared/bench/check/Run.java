@@ -1,0 +1,44 @@
+package bench.check;
+
+import bench.run.Failure;
+import bench.run.Outcome;
+import bench.run.Trial;
+import bench.run.Verdict;
+import bench.support.Repository;
+import bench.support.Shell;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * A finished run.
+ *
+ * @param options the options of {@code check} that, with {@code --seed}, replay it
+ */
+public record Run(Phase phase, Trial trial, List<String> options, Outcome outcome) {
+    public long seed() {
+        return outcome.seed();
+    }
+
+    public boolean failed() {
+        return outcome.verdict() == Verdict.FAIL;
+    }
+
+    public Failure asFailure() {
+        return new Failure(trial, outcome);
+    }
+
+    Run with(Outcome other) {
+        return new Run(phase, trial, options, other);
+    }
+
+    /**
+     * Returns the {@code check} command that repeats this run.
+     *
+     * @param arguments name the node and the strictness, and are quoted for a shell
+     */
+    public String command(String arguments) {
+        var words = new ArrayList<>(List.of(Repository.launcher(), "check", arguments));
+        options.forEach(option -> words.add(Shell.quoted(option)));
+        return String.join(" ", words) + " --seed " + seed();
+    }
+}

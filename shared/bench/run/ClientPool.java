@@ -1,0 +1,198 @@
+package bench.run;
+
+import bench.checker.Anomaly;
+import bench.checker.Evidence;
+import bench.history.History;
+import bench.history.Op;
+import bench.workload.Client;
+import bench.workload.Options;
+import bench.workload.Workload;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import node.RpcError;
+import sim.engine.Engine;
+
+/** The client threads of a run. Each performs one operation at a time, and what they see becomes the history. */
+final class ClientPool<A> {
+    private final Engine engine;
+    private final Workload<A> workload;
+    private final Options options;
+    private final int timeoutFactor;
+    private final Consumer<Op<A>> observer;
+    private final Liveness liveness;
+    private final long originNanos;
+    private final List<ClientThread> threads = new ArrayList<>();
+    private final List<Op<A>> ops = new ArrayList<>();
+    private final Map<String, Long> excused = new TreeMap<>();
+
+    /** How many client ids have been used for each node, followed by the same for each thread. */
+    private final int[] idsUsed;
+
+    private int finalPhase = Integer.MAX_VALUE;
+    private Optional<Anomaly> malformed = Optional.empty();
+
+    /** As in Jepsen, a thread becomes a new process after an operation whose outcome is unknown. */
+    private final class ClientThread {
+        private final int index;
+        private final String server;
+        private int process;
+        private String clientId;
+        private Client<A> client;
+
+        ClientThread(int index) {
+            this.index = index;
+            this.process = index;
+            this.server = engine.nodeIds().get(index % engine.nodeIds().size());
+            connect();
+        }
+
+        private void connect() {
+            client = workload.client(options);
+            client.multiplyTimeouts(timeoutFactor);
+            clientId = nextClientId(engine.nodeIds().size() + index);
+            engine.clients().open(clientId, client);
+        }
+
+        void replaceProcess() {
+            process += options.concurrency();
+            if (!client.isReusable()) {
+                engine.clients().close(clientId);
+                connect();
+            }
+        }
+    }
+
+    /** @param observer sees each event of the history as it is recorded */
+    ClientPool(Engine engine, Workload<A> workload, Trial trial, Consumer<Op<A>> observer) {
+        this.engine = engine;
+        this.workload = workload;
+        this.options = trial.options();
+        this.observer = observer;
+        this.timeoutFactor =
+                trial.stress().map(stress -> stress.style().timeoutFactor()).orElse(1);
+        this.liveness = new Liveness(engine, options.latencyMillis(), timeoutFactor);
+        this.idsUsed = new int[options.nodeCount() + options.concurrency()];
+        Arrays.fill(idsUsed, 0, options.nodeCount(), 1); // for the init messages
+        for (int index = 0; index < options.concurrency(); index++) {
+            threads.add(new ClientThread(index));
+        }
+        this.originNanos = engine.loop().nanoTime();
+    }
+
+    /** Returns an id for a client that initialises or sets up {@code node}. */
+    String nextClientId(String node) {
+        return nextClientId(engine.nodeIds().indexOf(node));
+    }
+
+    /** Each owner has its own sequence, so its ids stay the same when the shrinker removes another's operations. */
+    private String nextClientId(int owner) {
+        int number = idsUsed[owner] * idsUsed.length + owner;
+        idsUsed[owner]++;
+        return "c" + number;
+    }
+
+    /** Sends {@code node} the messages that the workload needs before its first operation, such as the topology. */
+    void setUp(String node) {
+        Client<A> client = workload.client(options);
+        String id = nextClientId(node);
+        engine.clients().open(id, client);
+        try {
+            client.setUp(node);
+        } finally {
+            engine.clients().close(id);
+        }
+    }
+
+    /** Starts an operation on an idle thread. */
+    void start(int threadIndex, A action, Runnable whenCompleted) {
+        ClientThread thread = threads.get(threadIndex);
+        Op<A> invocation = record(thread, Op.Type.INVOKE, action, null);
+        engine.recorder().invoked(invocation.index(), thread.clientId, thread.server);
+        engine.loop().after(0, () -> {
+            perform(thread, invocation);
+            whenCompleted.run();
+        });
+    }
+
+    private void perform(ClientThread thread, Op<A> invocation) {
+        A action = invocation.action();
+        Client<A> client = thread.client;
+        long startNanos = engine.loop().nanoTime();
+        var attempt = new Liveness.Attempt(thread.clientId, thread.server, invocation, startNanos);
+        try {
+            record(thread, Op.Type.OK, client.invoke(thread.server, action), null);
+            liveness.succeeded(attempt);
+        } catch (RpcError e) {
+            liveness.failed(attempt, e, client.isExpectedRefusal(e));
+            if (e.isMalformedReply()) {
+                countMalformed(thread.server, invocation, e);
+            }
+            boolean hadNoEffect = (e.isDefinite() && client.believesErrors()) || client.changesNothing(action);
+            record(thread, hadNoEffect ? Op.Type.FAIL : Op.Type.INFO, action, Op.error(e));
+            if (engine.faults().log().wasOut(thread.server, startNanos)) {
+                excused.merge(invocation.f(), 1L, Long::sum);
+            }
+            if (!hadNoEffect) {
+                thread.replaceProcess();
+            }
+        }
+    }
+
+    private void countMalformed(String server, Op<A> invocation, RpcError error) {
+        String text = server + " sent a malformed reply to " + invocation.f() + ": " + error.getMessage();
+        var first = new Anomaly("malformed answer", 1, text, Anomaly.Severity.FAILS, Evidence.of(invocation));
+        malformed = Optional.of(malformed.map(Anomaly::again).orElse(first));
+    }
+
+    private Op<A> record(ClientThread thread, Op.Type type, A action, String error) {
+        var op = new Op<>(ops.size(), elapsedNanos(), thread.process, type, action, error, thread.clientId);
+        ops.add(op);
+        observer.accept(op);
+        if (type != Op.Type.INVOKE) {
+            engine.recorder().completed(op.index(), thread.clientId);
+        }
+        return op;
+    }
+
+    void beginFinalPhase() {
+        finalPhase = ops.size();
+    }
+
+    int process(int thread) {
+        return threads.get(thread).process;
+    }
+
+    String clientId(int thread) {
+        return threads.get(thread).clientId;
+    }
+
+    boolean hasClient(String clientId) {
+        return threads.stream().anyMatch(thread -> thread.clientId.equals(clientId));
+    }
+
+    /** Returns the time on the history's clock. */
+    long elapsedNanos() {
+        return engine.loop().nanoTime() - originNanos;
+    }
+
+    Optional<Anomaly> malformed() {
+        return malformed;
+    }
+
+    Map<String, Long> excused() {
+        return excused;
+    }
+
+    Liveness liveness() {
+        return liveness;
+    }
+
+    History<A> history() {
+        return new History<>(List.copyOf(ops), Math.min(finalPhase, ops.size()), List.of());
+    }
+}

@@ -1,0 +1,195 @@
+package bench.run;
+
+import bench.workload.Generator;
+import bench.workload.Options;
+import bench.workload.Workload;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.random.RandomGenerator;
+import node.Loop;
+import sim.engine.Engine;
+
+/** Decides which client thread starts which operation, and when: at the workload's rate, or as a script says. */
+final class Dispatcher<A> {
+    private final Engine engine;
+    private final Options options;
+    private final Generator<A> generator;
+    private final RandomGenerator random;
+    private final ClientPool<A> clients;
+    private final BitSet idle = new BitSet();
+
+    /** By thread, the scripted operations that wait for its current one. */
+    private final Map<Integer, ArrayDeque<Runnable>> backlogs = new HashMap<>();
+
+    private Runnable onIdleThread = () -> {};
+    private int nextInTurn;
+
+    Dispatcher(Engine engine, Workload<A> workload, Trial trial) {
+        this.engine = engine;
+        this.options = trial.options();
+        RandomGenerator operations = engine.randomness().stream("generator");
+        this.generator = trial.stress()
+                .map(stress -> stress.style().generator(workload, options, operations))
+                .orElseGet(() -> workload.generator(options, operations));
+        this.random = engine.randomness().stream("crew"); // Another name would change the history of every seed.
+        this.clients = new ClientPool<>(engine, workload, trial, generator::observe);
+        idle.set(0, options.concurrency());
+    }
+
+    ClientPool<A> clients() {
+        return clients;
+    }
+
+    /** Starts generated operations for this long, and waits for the last one. */
+    void generate(Duration limit) {
+        await(done -> generateUntil(clients.elapsedNanos() + limit.toNanos(), done));
+    }
+
+    private void generateUntil(long endNanos, Runnable done) {
+        if (options.rate() == 0) {
+            at(endNanos, done);
+        } else if (clients.elapsedNanos() >= endNanos) {
+            whenAllAreIdle(done);
+        } else if (idle.isEmpty()) {
+            onIdleThread = () -> generateUntil(endNanos, done);
+        } else {
+            int thread = chooseIdleThread();
+            idle.clear(thread);
+            A action = generator.next(clients.process(thread), clients.elapsedNanos());
+            clients.start(thread, action, () -> release(thread));
+            long pauseNanos = (long) (random.nextDouble() * 2e9 / options.rate());
+            engine.loop().after(pauseNanos, () -> generateUntil(endNanos, done));
+        }
+    }
+
+    /** Threads take turns, as in Jepsen, unless the generator wants them drawn at random. */
+    private int chooseIdleThread() {
+        if (generator.drawsThreads()) {
+            return idle.stream()
+                    .skip(random.nextInt(idle.cardinality()))
+                    .findFirst()
+                    .orElseThrow();
+        }
+        int chosen = idle.nextSetBit(nextInTurn);
+        nextInTurn = (nextInTurn + 1) % options.concurrency();
+        return chosen >= 0 ? chosen : idle.nextSetBit(0);
+    }
+
+    /** Starts the script's operations at their times, and waits for the limit and for the last operation. */
+    void follow(Script script, Duration limit) {
+        await(done -> follow(new ArrayDeque<>(script.cues()), clients.elapsedNanos() + limit.toNanos(), done));
+    }
+
+    private void follow(ArrayDeque<Script.Cue> cues, long endNanos, Runnable done) {
+        while (!cues.isEmpty() && cues.peek().timeNanos() <= clients.elapsedNanos()) {
+            submit(cues.remove(), (_, start) -> start.run());
+        }
+        if (cues.isEmpty()) {
+            at(endNanos, () -> whenAllAreIdle(done));
+        } else {
+            at(cues.peek().timeNanos(), () -> follow(cues, endNanos, done));
+        }
+    }
+
+    /** Once the cue's thread is idle, gives {@code starter} the client's id and a task that starts the operation. */
+    void submit(Script.Cue cue, BiConsumer<String, Runnable> starter) {
+        @SuppressWarnings("unchecked") // A trial's script belongs to its workload.
+        A action = (A) cue.action();
+        int thread = Objects.checkIndex(cue.thread(), options.concurrency());
+        Runnable start = () -> clients.start(thread, action, () -> continueBacklog(thread));
+        backlogs.computeIfAbsent(thread, _ -> new ArrayDeque<>())
+                .add(() -> starter.accept(clients.clientId(thread), start));
+        if (idle.get(thread)) {
+            idle.clear(thread);
+            continueBacklog(thread);
+        }
+    }
+
+    private void continueBacklog(int thread) {
+        if (backlogs.get(thread).isEmpty()) {
+            release(thread);
+        } else {
+            backlogs.get(thread).remove().run();
+        }
+    }
+
+    boolean hasFinalPhase() {
+        return generator.hasFinalPhase();
+    }
+
+    /** Runs each thread's final operations. The order matters, because a value is lost if the last read lacks it. */
+    void finish(Optional<Integer> lastThread) {
+        long startNanos = clients.elapsedNanos();
+        clients.beginFinalPhase();
+        idle.clear();
+        List<Integer> order = shuffledThreads();
+        lastThread.ifPresent(last -> order.sort(Comparator.comparing(last::equals)));
+        await(done -> {
+            order.forEach(thread -> continueFinalPhase(thread, startNanos));
+            whenAllAreIdle(done);
+        });
+    }
+
+    /** Unlike a plain shuffle, this keeps the order of the remaining threads when the shrinker removes some. */
+    private List<Integer> shuffledThreads() {
+        RandomGenerator ranks = engine.randomness().stream("final order");
+        var byRank = new TreeMap<Long, Integer>();
+        for (int thread = 0; thread < options.concurrency(); thread++) {
+            byRank.put(ranks.nextLong(), thread);
+        }
+        return new ArrayList<>(byRank.values());
+    }
+
+    private void continueFinalPhase(int thread, long startNanos) {
+        A action = generator.nextFinal(clients.process(thread), clients.elapsedNanos() - startNanos);
+        if (action == null) {
+            release(thread);
+            return;
+        }
+        clients.start(thread, action, () -> {
+            Duration pause = generator.finalPause(clients.process(thread));
+            engine.loop().after(pause.toNanos(), () -> continueFinalPhase(thread, startNanos));
+        });
+    }
+
+    boolean isBusy() {
+        return idle.cardinality() < options.concurrency();
+    }
+
+    private void release(int thread) {
+        idle.set(thread);
+        Runnable waiting = onIdleThread;
+        onIdleThread = () -> {};
+        waiting.run();
+    }
+
+    private void whenAllAreIdle(Runnable task) {
+        if (isBusy()) {
+            onIdleThread = () -> whenAllAreIdle(task);
+        } else {
+            task.run();
+        }
+    }
+
+    private void at(long timeNanos, Runnable task) {
+        engine.loop().after(timeNanos - clients.elapsedNanos(), task);
+    }
+
+    /** Starts {@code work}, and waits until it calls the callback that it is given. */
+    private void await(Consumer<Runnable> work) {
+        Loop.Await<Void> done = engine.loop().await(this);
+        work.accept(() -> done.complete(null));
+        done.get();
+    }
+}

@@ -1,0 +1,144 @@
+package bench.run;
+
+import bench.checker.Anomaly;
+import bench.checker.Evidence;
+import bench.history.History;
+import bench.history.Op;
+import bench.workload.Options;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import node.RpcError;
+
+/** Counts how the operations of a history ended, and checks the progress that Maelstrom asks of every workload. */
+public final class OperationCounts {
+    /** Kafka's clients crash on purpose. No node can reply to that operation. */
+    public static final String CLIENT_CRASH = "crash";
+
+    private final Map<String, Counts> byType = new TreeMap<>();
+    private long waitedNanos;
+
+    /** The operations of one type. */
+    private static final class Counts {
+        private final List<Op<?>> errors = new ArrayList<>();
+        private long invoked;
+        private long completed;
+        private long succeeded;
+    }
+
+    OperationCounts(History<?> history) {
+        var invocations = new HashMap<Integer, Op<?>>(); // by process
+        for (Op<?> op : history.ops()) {
+            Counts counts = byType.computeIfAbsent(op.f(), _ -> new Counts());
+            if (op.type() == Op.Type.INVOKE) {
+                counts.invoked++;
+                invocations.put(op.process(), op);
+            } else {
+                counts.completed++;
+            }
+            if (op.type() == Op.Type.OK) {
+                counts.succeeded++;
+                waitedNanos += op.timeNanos() - invocations.get(op.process()).timeNanos();
+            }
+            if (op.error() != null) {
+                counts.errors.add(op);
+            }
+        }
+    }
+
+    long invocations() {
+        return byType.values().stream().mapToLong(counts -> counts.invoked).sum();
+    }
+
+    long successes() {
+        return byType.values().stream().mapToLong(counts -> counts.succeeded).sum();
+    }
+
+    /** Returns the total time that clients waited for successful operations. */
+    long waitedNanos() {
+        return waitedNanos;
+    }
+
+    /**
+     * Requires one success of each type, as Jepsen does, and the availability that the options ask for.
+     *
+     * @param excused by type, how many operations failed while their node was down or paused
+     */
+    List<Anomaly> tooFewSuccesses(Options options, Map<String, Long> excused) {
+        long expected = 0;
+        var neverOk = new ArrayList<String>();
+        for (var entry : byType.entrySet()) {
+            String type = entry.getKey();
+            long invoked = type.equals(CLIENT_CRASH) ? 0 : entry.getValue().invoked;
+            long answerable = invoked - excused.getOrDefault(type, 0L);
+            expected += answerable;
+            if (answerable > 0 && entry.getValue().succeeded == 0) {
+                neverOk.add(type);
+            }
+        }
+        neverOk.sort(Comparator.comparing(
+                type -> firstError(type).map(OperationCounts::rank).orElse(0)));
+        var anomalies = new ArrayList<>(neverOk.stream().map(this::neverOk).toList());
+        Double required = options.availability();
+        if (required != null && expected != 0 && (double) successes() / expected < required) {
+            long missing = expected - successes();
+            anomalies.add(
+                    Anomaly.fails("unavailable", missing, missing + " of " + expected + " operations did not succeed"));
+        }
+        return anomalies;
+    }
+
+    private Anomaly neverOk(String type) {
+        Optional<Op<?>> failed = firstError(type);
+        String detail = failed.map(op -> "; the first error: " + op.error()).orElse("");
+        return new Symptom.NeverOk(type, failed.flatMap(Op::errorCode))
+                .fails("never ok", "no " + type + " succeeded" + detail);
+    }
+
+    private Optional<Op<?>> firstError(String type) {
+        return byType.get(type).errors.stream().findFirst();
+    }
+
+    /** Ranks the likely cause first. A timeout or a missing key often only follows from another type's error. */
+    private static int rank(Op<?> failed) {
+        if (failed.isError(RpcError.KEY_DOES_NOT_EXIST) || failed.isError(RpcError.PRECONDITION_FAILED)) {
+            return 2;
+        }
+        return failed.isError(RpcError.TIMEOUT) ? 1 : 0;
+    }
+
+    List<String> typesThatOnlyFailed() {
+        return byType.keySet().stream()
+                .filter(type ->
+                        byType.get(type).succeeded == 0 && firstError(type).isPresent())
+                .toList();
+    }
+
+    /** Returns a warning for each type that succeeded at least once, but timed out more often than not. */
+    Map<String, Anomaly> mostlyUnanswered() {
+        var warnings = new TreeMap<String, Anomaly>();
+        byType.forEach((type, counts) -> {
+            List<Op<?>> timeouts = counts.errors.stream()
+                    .filter(op -> op.isError(RpcError.TIMEOUT))
+                    .toList();
+            if (counts.succeeded > 0 && 2L * timeouts.size() > counts.completed) {
+                String text = timeouts.size() + " of " + counts.completed + " " + type + " operations timed out";
+                Evidence first = Evidence.of(timeouts.getFirst());
+                warnings.put(
+                        type, new Anomaly("mostly unanswered", timeouts.size(), text, Anomaly.Severity.WARNS, first));
+            }
+        });
+        return warnings;
+    }
+
+    /** Returns those warnings as remarks, for a run in which a correct node may have had to wait. */
+    List<String> timeoutRemarks() {
+        return mostlyUnanswered().values().stream()
+                .map(anomaly -> anomaly.text() + ", possibly because of faults or latency")
+                .toList();
+    }
+}

@@ -1,0 +1,181 @@
+package bench.run;
+
+import bench.checker.Anomaly;
+import bench.checker.Checker;
+import bench.checker.Findings;
+import bench.history.History;
+import bench.run.Judge.Opinion;
+import bench.workload.JepsenModel;
+import bench.workload.Options;
+import bench.workload.Workload;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import sim.engine.Traffic;
+import sim.fault.FaultSchedule;
+
+/** Judges one run: combines the checker's findings with what the engine and the clients observed. */
+public final class Opinions {
+    /** Why a run that asked for partitions is vacuous if it got none. */
+    public static final String NO_PARTITION = "no partition separated any nodes";
+
+    /** A thousand hops of this length fit into a client's timeout, so they do not excuse one. */
+    private static final double SHORT_HOP_MILLIS = 5;
+
+    private final WorkloadRun<?> run;
+    private final Trial trial;
+    private final Traffic traffic;
+    private final Findings findings;
+    private final OperationCounts counts;
+    private final List<Anomaly> anomalies = new ArrayList<>();
+    private final List<String> remarks = new ArrayList<>();
+
+    private Opinions(WorkloadRun<?> run, Findings findings, OperationCounts counts) {
+        this.run = run;
+        this.trial = run.trial();
+        this.traffic = run.engine().network().traffic();
+        this.findings = findings;
+        this.counts = counts;
+    }
+
+    /**
+     * Judges a run from its history alone, so without the trial's limits.
+     *
+     * @throws bench.history.BadHistory if no run could have produced the history
+     */
+    public static <A> Opinion of(History<A> history, Workload<A> workload, Trial trial) {
+        Findings findings = workload.checker(trial.options()).check(history);
+        var counts = new OperationCounts(history);
+        var anomalies = new ArrayList<>(findings.anomalies());
+        anomalies.addAll(counts.tooFewSuccesses(trial.options(), Map.of()));
+        anomalies.replaceAll(trial.strictness()::apply);
+        return new Opinion(findings, List.copyOf(anomalies), findings.vacuous(), counts.timeoutRemarks());
+    }
+
+    /**
+     * Judges a history by a model alone. It need not have successful operations of every type, and it passes if it is
+     * trivially correct. Warnings about other properties are left out.
+     */
+    public static <A> Opinion of(History<A> history, JepsenModel<A> model, Trial trial) {
+        Findings findings = model.checker().apply(trial.options()).check(history);
+        List<Anomaly> anomalies = findings.anomalies().stream()
+                .filter(anomaly -> anomaly.severity() == Anomaly.Severity.FAILS
+                        || anomaly.type().equals("cycle-search-timeout"))
+                .map(trial.strictness()::apply)
+                .toList();
+        if (!isTrivial(findings)) {
+            return new Opinion(findings, anomalies, findings.vacuous());
+        }
+        var opinion = new Opinion(findings, anomalies, null);
+        return anomalies.isEmpty() ? opinion.remarking("this is weak evidence: " + findings.vacuous()) : opinion;
+    }
+
+    /** Judges a run that the engine has made. */
+    static <A> Outcome outcome(long seed, WorkloadRun<A> run) {
+        Options options = run.trial().options();
+        FaultSchedule faults = run.appliedFaults();
+        // A search delays messages without recording a fault, so its checker must not rely on the faults.
+        Checker<A> checker = run.trial().schedule().isPresent()
+                ? run.workload().checker(options)
+                : run.workload().checker(options, faults);
+        History<A> history = run.history();
+        var judged = new Opinions(run, checker.check(history), new OperationCounts(history));
+        return new Outcome(seed, history, judged.opinion(), judged.stats(), run.log(), Optional.empty(), faults);
+    }
+
+    private Outcome.Stats stats() {
+        return new Outcome.Stats(
+                counts.invocations(),
+                counts.successes(),
+                traffic.all(),
+                traffic.servers(),
+                traffic.busiest(run.engine().nodeIds()),
+                counts.waitedNanos(),
+                traffic.serversByType());
+    }
+
+    private Opinion opinion() {
+        addNodeFailures();
+        boolean nodesWorked = anomalies.isEmpty(); // Otherwise a lack of progress is only a consequence.
+        if (!run.wasCutShort()) {
+            anomalies.addAll(findings.anomalies());
+        }
+        run.engine()
+                .incidents()
+                .warnings()
+                .forEach((warning, count) -> anomalies.add(Anomaly.warns(warning.type(), count, warning.text())));
+        if (trial.stress().isPresent()) {
+            anomalies.removeIf(anomaly -> !ShortRuns.isAboutSafety(anomaly));
+            if (nodesWorked) {
+                checkRecovery(trial.stress().get());
+            }
+        } else if (nodesWorked && trial.schedule().isEmpty()) { // A search's few operations may all fail.
+            checkProgress();
+        }
+        anomalies.replaceAll(trial.strictness()::apply);
+        if (nodesWorked) {
+            anomalies.removeIf(this::onlyFollowsFromAnEmptyRun);
+        }
+        return new Opinion(findings, List.copyOf(anomalies), whyVacuous(), List.copyOf(remarks));
+    }
+
+    private void addNodeFailures() {
+        for (var failure : run.engine().incidents().failures()) {
+            anomalies.add(
+                    switch (failure.reason()) {
+                        case MISCONDUCT -> Anomaly.fails(Outcome.NODE_FAILURE, 1, failure.text());
+                        case RUNAWAY -> new Symptom.Runaway().fails(Outcome.NODE_FAILURE, failure.text());
+                        case INVARIANT -> new Symptom.BrokenInvariant().fails(Outcome.NODE_FAILURE, failure.text());
+                    });
+        }
+        run.malformed().ifPresent(anomalies::add);
+    }
+
+    private void checkRecovery(Stress stress) {
+        for (Anomaly anomaly : run.livenessAnomalies(Set.of())) {
+            anomalies.add(stress.requiresRecovery() ? anomaly.strict() : anomaly);
+        }
+        if (stress.requiresRecovery()) {
+            run.missedFailover().ifPresent(anomalies::add);
+        }
+    }
+
+    private void checkProgress() {
+        anomalies.addAll(counts.tooFewSuccesses(trial.options(), run.excused()));
+        double messagesPerOperation = (double) traffic.servers() / Math.max(1, counts.invocations());
+        anomalies.addAll(trial.limits().check(messagesPerOperation, findings.stableLatencyMillis()));
+        Set<String> reportedTypes = new HashSet<>(counts.typesThatOnlyFailed());
+        if (run.engine().faults().log().hasHeldUp() || trial.options().latencyMillis() > SHORT_HOP_MILLIS) {
+            remarks.addAll(counts.timeoutRemarks());
+        } else {
+            anomalies.addAll(counts.mostlyUnanswered().values());
+            reportedTypes.addAll(counts.mostlyUnanswered().keySet());
+        }
+        anomalies.addAll(run.livenessAnomalies(reportedTypes));
+        remarks.addAll(run.remarks());
+    }
+
+    /** The checker's own warnings stay, because they say why the history is trivial. */
+    private boolean onlyFollowsFromAnEmptyRun(Anomaly anomaly) {
+        return anomaly.severity() == Anomaly.Severity.WARNS
+                && (traffic.neverArrived()
+                        || (isTrivial(findings) && !findings.anomalies().contains(anomaly)));
+    }
+
+    /** Whether the checker had too little to check, as opposed to too much. */
+    private static boolean isTrivial(Findings findings) {
+        return findings.vacuous() != null && findings.undecided().isEmpty();
+    }
+
+    private String whyVacuous() {
+        String reason = IdleFaults.reason(run.engine(), trial)
+                .orElse(traffic.neverArrived() ? "no message between nodes arrived" : findings.vacuous());
+        if (reason != null && trial.options().rate() == 0) {
+            return reason + ", because --rate 0 generates no operations";
+        }
+        return reason;
+    }
+}

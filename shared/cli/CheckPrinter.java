@@ -1,0 +1,234 @@
+package cli;
+
+import bench.check.CheckRequest;
+import bench.check.CheckResult;
+import bench.check.Checks;
+import bench.check.Explanations;
+import bench.check.Monitor;
+import bench.check.Plan;
+import bench.check.Run;
+import bench.check.SearchCheck;
+import bench.check.SeedChoice;
+import bench.check.SimulatedRunner;
+import bench.check.Target;
+import bench.check.TracedRun;
+import bench.checker.Anomaly;
+import bench.explain.Explanation;
+import bench.explain.Investigation.Found;
+import bench.explain.Transcript;
+import bench.report.CheckSummary;
+import bench.report.Result;
+import bench.report.RunDescription;
+import bench.report.SearchResult;
+import bench.report.Table;
+import bench.run.Outcome;
+import bench.run.Verdict;
+import bench.source.SourceProblem;
+import bench.support.UserError;
+import brokercheck.BrokerCheck;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import picocli.CommandLine.Option;
+import sim.event.Trace;
+
+/** Shows a check in the terminal: progress while it runs, then its verdict, its explanation and its trace. */
+final class CheckPrinter {
+    private static final String INTERRUPTED = "Interrupted. These results cover only the runs that finished.";
+
+    /** The options that say how much to print. */
+    static final class Verbosity {
+        @Option(
+                names = "--no-story",
+                description = "Report failures without explaining them. This is faster, because it skips shrinking the"
+                        + " failing run.")
+        private boolean noStory;
+
+        @Option(
+                names = "--trace",
+                description = "Print every event of the explained run, or of the passing run given by --seed.")
+        private boolean trace;
+
+        @Option(
+                names = "--verbose",
+                description = "Also list the seeds that ran, and which other consistency models the runs rule out.")
+        private boolean verbose;
+
+        void requireCompatible() {
+            if (trace && noStory) {
+                throw new UserError("--trace shows the shrunk run, which --no-story skips. Remove one of them.");
+            }
+        }
+
+        boolean isVerbose() {
+            return verbose;
+        }
+    }
+
+    /** @param summary what {@code --json} writes of the result */
+    record Checked(CheckResult result, Result summary) {}
+
+    private final Table table;
+    private final Verbosity verbosity;
+    private final Monitor monitor;
+    private volatile ProgressBars bars;
+
+    /** @param showsProgress false if other output would garble the bars */
+    CheckPrinter(Table table, Verbosity verbosity, boolean showsProgress) {
+        this.table = table;
+        this.verbosity = verbosity;
+        this.monitor = showsProgress ? new Monitor(progress -> bars.accept(progress)) : Monitor.silent();
+    }
+
+    void interrupt() {
+        monitor.stop();
+    }
+
+    boolean isInterrupted() {
+        return monitor.isStopped();
+    }
+
+    /** Runs a check, and prints its verdict. */
+    CheckResult run(CheckRequest request) {
+        CheckResult result;
+        try (var _ = showProgress(request)) {
+            result = Checks.run(Plan.of(request), monitor);
+        }
+        table.print(result, verbosity.verbose);
+        result.decisiveRun().filter(run -> run.trial().stress().isPresent()).ifPresent(this::printStressNote);
+        if (isBroker(request)) {
+            table.print(BrokerCheck.furtherRemarks(
+                    result.measured(), CheckSummary.of(result).remarks()));
+        }
+        return result;
+    }
+
+    private void printStressNote(Run decisive) {
+        if (decisive.failed()) {
+            print("    seed " + decisive.seed() + " drew " + RunDescription.of(decisive.trial()));
+        } else {
+            print("    stress runs check safety and recovery, but not limits or availability");
+        }
+    }
+
+    /** Runs a search, and prints its verdict and its explanation. */
+    Checked search(CheckRequest request, Optional<Duration> time) throws SourceProblem {
+        SearchCheck search;
+        try (var _ = showProgress(request)) {
+            search = SearchCheck.run(request, time, monitor);
+        }
+        CheckResult result = search.result();
+        Target target = request.target();
+        double seconds = result.elapsed().toNanos() / 1e9;
+        SearchResult summary = SearchResult.of(target.name(), target.file().toString(), search.search(), seconds)
+                .with(search.flaws());
+        if (!summary.failed() && result.verdict() == Verdict.FAIL) {
+            print("The search found nothing in " + summary.runs() + " small runs, but a full run fails.");
+            table.print(result, verbosity.verbose);
+            return explain(result);
+        }
+        table.print(summary, result.firstFailure().map(result::replay).orElse(""));
+        if (isInterrupted()) {
+            print(INTERRUPTED);
+        } else if (summary.failure() != null && !verbosity.noStory) {
+            CheckResult explained = explainFailure(result);
+            Explanation story = explained.explanation().map(Found::explanation).orElse(null);
+            return new Checked(explained, summary.with(story).with(addedAnomalies(result, explained)));
+        }
+        return new Checked(result, summary);
+    }
+
+    /** Prints why a check failed, or traces one that did not, as far as the options ask for that. */
+    Checked explain(CheckResult result) throws SourceProblem {
+        CheckResult explained = result;
+        if (isInterrupted()) {
+            print(INTERRUPTED);
+        } else if (result.verdict() == Verdict.FAIL) {
+            if (result.request().subject().runsAsProcesses()) {
+                print("    a replay of processes is not exact: the seed fixes the requests and the faults, but not"
+                        + " the timing");
+            }
+            if (!verbosity.noStory && !isBroker(result.request())) {
+                explained = explainFailure(result);
+            }
+        } else if (verbosity.trace) {
+            tracePass(result);
+        }
+        return new Checked(explained, CheckSummary.of(explained));
+    }
+
+    private CheckResult explainFailure(CheckResult failed) throws SourceProblem {
+        CheckResult result;
+        try (var _ = showProgress(failed.request())) {
+            result = Explanations.of(failed, monitor);
+        }
+        Run run = result.firstFailure().orElseThrow();
+        if (result.explanation().isPresent()) {
+            table.print(result.explanation().get().explanation());
+            if (verbosity.trace) {
+                table.print(result.explanation().get().transcript());
+            }
+        } else if (result.obstacle().isPresent()) {
+            addedAnomalies(failed, result).forEach(anomaly -> print("    " + anomaly.type() + ": " + anomaly.text()));
+            print("    no explanation: " + result.obstacle().get());
+            if (verbosity.trace) {
+                printRecorded(run.outcome());
+            }
+        } else {
+            String advice = "To try again: " + result.replay(run);
+            print("", "Interrupted before the failing run was shrunk enough to explain it. " + advice, "");
+        }
+        return result;
+    }
+
+    private static List<Anomaly> addedAnomalies(CheckResult before, CheckResult after) {
+        int known = before.firstFailure().orElseThrow().outcome().anomalies().size();
+        return after.firstFailure().orElseThrow().outcome().anomalies().stream()
+                .skip(known)
+                .toList();
+    }
+
+    /** Prints every event of the first seed of each trial. */
+    private void tracePass(CheckResult result) throws SourceProblem {
+        Optional<SimulatedRunner> node = result.request().subject().simulator();
+        if (node.isEmpty()) {
+            result.series().forEach(runs -> printRecorded(runs.getFirst().outcome()));
+        } else if (result.request().seeds() instanceof SeedChoice.Listed) {
+            for (Run run : result.runs().toList()) {
+                TracedRun traced;
+                try (var _ = table.progress("tracing seed " + run.seed(), Table.UNKNOWN)) {
+                    traced = TracedRun.of(node.get(), run, new Trace());
+                }
+                table.print(Transcript.of(traced.outcome().history(), traced.trace()));
+            }
+        } else {
+            String replay = result.replay(result.decisiveRun().orElseThrow());
+            print("    no trace, because no run failed. To trace a passing run: " + replay + " --trace");
+        }
+    }
+
+    private void printRecorded(Outcome outcome) {
+        outcome.trace().ifPresent(trace -> {
+            table.print(Transcript.of(outcome.history(), trace));
+            if (!trace.isComplete()) {
+                print("    The trace ends here, because the judge records no more messages than this.");
+            }
+        });
+    }
+
+    private static boolean isBroker(CheckRequest request) {
+        return request.target()
+                .stage()
+                .filter(stage -> stage.id().equals(BrokerCheck.STAGE))
+                .isPresent();
+    }
+
+    private ProgressBars showProgress(CheckRequest request) {
+        bars = new ProgressBars(table, request.target().name());
+        return bars;
+    }
+
+    private void print(String... lines) {
+        table.print(List.of(lines));
+    }
+}

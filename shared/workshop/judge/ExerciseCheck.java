@@ -1,0 +1,192 @@
+package workshop.judge;
+
+import bench.check.CheckRequest;
+import bench.check.CheckResult;
+import bench.check.Checks;
+import bench.check.Explanations;
+import bench.check.Monitor;
+import bench.check.Plan;
+import bench.check.ProcessRunner;
+import bench.check.Run;
+import bench.check.StopRule;
+import bench.check.Subject;
+import bench.check.Target;
+import bench.explain.ExplanationText;
+import bench.explain.Investigation.Found;
+import bench.explain.graph.EventGraph;
+import bench.launch.Executable;
+import bench.regression.TestFile;
+import bench.report.html.HtmlReport;
+import bench.report.html.ReportedRun;
+import bench.report.html.Reports;
+import bench.run.Outcome;
+import bench.run.Simulation;
+import bench.run.Stage;
+import bench.run.Trial;
+import bench.source.NodeSource;
+import bench.source.OwnThreads;
+import bench.source.SourceProblem;
+import bench.support.UserError;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import workshop.exercise.Exercise;
+
+/**
+ * Judges one version of an exercise in this JVM, and keeps the result for an explanation, a report or a test. To judge
+ * code that may damage the JVM, use a {@link WarmJudge}.
+ */
+public final class ExerciseCheck {
+    private final Consumer<JudgeEvent> listener;
+    private Optional<CheckResult> result = Optional.empty();
+    private Optional<OwnThreads> threads = Optional.empty();
+    private boolean mayHaveDamagedJvm;
+
+    /** @param listener is called from any thread */
+    public ExerciseCheck(Consumer<JudgeEvent> listener) {
+        this.listener = listener;
+    }
+
+    /** Judges {@code file} as a solution of {@code exercise}. */
+    public static Judgement judge(Exercise exercise, Path file) {
+        try {
+            return new ExerciseCheck(_ -> {}).judge(Submission.of(exercise, NodeSource.read(file)));
+        } catch (SourceProblem e) {
+            return new Judgement.NotRunnable(e.getMessage());
+        }
+    }
+
+    /** Judges a Java node: in the simulator, or as processes if it has threads of its own. */
+    public Judgement judge(Submission submission) {
+        NodeSource source = submission.source();
+        var target =
+                new Target(String.valueOf(source.file().getFileName()), source.file(), Stage.find(submission.stage()));
+        listener.accept(new JudgeEvent.Progressed(Step.COMPILE, 0, 1));
+        try {
+            threads = OwnThreads.in(source);
+            threads.ifPresent(found -> listener.accept(new JudgeEvent.RunsAsProcesses(found.note())));
+            Subject subject = threads.isPresent() ? buildExecutable(target, submission) : load(target, source);
+            return run(plan(subject, target.words(), submission.options()));
+        } catch (SourceProblem e) {
+            return new Judgement.NotRunnable(e.getMessage());
+        }
+    }
+
+    private Subject load(Target target, NodeSource source) throws SourceProblem {
+        mayHaveDamagedJvm = true; // Loading runs the node's constructor, which may never return.
+        Subject subject = Subject.simulated(target, source);
+        mayHaveDamagedJvm = !subject.simulator().orElseThrow().nodes().hazards().isEmpty();
+        return subject;
+    }
+
+    private static Subject buildExecutable(Target target, Submission submission) throws SourceProblem {
+        Path script = Target.executableOf(target.file()).toAbsolutePath();
+        try {
+            Executable.make(submission.source(), script);
+        } catch (IOException e) {
+            throw new SourceProblem(script + " cannot be built: " + UserError.reason(e));
+        }
+        List<String> hazards = submission.source().hazardsAsProcess();
+        List<Trial> trials = target.trials(submission.options());
+        return new Subject(target, ProcessRunner.of(List.of(script.toString()), hazards, Optional::empty, trials));
+    }
+
+    /** @param arguments name the node to {@code check}, and are quoted for a shell */
+    static Plan plan(Subject subject, String arguments, List<String> options) {
+        return Plan.of(CheckRequest.of(subject.replayedBy(run -> run.command(arguments + " --strict")), options)
+                .strict()
+                .with(CheckRequest.Mode.EXERCISE)
+                .until(StopRule.When.RUN_FAILS));
+    }
+
+    Judgement run(Plan plan) {
+        var monitor = new Monitor(progress -> listener.accept(
+                new JudgeEvent.Progressed(Step.of(progress.phase()), (int) progress.done(), (int) progress.total())));
+        CheckResult checked = Checks.run(plan, monitor);
+        if (monitor.isStopped()) {
+            return new Judgement.Aborted("The judge was interrupted.");
+        }
+        result = Optional.of(checked);
+        mayHaveDamagedJvm |= checked.outcomes().anyMatch(Outcome::hasNodeFailure);
+        return Judgements.of(checked);
+    }
+
+    /** Whether the node may have left a thread running or the heap full. */
+    boolean mayHaveDamagedJvm() {
+        return mayHaveDamagedJvm;
+    }
+
+    Optional<Run> failure() {
+        return result.flatMap(CheckResult::firstFailure);
+    }
+
+    /** Shrinks and explains the failure. Call this only after one. */
+    public JudgeEvent.Explained explain() {
+        try {
+            result = Optional.of(Explanations.of(result.orElseThrow(), Monitor.silent()));
+        } catch (SourceProblem e) {
+            return unexplained(e.getMessage());
+        }
+        if (result.get().explanation().isEmpty()) {
+            String advice = failure().orElseThrow().outcome().anomalies().stream()
+                    .filter(anomaly -> anomaly.type().equals(Simulation.NOT_DETERMINISTIC))
+                    .map(anomaly -> " " + sentence(anomaly.text()) + ".")
+                    .collect(Collectors.joining());
+            return unexplained(result.get().obstacle().orElseThrow() + "." + advice);
+        }
+        Found found = result.get().explanation().get();
+        List<String> log = TimedLog.of(EventGraph.of(found.outcome().history(), found.trace()));
+        return new JudgeEvent.Explained(ExplanationText.unwrapped(found.explanation()), Optional.of(log));
+    }
+
+    private static JudgeEvent.Explained unexplained(String reason) {
+        return new JudgeEvent.Explained(List.of("No explanation: " + reason), Optional.empty());
+    }
+
+    /** Writes the HTML report of the verdict, with the explanation if {@link #explain} has found one. */
+    JudgeEvent writeReport(Path file) {
+        if (result.isEmpty()) {
+            return new JudgeEvent.NotWritten("The node has not run.");
+        }
+        try {
+            ReportedRun run = Reports.of(result.get());
+            Files.createDirectories(file.toAbsolutePath().getParent());
+            try (OutputStream out = Files.newOutputStream(file)) {
+                HtmlReport.write(run, out);
+            }
+            return new JudgeEvent.ReportWritten(
+                    file.toAbsolutePath().normalize().toString());
+        } catch (SourceProblem e) {
+            return new JudgeEvent.NotWritten(e.getMessage());
+        } catch (IOException e) {
+            return new JudgeEvent.NotWritten(file + " cannot be written: " + UserError.reason(e));
+        }
+    }
+
+    /** Saves the failure of a simulated node as a JUnit test, shrunk if {@link #explain} has done that. */
+    JudgeEvent saveTest(Path file) {
+        if (failure().isEmpty()) {
+            return new JudgeEvent.NotWritten("No run has failed.");
+        }
+        if (threads.isPresent()) {
+            return new JudgeEvent.NotWritten(threads.get().refusalOf("A saved test"));
+        }
+        try {
+            return new TestFile(file)
+                    .save(result.orElseThrow())
+                    .<JudgeEvent>map(obstacle -> new JudgeEvent.NotWritten(sentence(obstacle + ".")))
+                    .orElseGet(JudgeEvent.TestSaved::new);
+        } catch (UserError e) {
+            return new JudgeEvent.NotWritten(sentence(e.getMessage()));
+        }
+    }
+
+    private static String sentence(String text) {
+        return Character.toUpperCase(text.charAt(0)) + text.substring(1);
+    }
+}

@@ -1,0 +1,67 @@
+package workshop.judge;
+
+import bench.check.CheckResult;
+import bench.check.Phase;
+import bench.check.Plan;
+import bench.check.Run;
+import bench.report.Cost;
+import bench.report.Excerpt;
+import bench.report.RunDescription;
+import bench.run.Outcome;
+import bench.run.Verdict;
+import java.util.List;
+import java.util.Locale;
+
+/** Puts the result of an exercise's check into the words and figures that {@code watch} shows. */
+final class Judgements {
+    private Judgements() {}
+
+    static Judgement of(CheckResult result) {
+        return switch (result.verdict()) {
+            case PASS -> passed(result);
+            case FAIL -> failed(result, result.firstFailure().orElseThrow());
+            case VACUOUS -> {
+                Outcome outcome = result.firstOfVacuousSeries().orElseThrow().outcome();
+                yield new Judgement.Inconclusive(outcome.opinion().vacuous(), log(outcome));
+            }
+        };
+    }
+
+    private static Judgement failed(CheckResult result, Run run) {
+        List<Judgement.Problem> problems = run.outcome().anomalies().stream()
+                .map(anomaly -> new Judgement.Problem(anomaly.type(), anomaly.count(), Excerpt.shown(anomaly.text())))
+                .toList();
+        String description = RunDescription.of(run.trial()) + ", seed " + run.seed();
+        return new Judgement.Failed(
+                Step.of(run.phase()), description, problems, result.replay(run), log(run.outcome()));
+    }
+
+    private static Judgement passed(CheckResult result) {
+        List<String> descriptions = result.series().stream()
+                .filter(runs -> runs.getFirst().phase() == Phase.OFFICIAL_RUNS)
+                .map(Judgements::describe)
+                .toList();
+        List<Outcome> measured = result.measured().subList(0, Plan.MEASURED_SEEDS);
+        return new Judgement.Passed(descriptions, Figure.of(Cost.of(measured)), log(measured.getFirst()));
+    }
+
+    private static String describe(List<Run> runs) {
+        List<Outcome> passed = runs.stream()
+                .map(Run::outcome)
+                .filter(outcome -> outcome.verdict() == Verdict.PASS)
+                .toList();
+        long operations = passed.stream()
+                .mapToLong(outcome -> outcome.stats().invocations())
+                .sum();
+        String trial = RunDescription.of(runs.getFirst().trial());
+        String text = String.format(Locale.ROOT, "%s: %d seeds, %,d operations", trial, passed.size(), operations);
+        int inconclusive = runs.size() - passed.size();
+        return inconclusive == 0 ? text : text + " (and " + inconclusive + " inconclusive)";
+    }
+
+    private static List<String> log(Outcome outcome) {
+        return outcome.log().stream()
+                .flatMap(entry -> Excerpt.shown(entry).lines())
+                .toList();
+    }
+}

@@ -1,0 +1,111 @@
+package bench.check;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import bench.check.StopRule.When;
+import bench.checker.Anomaly;
+import bench.checker.Findings;
+import bench.history.History;
+import bench.report.CheckSummary;
+import bench.report.CheckSummary.AnomalyTotal;
+import bench.run.Judge;
+import bench.run.Limits;
+import bench.run.Outcome;
+import bench.run.Verdict;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Which runs a check makes and how it combines them, with scripted outcomes in place of a node. */
+class ChecksTest {
+    private static final Target TWO_TRIALS = Target.named("6b");
+
+    /** Each string gives the outcomes of one trial by seed: pass (.), Fail, Limit, Warning, Vacuous or Node failure. */
+    private static CheckRequest request(String calm, String partitioned) {
+        Runner runner = (trial, seed, _) -> {
+            String script = trial.options().partition() ? partitioned : calm;
+            return Optional.of(outcome(seed, script.charAt((int) seed - 1)));
+        };
+        return CheckRequest.of(new Subject(TWO_TRIALS, runner), List.of()).with(SeedChoice.range(1, calm.length()));
+    }
+
+    private static Outcome outcome(long seed, char kind) {
+        List<Anomaly> anomalies = switch (kind) {
+            case 'F' -> List.of(Anomaly.fails("lost", 2, "in seed " + seed));
+            case 'W' -> List.of(Anomaly.warns("lost", 1, "in seed " + seed));
+            case 'L' -> List.of(Anomaly.fails(Limits.TOO_SLOW, 1, ""));
+            case 'N' -> List.of(Anomaly.fails(Outcome.NODE_FAILURE, 1, ""));
+            default -> List.of();
+        };
+        String vacuous = kind == 'V' ? "no reads" : null;
+        var opinion = new Judge.Opinion(Findings.of(anomalies, vacuous), anomalies, vacuous);
+        return new Outcome(seed, new History<>(List.of()), opinion, new Outcome.Stats(1, 1, 0, 0, 0, 0), List.of());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "...., ...., SEED_FAILS, 8, PASS",
+        ".F.., ...., RUN_FAILS, 2, FAIL",
+        ".F.., ...., SEED_FAILS, 4, FAIL",
+        "..F., F..., SEED_FAILS, 4, FAIL",
+        ".F.., ...., FAR_OVER_LIMITS, 8, FAIL",
+        ".N.., N..., NODE_FAILS, 3, FAIL",
+        "W..., VVV., SEED_FAILS, 8, PASS",
+        "...., VVVV, SEED_FAILS, 8, VACUOUS"
+    })
+    void theStopRuleAndTheVerdict(String calm, String partitioned, When stop, long runs, Verdict verdict) {
+        CheckResult result = Checks.run(request(calm, partitioned).until(stop));
+        assertEquals(runs, result.runs().count());
+        assertEquals(verdict, result.verdict());
+    }
+
+    @Test
+    void trialsTakeTurnsUntilAnExpectationIsMet() {
+        var untilLost = new StopRule.AllSeen(List.of(outcome -> outcome.failsFor("lost")));
+        assertEquals(
+                4, Checks.run(request("L...", ".F..").until(untilLost)).runs().count());
+    }
+
+    @Test
+    void theLowestSeedIsExplainedAndAWrongResultBeforeALimit() {
+        assertEquals(
+                1, Checks.run(request(".F", "L.")).firstFailure().orElseThrow().seed());
+        assertTrue(Checks.run(request("L", "F"))
+                .firstFailure()
+                .orElseThrow()
+                .outcome()
+                .failsFor("lost"));
+    }
+
+    @Test
+    void aStoppedCheckKeepsTheRunInProgress() {
+        var events = new ArrayList<Monitor.Progress>();
+        var monitor = new Monitor(events::add);
+        monitor.stop();
+        assertEquals(
+                1, Checks.run(Plan.of(request("...", "...")), monitor).runs().count());
+        assertEquals(new Monitor.Progress(Phase.OFFICIAL_RUNS, 0, 6), events.getFirst());
+    }
+
+    @Test
+    void aSeedThatFailsInOneTrialIsNotVacuous() {
+        var summary = CheckSummary.of(Checks.run(request("F.", "VV").until(When.NODE_FAILS)));
+        assertEquals(1, summary.vacuousSeeds());
+        assertEquals("no reads", summary.vacuous());
+    }
+
+    @Test
+    void failuresAndWarningsOfOneTypeAreSummedSeparately() {
+        var summary = CheckSummary.of(Checks.run(request("WFF", "...").until(When.NODE_FAILS)));
+        assertEquals(
+                List.of(
+                        new AnomalyTotal("lost", 4, "in seed 2", true, 2),
+                        new AnomalyTotal("lost", 1, "in seed 1", false, 1)),
+                summary.anomalies());
+        assertEquals(2L, summary.firstFailingSeed());
+    }
+}

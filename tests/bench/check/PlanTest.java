@@ -1,0 +1,82 @@
+package bench.check;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import bench.check.CheckRequest.Mode;
+import bench.run.Stage;
+import bench.run.StressStyle;
+import bench.run.Trial;
+import bench.workload.Options;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import sim.fault.Fault;
+
+class PlanTest {
+    /** Planning runs nothing, so these runners need no node. */
+    private static Plan plan(String stage, boolean isSimulated, Mode mode, String... options) {
+        Runner runner = isSimulated ? new SimulatedRunner(null, null) : (_, _, _) -> Optional.empty();
+        var target = new Target("Mine.java", Path.of("Mine.java"), Stage.find(stage));
+        return Plan.of(
+                CheckRequest.of(new Subject(target, runner), List.of(options)).with(mode));
+    }
+
+    private static Stream<Trial> lastTrials(Plan plan) {
+        Plan.Batch batch = plan.batches().getLast();
+        return batch.seeds().stream().map(batch.series()::trial);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "3c, true, DEFAULT, 48, 20, 0",
+        "3d, true, DEFAULT, 48, 40, 0",
+        "8b, true, DEFAULT, 48, 0, 200",
+        "8b, false, DEFAULT, 0, 0, 6",
+        "8b, true, OFFICIAL, 0, 20, 0",
+        "3c, true, STRESS, 0, 0, 200",
+        "3d, true, EXERCISE, 48, 10, 0",
+        "8b, true, EXERCISE, 48, 3, 200",
+        "3c, false, EXERCISE, 1, 3, 0"
+    })
+    void runsOfEachKind(String stage, boolean isSimulated, Mode mode, int small, int official, int stress) {
+        Plan plan = plan(stage, isSimulated, mode);
+        assertEquals(small, plan.runs(Phase.SMALL_RUNS));
+        assertEquals(official, plan.runs(Phase.OFFICIAL_RUNS) + plan.runs(Phase.MORE_SEEDS));
+        assertEquals(stress, plan.runs(Phase.STRESS_RUNS));
+    }
+
+    @Test
+    void processesGetAFailoverRunInStage8() {
+        long failovers = lastTrials(plan("8b", false, Mode.EXERCISE))
+                .flatMap(trial -> trial.stress().stream())
+                .filter(stress -> stress.style() == StressStyle.FAILOVER)
+                .count();
+        assertEquals(1, failovers);
+    }
+
+    private static <T> Set<T> drawn(Function<Options, T> setting, String stage, String... options) {
+        return lastTrials(plan(stage, true, Mode.STRESS, options))
+                .map(Trial::options)
+                .map(setting)
+                .collect(Collectors.toSet());
+    }
+
+    @Test
+    void stressKeepsToTheStagesFaultsAndToGivenOptions() {
+        assertEquals(Set.of(2, 3, 5), drawn(Options::nodeCount, "6c"));
+        assertEquals(Set.of(7), drawn(Options::concurrency, "3c", "--concurrency", "7"));
+        assertEquals(Set.of(1), drawn(Options::nodeCount, "6a"));
+        assertEquals(Set.of(4), drawn(Options::nodeCount, "6c", "--node-count", "4"));
+        assertEquals(Set.of(Set.of(Fault.CRASH)), drawn(Options::faults, "3b", "--faults", "crash"));
+        Set<Fault> used =
+                drawn(Options::faults, "6c").stream().flatMap(Set::stream).collect(Collectors.toSet());
+        assertEquals(Stage.find("6c").orElseThrow().chapter(), used);
+    }
+}

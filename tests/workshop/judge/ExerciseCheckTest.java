@@ -1,0 +1,165 @@
+package workshop.judge;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import cli.Check;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class ExerciseCheckTest {
+    private static final String LOG_WITHOUT_COMMITS = """
+        import java.util.*;
+        import java.util.stream.IntStream;
+        import node.*;
+
+        class Forgetful extends Node {
+            record Send(String key, int msg) implements Request<SendOk> {}
+            record SendOk(int offset) {}
+            record Poll(Map<String, Integer> offsets) implements Request<PollOk> {}
+            record PollOk(Map<String, List<List<Integer>>> msgs) {}
+            record CommitOffsets() implements Request<CommitOffsetsOk> {}
+            record CommitOffsetsOk() {}
+            record ListCommittedOffsets() implements Request<ListCommittedOffsetsOk> {}
+            record ListCommittedOffsetsOk(Map<String, Integer> offsets) {}
+
+            final Map<String, List<Integer>> logs = new TreeMap<>();
+
+            Forgetful() {
+                on(Send.class, send -> {
+                    var log = logs.computeIfAbsent(send.key(), key -> new ArrayList<>());
+                    log.add(send.msg());
+                    return new SendOk(log.size() - 1);
+                });
+                on(Poll.class, poll -> {
+                    var found = new TreeMap<String, List<List<Integer>>>();
+                    poll.offsets().forEach((key, from) -> {
+                        var log = logs.getOrDefault(key, List.of());
+                        var offsets = IntStream.range(from, log.size());
+                        found.put(key, offsets.mapToObj(i -> List.of(i, log.get(i))).toList());
+                    });
+                    return new PollOk(found);
+                });
+                on(CommitOffsets.class, commit -> new CommitOffsetsOk());
+                on(ListCommittedOffsets.class, list -> new ListCommittedOffsetsOk(Map.of()));
+            }
+        }
+        """;
+
+    private static final String READS_ONLY_NULLS = """
+        import java.util.List;
+        import node.*;
+
+        class Nulls extends Node {
+            record Txn(List<List<Object>> txn) implements Request<TxnOk> {}
+            record TxnOk(List<List<Object>> txn) {}
+
+            Nulls() {
+                on(Txn.class, request -> new TxnOk(request.txn()));
+            }
+        }
+        """;
+
+    /** Rejects its first requests, so no operation of a short run succeeds. */
+    private static final String SLOW_STARTER = """
+        import node.*;
+
+        class SlowStarter extends Node {
+            record Generate() implements Request<GenerateOk> {}
+            record GenerateOk(String id) {}
+
+            int requests;
+
+            SlowStarter() {
+                on(Generate.class, request -> {
+                    requests++;
+                    if (requests < 100) {
+                        throw new RpcError(RpcError.TEMPORARILY_UNAVAILABLE, "starting");
+                    }
+                    return new GenerateOk(id() + "-" + requests);
+                });
+            }
+        }
+        """;
+
+    private final List<Step> steps = new CopyOnWriteArrayList<>();
+
+    private Judgement judge(Submission submission) {
+        return new ExerciseCheck(event -> steps.add(((JudgeEvent.Progressed) event).step())).judge(submission);
+    }
+
+    private Judgement judge(String stage, String text, String... options) {
+        return judge(new Submission(stage, List.of(options), "Node.java", text));
+    }
+
+    @Test
+    void passSaysWhatWasRunAndKeepsTheLog() {
+        Judgement judgement = judge(EchoNodes.submission(EchoNodes.doing("log(\"hello\");")));
+
+        var passed = assertInstanceOf(Judgement.Passed.class, judgement);
+        assertTrue(passed.runs().getFirst().startsWith("1 node, 5 operations/s for 10 s: 20 seeds"), passed::toString);
+        assertEquals("n0: hello", passed.log().getFirst());
+        assertEquals(
+                List.of(Step.COMPILE, Step.SMALL_RUN, Step.OFFICIAL_RUN, Step.MORE_SEEDS),
+                steps.stream().distinct().toList());
+    }
+
+    @Test
+    void explainedLogIsThatOfTheShrunkRunWithTimes() {
+        var judge = new ExerciseCheck(_ -> {});
+        assertTrue(judge.judge(EchoNodes.submission(EchoNodes.WRONG_AND_LOGGING))
+                        .log()
+                        .size()
+                > 1);
+
+        String log = String.join("\n", judge.explain().log().orElseThrow());
+        assertTrue(log.matches(" +0\\.\\d ms  n0: handling"), log);
+    }
+
+    @Test
+    void faultThatNeverStrikesIsNotAPass() {
+        Judgement judgement = judge("1", EchoNodes.CORRECT, "--nemesis", "partition");
+
+        assertEquals("inconclusive: no partition separated any nodes", judgement.summary());
+    }
+
+    @Test
+    @Tag("long")
+    void nodeThatListsNoCommittedOffsetFailsTheShortRunAndTheReplayAgrees(@TempDir Path folder) throws IOException {
+        Path file = Files.writeString(folder.resolve("Forgetful.java"), LOG_WITHOUT_COMMITS);
+
+        Judgement judgement = judge(new Submission("5a", List.of(), file.toString(), LOG_WITHOUT_COMMITS));
+
+        var failed = assertInstanceOf(Judgement.Failed.class, judgement);
+        assertEquals("committed-offset-unseen", failed.anomaly());
+        assertEquals(Step.SMALL_RUN, failed.step());
+        assertEquals(Step.SMALL_RUN, steps.getLast());
+        String arguments = failed.replay().substring(failed.replay().indexOf(" check ") + 1) + " --no-story";
+        String replayed = Check.run(arguments.split(" ")).out();
+        assertTrue(replayed.contains(failed.problems().getFirst().example()), replayed);
+    }
+
+    @Test
+    @Tag("long")
+    void nodeThatReadsOnlyNullsFails() {
+        var failed = assertInstanceOf(Judgement.Failed.class, judge("6b", READS_ONLY_NULLS));
+
+        assertEquals("internal", failed.anomaly());
+    }
+
+    @Test
+    @Tag("long")
+    void tooFewSuccessesDoNotFailTheShortRun() {
+        Judgement judgement = judge("2", SLOW_STARTER, "--availability", "0", "--rate", "70");
+
+        assertTrue(steps.contains(Step.SMALL_RUN));
+        assertInstanceOf(Judgement.Passed.class, judgement, judgement::toString);
+    }
+}
