@@ -13,11 +13,13 @@
 //RUNTIME_OPTIONS --enable-native-access=ALL-UNNAMED
 //RUNTIME_OPTIONS --sun-misc-unsafe-memory-access=allow
 //SOURCES *.java
+//SOURCES ../../shared/bench/explain/graph/Bodies.java
 //SOURCES ../../shared/bench/process/Children.java
 //SOURCES ../../shared/bench/process/Launcher.java
 //SOURCES ../../shared/bench/report/html/ReportPage.java
 //SOURCES ../../shared/bench/support/Browser.java
 //SOURCES ../../shared/bench/support/Colour.java
+//SOURCES ../../shared/bench/support/Folders.java
 //SOURCES ../../shared/bench/support/Location.java
 //SOURCES ../../shared/bench/support/Stdout.java
 //MAIN site.Book

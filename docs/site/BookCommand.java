@@ -83,7 +83,7 @@ final class BookCommand implements Callable<Integer> {
             if (spec.commandLine().getParseResult().matchedOptions().size() > 1) {
                 throw new Book.Refusal("--knob takes no other option: leave the others out");
             }
-            new KnobCommand(root, stdout, knob).run(pages);
+            new KnobCommand(root, new Checks(root, stdout), stdout, knob).run(pages);
             return 0;
         }
         if (measure || real || failures || redraw) {

@@ -65,6 +65,11 @@ final class Chart {
 
     /** An axis with the library's options for its scale. */
     record Axis(String name, String scale) {
+        /** @param margin the room at both ends, as a fraction of the range */
+        static Axis fromZero(String name, double max, double margin) {
+            return new Axis(name, "limits: [0.0, " + max + "], expand: [" + margin + ", 0.0]");
+        }
+
         /** Around all of these values, with some room. */
         static Axis logarithmic(String name, DoubleStream values) {
             var range = values.summaryStatistics();
@@ -81,6 +86,10 @@ final class Chart {
         }
     }
 
+    record Point(double x, double y, String colour) {}
+
+    private final List<Point> marks = new ArrayList<>();
+    private final List<String> markNames = new ArrayList<>();
     private final String title;
     private final Axis x;
     private final Axis y;
@@ -103,6 +112,28 @@ final class Chart {
                     .forEach((field, value) -> columns.computeIfAbsent(field, name -> new ArrayList<>())
                             .add(value));
         layers.add("{%s, data: %s}".formatted(options, JSON.writeValueAsString(columns)));
+    }
+
+    /** @param geometry the library's options for what joins the points */
+    void add(String geometry, double size, List<Point> points) {
+        add(geometry + ", mapping: {x: 'x', y: 'y', color: 'colour'}, size: " + size, points);
+    }
+
+    /** Adds a line with its name at its end. */
+    void line(String name, double size, List<Point> points) {
+        add("geom: 'line'", size, points);
+        mark(name, points.getLast());
+    }
+
+    void mark(String name, Point point) {
+        markNames.add(name);
+        marks.add(point);
+    }
+
+    /** Draws the chart, with the marks on top. */
+    String svg() {
+        add("geom: 'point'", 3.0, marks);
+        return svg(markNames);
     }
 
     /** @param names of the points that were added last */

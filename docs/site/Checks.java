@@ -2,18 +2,21 @@ package site;
 
 import bench.process.Children;
 import bench.process.Launcher;
+import bench.report.html.ReportPage;
+import bench.support.Folders;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Runs {@code ./jbang} as a reader would, and reads the results. */
-final class Checks {
+/** Runs the verbs of {@code ./jbang}, and reads the files that they write. */
+public final class Checks {
     /** Exit codes up to this one are verdicts: pass, fail and vacuous. Higher ones mean that nothing was judged. */
     static final int ANY_VERDICT = 2;
 
@@ -21,54 +24,73 @@ final class Checks {
 
     private static final int LINES_IN_ERROR = 15;
 
-    private final Path root;
+    /** Runs a verb with its arguments, in the repository's top folder. */
+    public interface Runner {
+        Children.Finished run(List<String> words) throws IOException;
+    }
+
+    /** What a verb printed, and the files that it wrote, by the option that asked for each. */
+    record Output(List<String> console, Map<String, String> files) {
+        JsonNode json() {
+            return JsonMapper.shared().readTree(files.get("--json"));
+        }
+
+        List<JsonNode> history() {
+            return files.get("--history")
+                    .lines()
+                    .map(JsonMapper.shared()::readTree)
+                    .toList();
+        }
+
+        String reportData() {
+            return ReportPage.dataIn(files.get("--report"));
+        }
+
+        JsonNode report() {
+            return JsonMapper.shared().readTree(reportData());
+        }
+    }
+
+    private final Runner runner;
     private final PrintWriter out;
 
     /** @param out receives each command as it starts */
-    Checks(Path root, PrintWriter out) {
-        this.root = root;
+    public Checks(Runner runner, PrintWriter out) {
+        this.runner = runner;
         this.out = out;
     }
 
-    /** Runs {@code check} and returns its {@code --json} document. */
-    JsonNode results(List<String> arguments) throws IOException {
-        return results(arguments, new ArrayList<>());
+    /** Runs each verb through the launcher, as a reader would. */
+    Checks(Path root, PrintWriter out) {
+        this(words -> launch(root, words), out);
     }
 
-    /** Runs {@code check}, appends its output to {@code console}, and returns its {@code --json} document. */
-    JsonNode results(List<String> arguments, List<String> console) throws IOException {
-        return JsonMapper.shared().readTree(written("check", arguments, "--json", console));
+    private static Children.Finished launch(Path root, List<String> words) throws IOException {
+        ProcessBuilder command = new Launcher(root).builder(words).redirectErrorStream(true);
+        Children.Finished verb =
+                Children.run(command.directory(root.toAbsolutePath().toFile()));
+        Children.requireToLive();
+        return verb;
     }
 
-    /** Runs {@code check}, appends its output to {@code console}, and returns the operations of its history. */
-    List<JsonNode> history(List<String> arguments, List<String> console) throws IOException {
-        return written("check", arguments, "--history", console)
-                .lines()
-                .map(JsonMapper.shared()::readTree)
-                .toList();
-    }
-
-    /** Runs {@code score} and returns its {@code --json} document. */
-    JsonNode scores(List<String> arguments) throws IOException {
-        return JsonMapper.shared().readTree(written("score", arguments, "--json", new ArrayList<>()));
-    }
-
-    /** Returns what the verb writes to the file that {@code option} names. */
-    private String written(String verb, List<String> arguments, String option, List<String> console)
-            throws IOException {
-        Path file = Files.createTempFile("book-", ".json");
+    /** Runs a verb with a temporary file for each of the {@code options}, such as {@code --json}. */
+    Output output(String verb, List<String> arguments, String... options) throws IOException {
+        List<String> words = Stream.concat(Stream.of(verb), arguments.stream()).toList();
+        Path folder = Files.createTempDirectory("book-");
         try {
-            var words = new ArrayList<>(List.of(verb));
-            words.addAll(arguments);
-            List<String> output = run(words, List.of(option, file.toString()), ANY_VERDICT);
-            String result = Files.readString(file);
-            if (result.isEmpty()) {
-                throw failure(words, "wrote no result", output);
+            List<String> targets = Stream.of(options)
+                    .map(option -> option + "=" + folder.resolve(option))
+                    .toList();
+            var output = new Output(run(words, targets, ANY_VERDICT), new HashMap<>());
+            for (String option : options) {
+                if (Files.notExists(folder.resolve(option))) {
+                    throw failure(words, "wrote no result", output.console);
+                }
+                output.files.put(option, Files.readString(folder.resolve(option)));
             }
-            console.addAll(output);
-            return result;
+            return output;
         } finally {
-            Files.deleteIfExists(file);
+            Folders.delete(folder);
         }
     }
 
@@ -82,11 +104,8 @@ final class Checks {
     List<String> run(List<String> words, List<String> outputOptions, int maxExitCode) throws IOException {
         out.println("./jbang " + String.join(" ", words));
         out.flush();
-        ProcessBuilder command = new Launcher(root)
-                .builder(Stream.concat(words.stream(), outputOptions.stream()).toList());
         Children.Finished verb =
-                Children.run(command.directory(root.toAbsolutePath().toFile()).redirectErrorStream(true));
-        Children.requireToLive();
+                runner.run(Stream.concat(words.stream(), outputOptions.stream()).toList());
         List<String> output = verb.output().lines().toList();
         if (verb.exitCode() > maxExitCode) {
             throw failure(words, "exited with code " + verb.exitCode(), output);

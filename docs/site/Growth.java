@@ -1,15 +1,15 @@
 package site;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.stream.Stream;
+import site.Chart.Point;
 import tools.jackson.databind.JsonNode;
 
 /** Shows how the cost of one or two solutions grows with the number of nodes, the rate or the network's latency. */
 public final class Growth implements RunPicture {
     private static final String MESSAGES = "server messages per operation";
-
-    private record Point(double value, double cost, String colour) {}
 
     private final List<JsonNode> sweeps;
 
@@ -35,41 +35,32 @@ public final class Growth implements RunPicture {
                 .valueStream()
                 .map(row ->
                         new Point(row.get("value").asDouble(), row.at(figure).asDouble(), colour))
-                .filter(point -> point.value > 0 && point.cost > 0)
+                .filter(point -> point.x() > 0 && point.y() > 0)
                 .toList();
     }
 
     @Override
     public String svg() {
-        var lines = new ArrayList<List<Point>>();
-        var names = new ArrayList<String>();
+        var lines = new LinkedHashMap<String, List<Point>>();
         for (JsonNode sweep : sweeps) {
             List<Point> line = points(sweep, "/cost/server_msgs_per_op/mean", lines.isEmpty() ? "--link" : "--ink");
             if (!line.isEmpty()) {
-                lines.add(line);
-                names.add(sweep.get("answer").stringValue());
+                lines.put(sweep.get("answer").stringValue(), line);
             }
         }
         List<Point> bound = points(sweeps.getFirst(), "/bound_per_op", "--ink");
-        List<Point> all = Stream.concat(lines.stream().flatMap(List::stream), bound.stream())
+        List<Point> all = Stream.concat(lines.values().stream().flatMap(List::stream), bound.stream())
                 .toList();
         var chart = new Chart(
                 "Messages per operation against " + dimension(),
-                Chart.Axis.logarithmic(dimension(), all.stream().mapToDouble(Point::value)),
-                Chart.Axis.logarithmic(MESSAGES, all.stream().mapToDouble(Point::cost)));
-        String mapping = "mapping: {x: 'value', y: 'cost', color: 'colour'}, size: ";
-        var ends = new ArrayList<Point>();
-        for (List<Point> line : lines) {
-            chart.add("geom: 'line', " + mapping + 1.2, line);
-            ends.add(line.getLast());
-        }
+                Chart.Axis.logarithmic(dimension(), all.stream().mapToDouble(Point::x)),
+                Chart.Axis.logarithmic(MESSAGES, all.stream().mapToDouble(Point::y)));
+        lines.forEach((name, line) -> chart.line(name, 1.2, line));
         if (!bound.isEmpty()) {
-            chart.add("geom: 'line', linetype: 'dashed', " + mapping + 0.8, bound);
-            ends.add(bound.getLast());
-            names.add("lower bound");
+            chart.add("geom: 'line', linetype: 'dashed'", 0.8, bound);
+            chart.mark("lower bound", bound.getLast());
         }
-        chart.add("geom: 'point', " + mapping + 3.0, ends);
-        return chart.svg(names);
+        return chart.svg();
     }
 
     @Override

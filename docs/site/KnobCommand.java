@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** {@code book --knob}: repeats one run of a chapter's {@link Knob}, or makes all of them and writes their table. */
-final class KnobCommand {
+public final class KnobCommand {
     /** Shorter intervals make runs of millions of messages. */
     private static final int MIN_MILLIS = 10;
 
@@ -31,10 +31,10 @@ final class KnobCommand {
     private final Checks checks;
     private final Knob knob;
 
-    KnobCommand(Path root, PrintWriter out, String chapter) throws IOException {
+    public KnobCommand(Path root, Checks checks, PrintWriter out, String chapter) throws IOException {
         this.root = root;
         this.out = out;
-        this.checks = new Checks(root, out);
+        this.checks = checks;
         this.knob = find(root, chapter);
     }
 
@@ -51,7 +51,7 @@ final class KnobCommand {
     }
 
     /** @param position a design and a number of milliseconds, or nothing for all positions */
-    void run(List<String> position) throws IOException {
+    public void run(List<String> position) throws IOException {
         switch (position.size()) {
             case 0 -> writeTable();
             case 2 -> repeat(design(position.getFirst()), millis(position.getLast()));

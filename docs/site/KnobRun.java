@@ -26,16 +26,19 @@ record KnobRun(SequencedMap<String, String> figures, String verdict) {
 
         var arguments = new ArrayList<>(List.of(copy.toString()));
         arguments.addAll(knob.options());
-        var console = new ArrayList<String>();
-        JsonNode result = checks.results(arguments, console).at("/runs/0");
+        boolean hasElections = knob.stage().equals(Leadership.STAGE);
+        Checks.Output output = hasElections
+                ? checks.output("check", arguments, "--json", "--report")
+                : checks.output("check", arguments, "--json");
+        JsonNode result = output.json().at("/runs/0");
 
         var run = new KnobRun(new LinkedHashMap<>(), verdict(result));
         run.add(Figure.SERVERS, result.at("/msgs_per_op/servers"));
         run.add(Figure.P50, result.at("/stable_latency_ms/p50"));
         run.add(Figure.MAX, result.at("/stable_latency_ms/max"));
         run.add(Figure.LAG, result.at("/worst_lag_ms"));
-        if (run.passes()) { // The trace of a failure is that of the shrunk run.
-            Leadership.in(Transcript.of(console)).ifPresent(run::add);
+        if (hasElections && run.passes()) {
+            Leadership.in(RecordedRun.of(output.report())).ifPresent(run::add);
         }
         return run;
     }

@@ -5,6 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
+import site.Chart.Axis;
+import site.Chart.Point;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -22,8 +24,6 @@ public record Losses(List<String> nodes, List<Row> rows) implements RunPicture {
      */
     public record Row(int rate, List<Double> lost) {}
 
-    private record Point(int rate, double lost, String colour) {}
-
     /** @param words of a command that lacks its rate */
     static Losses measured(Checks checks, List<String> words) throws IOException {
         var nodes =
@@ -31,7 +31,7 @@ public record Losses(List<String> nodes, List<Row> rows) implements RunPicture {
         var rows = new ArrayList<Row>();
         for (int rate : RATES) {
             var command = Stream.concat(words.stream(), Stream.of("--no-story", "--rate", String.valueOf(rate)));
-            var runs = checks.results(command.toList()).get("runs");
+            var runs = checks.output("check", command.toList(), "--json").json().get("runs");
             rows.add(new Row(rate, runs.valueStream().map(Losses::lost).toList()));
         }
         return new Losses(nodes.toList(), rows);
@@ -56,22 +56,16 @@ public record Losses(List<String> nodes, List<Row> rows) implements RunPicture {
         var chart = new Chart(
                 "Lost updates against the transaction rate",
                 Chart.Axis.logarithmic("transactions per second", rows.stream().mapToDouble(Row::rate)),
-                new Chart.Axis(
-                        "lost updates per 1,000 transactions",
-                        "limits: [0.0, " + 1.1 * most + "], expand: [0.02, 0.0]"));
-        var mapping = "mapping: {x: 'rate', y: 'lost', color: 'colour'}, size: ";
-        var ends = new ArrayList<Point>();
+                Axis.fromZero("lost updates per 1,000 transactions", 1.1 * most, 0.02));
         for (int i = 0; i < nodes.size(); i++) {
             int node = i;
             var colour = rows.getLast().lost.get(node) > 0 ? "--fault" : "--link";
             var points = rows.stream()
                     .map(row -> new Point(row.rate, row.lost.get(node), colour))
                     .toList();
-            chart.add("geom: 'line', " + mapping + 1.2, points);
-            ends.add(points.getLast());
+            chart.line(nodes.get(node), 1.2, points);
         }
-        chart.add("geom: 'point', " + mapping + 3.0, ends);
-        return chart.svg(nodes);
+        return chart.svg();
     }
 
     @Override

@@ -1,6 +1,5 @@
 package site;
 
-import bench.report.html.ReportPage;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -13,7 +12,6 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.Stream;
-import tools.jackson.databind.JsonNode;
 
 /**
  * Refreshes {@code docs/measured}: scores each chapter's stage and runs each page's {@linkplain Recipe recipes}.
@@ -57,7 +55,7 @@ public final class Measurement {
         this.root = root;
         this.out = out;
         this.checks = new Checks(root, out);
-        this.pictures = new RunPictures(root, out);
+        this.pictures = new RunPictures(checks);
     }
 
     /**
@@ -147,30 +145,18 @@ public final class Measurement {
     }
 
     private void keepFailure(Recipe recipe) throws IOException {
-        Path report = Files.createTempFile("book-", ".html");
-        try {
-            keepFailure(recipe, report);
-            write(recipe.file(".json"), ReportPage.dataIn(Files.readString(report)));
-        } finally {
-            Files.deleteIfExists(report);
-        }
-    }
-
-    private void keepFailure(Recipe recipe, Path report) throws IOException {
-        var arguments = new ArrayList<>(recipe.arguments());
-        arguments.addAll(List.of("--trace", "--report", report.toString()));
-        var console = new ArrayList<String>();
-        JsonNode story = checks.results(arguments, console).at("/runs/0/story");
-        if (!story.isObject()) {
+        Checks.Output output = checks.output("check", recipe.arguments(), "--report");
+        if (!output.report().hasNonNull("explanation")) {
             throw new BrokenBook(List.of("page " + recipe.page() + ": there is no failure to show, because "
                     + recipe.command() + " explained none. Choose a seed that fails."));
         }
-        List<String> explanation = console.stream()
-                .dropWhile(line -> !line.contains("  ✗ "))
-                .takeWhile(line -> !Transcript.isLine(line))
-                .toList();
-        write(recipe.file(".txt"), String.join("\n", explanation));
-        write(recipe.file(".svg"), new SpaceTime(story, Transcript.of(console)).svg());
+        // The page quotes the explanation as it was printed, up to its replay command.
+        String console = String.join("\n", output.console());
+        String replay = output.report().get("replay").stringValue();
+        int begin = console.lastIndexOf('\n', console.indexOf("  ✗ ")) + 1;
+        write(recipe.file(".txt"), console.substring(begin, console.lastIndexOf(replay) + replay.length()));
+        write(recipe.file(".json"), output.reportData());
+        write(recipe.file(".svg"), new SpaceTime(output.report()).svg());
     }
 
     private void writeNumbers() throws IOException {

@@ -51,9 +51,8 @@ public final class Offsets implements RunPicture {
     public String svg() {
         var chart = new Chart(
                 "A log and its consumers",
-                new Chart.Axis("time (s)", "limits: [0.0, " + seconds + ".0], expand: [0.0, 0.0]"),
-                new Chart.Axis(
-                        "next offset", "limits: [0.0, " + 1.1 * log.getLast().offset + "], expand: [0.02, 0.0]"));
+                Chart.Axis.fromZero("time (s)", seconds, 0),
+                Chart.Axis.fromZero("next offset", 1.1 * log.getLast().offset, 0.02));
         var mapping = "mapping: {x: 'second', y: 'offset', color: 'colour'}, size: ";
         chart.add("geom: 'step', " + mapping + 0.8, log);
         var marks = new ArrayList<>(List.of(log.getLast()));

@@ -1,11 +1,12 @@
 package site;
 
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.SequencedMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import site.Chart.Axis;
+import site.Chart.Point;
 import tools.jackson.databind.JsonNode;
 
 /** How many operations nodes answer from second to second, with the times shaded at which the network was cut. */
@@ -14,21 +15,19 @@ public final class OverTime implements RunPicture {
     private static final double MILLIS = 1e3;
     private static final int MOST_SECONDS = 20; // clients begin nothing later in the official runs; then all is quiet
 
-    /** Each second's count stands at its middle. */
-    private record Point(double second, int operations, String colour) {}
+    private record Cut(double begin, double end) {}
 
     private final String stage;
-    private final List<Transcript.Spell> cuts; // in seconds
-    private final Map<String, int[]> answered = new LinkedHashMap<>();
+    private final List<Cut> cuts; // in seconds
+    private final SequencedMap<String, int[]> answered = new LinkedHashMap<>();
 
     /** @param cuts all that happened to the network; the same for all nodes, since the seed decides it */
-    public OverTime(String stage, List<Transcript.Spell> cuts) {
+    public OverTime(String stage, List<RecordedRun.Fault> cuts) {
         this.stage = stage;
         this.cuts = cuts.stream()
-                .filter(cut -> cut.what().matches("partition: .+ \\| .+")) // some have all on one side
+                .filter(RecordedRun.Fault::cutsAnyLink) // some have all on one side
                 .filter(cut -> cut.begin() / MILLIS < MOST_SECONDS)
-                .map(cut -> new Transcript.Spell(
-                        cut.what(), cut.begin() / MILLIS, Math.min(MOST_SECONDS, cut.end() / MILLIS)))
+                .map(cut -> new Cut(cut.begin() / MILLIS, Math.min(MOST_SECONDS, cut.end() / MILLIS)))
                 .toList();
     }
 
@@ -50,26 +49,20 @@ public final class OverTime implements RunPicture {
         int most = answered.values().stream().flatMapToInt(IntStream::of).max().orElse(1);
         var chart = new Chart(
                 "Successful operations per second in a run of " + stage,
-                new Chart.Axis("time (s)", "limits: [0.0, " + MOST_SECONDS + ".0], expand: [0.0, 0.0]"),
-                new Chart.Axis(
-                        "successful operations per second (shaded: partitions)",
-                        "limits: [0.0, " + 1.1 * most + "], expand: [0.0, 0.0]"));
+                Axis.fromZero("time (s)", MOST_SECONDS, 0),
+                Axis.fromZero("successful operations per second (shaded: partitions)", 1.1 * most, 0));
         chart.add(
                 "geom: 'rect', mapping: {xmin: 'begin', xmax: 'end'}, ymin: 0.0, ymax: " + 1.1 * most
                         + ", fill: '--fault', alpha: 0.1, size: 0.0",
                 cuts);
-        var mapping = "mapping: {x: 'second', y: 'operations', color: 'colour'}, size: ";
-        var ends = new ArrayList<Point>();
-        for (var counts : answered.values()) {
-            boolean isFirst = ends.isEmpty();
+        answered.forEach((node, counts) -> {
+            boolean isFirst = node.equals(answered.firstEntry().getKey());
             var points = IntStream.range(0, MOST_SECONDS)
                     .mapToObj(second -> new Point(second + 0.5, counts[second], isFirst ? "--link" : "--ink"))
                     .toList();
-            chart.add("geom: 'line', " + mapping + (isFirst ? 1.2 : 0.8), points);
-            ends.add(points.getLast());
-        }
-        chart.add("geom: 'point', " + mapping + 3.0, ends);
-        return chart.svg(List.copyOf(answered.keySet()));
+            chart.line(node, isFirst ? 1.2 : 0.8, points);
+        });
+        return chart.svg();
     }
 
     @Override

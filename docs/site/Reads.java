@@ -6,6 +6,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import site.Chart.Axis;
+import site.Chart.Point;
 import tools.jackson.databind.JsonNode;
 
 /** How many values reads have carried up to each second, and how many of them the reader did not have yet. */
@@ -13,8 +15,6 @@ public final class Reads implements RunPicture {
     private static final double NANOS = 1e9;
 
     private record Second(int second, int broadcast, int carried, int fresh) {}
-
-    private record Point(double second, int values, String colour) {}
 
     private final List<Second> seconds = new ArrayList<>();
 
@@ -46,21 +46,17 @@ public final class Reads implements RunPicture {
         var last = seconds.getLast();
         var chart = new Chart(
                 "Values returned by reads",
-                new Chart.Axis("time (s)", "limits: [0.0, " + last.second + ".0], expand: [0.0, 0.0]"),
-                new Chart.Axis(
-                        "values returned by all reads so far",
-                        "limits: [0.0, " + 1.1 * last.carried + "], expand: [0.0, 0.0]"));
+                Axis.fromZero("time (s)", last.second, 0),
+                Axis.fromZero("values returned by all reads so far", 1.1 * last.carried, 0));
         var all = seconds.stream()
                 .map(each -> new Point(each.second, each.carried, "--link"))
                 .toList();
         var fresh = seconds.stream()
                 .map(each -> new Point(each.second, each.fresh, "--ink"))
                 .toList();
-        var mapping = "mapping: {x: 'second', y: 'values', color: 'colour'}, size: ";
-        chart.add("geom: 'line', " + mapping + 1.2, all);
-        chart.add("geom: 'line', " + mapping + 0.8, fresh);
-        chart.add("geom: 'point', " + mapping + 3.0, List.of(all.getLast(), fresh.getLast()));
-        return chart.svg(List.of("all values", "new values"));
+        chart.line("all values", 1.2, all);
+        chart.line("new values", 0.8, fresh);
+        return chart.svg();
     }
 
     @Override

@@ -28,7 +28,7 @@ public record Recipe(String page, String name, Kind kind, String command) {
         /** Whatever file the command writes itself, from simulated runs. */
         TABLE("measure"),
         /** A plot and a table of the command's runs; see {@link RunPictures}. */
-        PLOT("growth", "losses", "offsets", "over-time", "reads", "sizes", "waits"),
+        PLOT("growth", "losses", "offsets", "over-time", "reads", "waits"),
         /** The explanation, the diagram and the report of a failing run, in {@code docs/measured/failures}. */
         FAILURE("replay"),
         /** The command's output: {@code :output-NAME:} writes {@code docs/measured/NAME.txt}. */

@@ -1,23 +1,23 @@
 package site;
 
+import static site.RecordedRun.isClient;
+
 import java.awt.geom.Rectangle2D;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jsoup.nodes.Entities;
+import site.RecordedRun.Change;
+import site.RecordedRun.Fault;
+import site.RecordedRun.Message;
 import site.TextLayout.Place;
-import site.Transcript.Change;
-import site.Transcript.Message;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -37,106 +37,27 @@ public final class SpaceTime {
     private static final int BASELINE = 11; // below the top of a line of text
     private static final double ROW = 27;
     private static final int WIDEST = 30;
-    private static final Pattern REPLACEMENT = Pattern.compile("(?<name>.+): (?<old>.+) → .+");
 
-    private final JsonNode story;
+    private final JsonNode report;
+    private final FailureExcerpt excerpt;
     private final List<Message> messages;
     private final List<Change> changes;
-    private final List<Transcript.Spell> spells;
+    private final List<Fault> spells;
     private final List<String> processes;
     private final double lane; // the distance between two neighboring processes
     private final Map<Double, Double> ys = new TreeMap<>();
     private final StringBuilder svg = new StringBuilder();
 
-    /** @param story as {@code check --json} has it */
-    public SpaceTime(JsonNode story, Transcript transcript) {
-        this.story = story;
-        this.messages = new Provenance(transcript.messages()).complete(drawn(story, transcript));
-        this.changes = transcript.changes().stream()
-                .filter(change -> isInTimeline(change) || isCulprit(change, story))
-                .toList();
-        this.spells = transcript.spells();
+    /** @param report the data of the HTML report of an explained failure */
+    public SpaceTime(JsonNode report) {
+        this.report = report;
+        this.excerpt = new FailureExcerpt(report);
+        this.messages = excerpt.messages();
+        this.changes = excerpt.changes();
+        this.spells = excerpt.faults();
         this.processes = processes();
         this.lane = laneWidth();
         place();
-    }
-
-    /** Those of the story, and the answers that it mentions with their requests. */
-    private static List<Message> drawn(JsonNode story, Transcript transcript) {
-        var numbers = new LinkedHashSet<Integer>();
-        for (var event : story.get("events")) {
-            var who = event.get("who").stringValue().split(" -> ");
-            if (!event.get("time_ms").isNumber()) continue;
-            double time = event.get("time_ms").doubleValue();
-            if (who.length == 1) // what a node does when a message comes
-            transcript.messages().stream()
-                        .filter(message -> message.to().equals(who[0])
-                                && message.arrival() != null
-                                && isSame(message.arrival(), time))
-                        .forEach(message -> numbers.add(message.number()));
-            if (who.length < 2) continue;
-            for (var message : transcript.messages()) {
-                if (!message.from().equals(who[0]) || !message.to().equals(who[1])) continue;
-                if (!isSame(message.departure(), time)) continue;
-                if (!message.content().equals(event.get("what").stringValue())) continue;
-                numbers.add(message.number());
-                boolean isAnswered = event.get("note").stringValue().matches(".* (replies|returns) .*");
-                if (isAnswered && message.arrival() != null)
-                    answer(message, transcript).ifPresent(numbers::add);
-            }
-        }
-        for (var culprit : story.get("culprits"))
-            if (culprit.get("message").isNumber())
-                numbers.add(culprit.get("message").intValue());
-        for (var change : transcript.changes())
-            if (isCulprit(change, story))
-                overwritten(change, transcript)
-                        .ifPresent(before -> transcript.messages().stream()
-                                .filter(message -> isBroughtBy(message, before))
-                                .forEach(message -> numbers.add(message.number())));
-        return transcript.messages().stream()
-                .filter(message -> numbers.contains(message.number()))
-                .toList();
-    }
-
-    /** What put the value there that {@code change} replaces: {@code x: 0 → 3} before {@code x: 3 → 2}. */
-    private static Optional<Change> overwritten(Change change, Transcript transcript) {
-        var replacement = REPLACEMENT.matcher(change.what());
-        if (!replacement.matches()) return Optional.empty();
-        return transcript.changes().stream()
-                .filter(other -> other.node().equals(change.node())
-                        && other.time() < change.time()
-                        && other.what().startsWith(replacement.group("name"))
-                        && other.what().endsWith(" " + replacement.group("old")))
-                .reduce((earlier, later) -> later);
-    }
-
-    private static boolean isBroughtBy(Message message, Change change) {
-        return message.to().equals(change.node())
-                && message.arrival() != null
-                && isSame(message.arrival(), change.time());
-    }
-
-    private static Optional<Integer> answer(Message request, Transcript transcript) {
-        return transcript.messages().stream()
-                .filter(other -> other.from().equals(request.to())
-                        && other.to().equals(request.from())
-                        && other.departure() >= request.arrival())
-                .map(Message::number)
-                .findFirst();
-    }
-
-    private boolean isInTimeline(Change change) {
-        return story.get("events")
-                .valueStream()
-                .anyMatch(event -> event.get("who").stringValue().equals(change.node())
-                        && event.get("what").stringValue().equals(change.what())
-                        && isSame(event.get("time_ms").asDouble(-1), change.time()));
-    }
-
-    /** Stories round less than that. */
-    private static boolean isSame(double millis, double otherMillis) {
-        return Math.abs(millis - otherMillis) < 0.001;
     }
 
     /** Nodes by their numbers, stores after them, and each client beside the node that it asks. */
@@ -144,11 +65,7 @@ public final class SpaceTime {
         var all = new TreeSet<String>();
         for (var message : messages) all.addAll(List.of(message.from(), message.to()));
         changes.forEach(change -> all.add(change.node()));
-        story.get("events")
-                .valueStream()
-                .map(event -> event.get("who").stringValue())
-                .filter(who -> who.matches("n\\d+"))
-                .forEach(all::add);
+        all.addAll(excerpt.nodes());
         var servers = all.stream().filter(name -> !isClient(name)).toList();
         var order = new ArrayList<String>();
         for (var server : servers) {
@@ -163,14 +80,11 @@ public final class SpaceTime {
         return order;
     }
 
-    static boolean isClient(String name) {
-        return name.matches("c\\d+");
-    }
-
     /** Returns the width that the longest text needs, as far as the page allows. */
     private double laneWidth() {
         Stream<Double> labels = messages.stream().map(message -> roomFor(content(message)) / lanesCrossed(message));
-        Stream<Double> notes = changes.stream().map(change -> roomFor(Label.change(change.what(), Integer.MAX_VALUE)));
+        Stream<Double> notes =
+                changes.stream().map(change -> roomFor(Label.change(excerpt.describe(change), Integer.MAX_VALUE)));
         double needed = Stream.concat(labels, notes).reduce(0d, Math::max);
         double available = (double) (PAGE_WIDTH - FIRST_PROCESS - MIN_MARGIN) / Math.max(1, processes.size() - 1);
         return Math.max(MIN_LANE, Math.min(Math.ceil(needed), Math.min(MAX_LANE, available)));
@@ -194,7 +108,7 @@ public final class SpaceTime {
     }
 
     private String note(Change change) {
-        return Label.change(change.what(), charactersIn(1));
+        return Label.change(excerpt.describe(change), charactersIn(1));
     }
 
     /** Returns the extra height needed above and below a moment that has several notes. */
@@ -262,8 +176,8 @@ public final class SpaceTime {
     }
 
     public String svg() {
-        var title =
-                story.get("subject").stringValue() + ": " + story.get("anomaly").stringValue();
+        var title = report.get("subject").stringValue() + ": "
+                + report.at("/explanation/anomaly").stringValue();
         add(
                 "<svg xmlns=\"http://www.w3.org/2000/svg\" class=\"spacetime\" role=\"img\" viewBox=\"0 0 %.0f %.0f\""
                         + " width=\"%.0f\" height=\"%.0f\">\n<title>%s</title>\n<desc>%s</desc>\n",
@@ -272,7 +186,7 @@ public final class SpaceTime {
                 width(),
                 height(),
                 text(title),
-                text(story.get("why").stringValue()));
+                text(report.at("/explanation/why").stringValue()));
         add("<rect class=\"paper\" width=\"100%%\" height=\"100%%\"/>\n");
         spells.forEach(this::spell);
         for (var process : processes) life(process);
@@ -294,19 +208,21 @@ public final class SpaceTime {
         return Entities.escape(words);
     }
 
-    private void spell(Transcript.Spell spell) {
+    private void spell(Fault spell) {
         double begin = Math.max(TOP, y(spell.begin()));
         add(
                 "<rect class=\"cut\" x=\"%d\" y=\"%.1f\" width=\"%.1f\" height=\"%.1f\"/>\n",
                 LEFT, begin, width() - LEFT, Math.max(6, y(spell.end()) - begin));
     }
 
-    private static String name(Transcript.Spell spell) {
-        return spell.what().length() <= WIDEST ? spell.what() : spell.what().replaceFirst("[:,].*", "");
+    private static String name(Fault spell) {
+        return spell.description().length() <= WIDEST
+                ? spell.description()
+                : spell.description().replaceFirst("[:,].*", "");
     }
 
     /** Writes the fault's name in a corner of its band. */
-    private void label(Transcript.Spell spell, TextLayout layout) {
+    private void label(Fault spell, TextLayout layout) {
         double width = TextLayout.width(name(spell));
         double begin = Math.max(TOP, y(spell.begin()));
         double lastLine = Math.max(begin + 6, y(spell.end())) - TextLayout.LINE_HEIGHT - 4;
@@ -354,24 +270,9 @@ public final class SpaceTime {
                 : String.format(Locale.ROOT, "%.3f s", millis / 1000);
     }
 
-    private boolean isCulprit(Message message) {
-        return story.get("culprits")
-                .valueStream()
-                .anyMatch(culprit -> culprit.get("message").asInt(-1) == message.number());
-    }
-
-    private static boolean isCulprit(Change change, JsonNode story) {
-        return story.get("culprits")
-                .valueStream()
-                .anyMatch(culprit -> culprit.get("message").isNull()
-                        && culprit.get("who").stringValue().equals(change.node())
-                        && culprit.get("what").stringValue().equals(change.what())
-                        && isSame(culprit.get("time_ms").doubleValue(), change.time()));
-    }
-
     /** How far to the right it comes: one that is lost does not come all the way. */
     private double reach(Message message) {
-        return (message.lost() == null ? 1 : 0.78) * (x(message.to()) - x(message.from()));
+        return (message.isLost() ? 0.78 : 1) * (x(message.to()) - x(message.from()));
     }
 
     private void arrow(Message message, TextLayout layout) {
@@ -380,9 +281,9 @@ public final class SpaceTime {
         double x2 = x1 + reach(message);
         double y2 = y(message.end());
         layout.avoidArrow(x1, y1, x2, y2);
-        var kind = message.lost() != null ? "lost" : isCulprit(message) ? "cause" : "";
+        var kind = message.isLost() ? "lost" : excerpt.isCulprit(message.event()) ? "cause" : "";
         add("<line class=\"arrow %s\" x1=\"%.1f\" y1=\"%.1f\" x2=\"%.1f\" y2=\"%.1f\"/>\n", kind, x1, y1, x2, y2);
-        if (message.lost() != null) cross(x2, y2);
+        if (message.isLost()) cross(x2, y2);
         else head(x1, y1, x2, y2, kind.equals("cause"));
     }
 
@@ -428,7 +329,7 @@ public final class SpaceTime {
         Place place = layout.choose(places);
         add(
                 "<text class=\"label middle%s\" transform=\"translate(%.1f %.1f) rotate(%.1f)\" y=\"%.0f\">%s</text>\n",
-                isCulprit(message) || message.lost() != null ? " fault" : "",
+                excerpt.isCulprit(message.event()) || message.isLost() ? " fault" : "",
                 place.x(),
                 place.y(),
                 Math.toDegrees(radians),
@@ -465,13 +366,13 @@ public final class SpaceTime {
         }
         Rectangle2D box = layout.choose(places).box();
         boolean isRight = box.getMinX() > x;
-        boolean hasCulprit = together.stream().anyMatch(change -> isCulprit(change, story));
+        boolean hasCulprit = together.stream().anyMatch(change -> excerpt.isCulprit(change.event()));
         add("<circle class=\"dot%s\" cx=\"%.1f\" cy=\"%.1f\" r=\"3.5\"/>\n", hasCulprit ? " fault" : "", x, y);
         double baseline = box.getMinY() + BASELINE;
         for (Change change : together) {
             add(
                     "<text class=\"label %s\" x=\"%.1f\" y=\"%.1f\" text-anchor=\"%s\">%s</text>\n",
-                    isCulprit(change, story) ? "fault" : "note",
+                    excerpt.isCulprit(change.event()) ? "fault" : "note",
                     isRight ? box.getMinX() : box.getMaxX(),
                     baseline,
                     isRight ? "start" : "end",

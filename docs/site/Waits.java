@@ -8,13 +8,13 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import site.Chart.Axis;
+import site.Chart.Point;
 import tools.jackson.databind.JsonNode;
 
 /** How long clients wait for their answers: the share of them that has come after so many milliseconds. */
 public final class Waits implements RunPicture {
     private static final double NANOS_A_MILLI = 1e6;
-
-    private record Point(double millis, int percent, String colour) {}
 
     private final Map<String, List<Double>> waits = new LinkedHashMap<>(); // in ms, the shortest first
 
@@ -48,26 +48,23 @@ public final class Waits implements RunPicture {
                 nodes.stream().mapToDouble(node -> within(100, node)).max().orElse(1);
         var chart = new Chart(
                 "How long clients wait for a reply",
-                new Chart.Axis("time since the request (ms)", "limits: [0.0, " + longest + "], expand: [0.02, 0.0]"),
-                new Chart.Axis("replies received (%)", "limits: [0.0, 105.0], expand: [0.0, 0.0]"));
-        var mapping = "mapping: {x: 'millis', y: 'percent', color: 'colour'}, size: ";
-        var marks = new ArrayList<Point>();
-        var names = new ArrayList<String>();
+                Axis.fromZero("time since the request (ms)", longest, 0.02),
+                Axis.fromZero("replies received (%)", 105, 0));
         for (var node : nodes.reversed()) {
             boolean isFirst = node.equals(nodes.getFirst());
             var colour = isFirst ? "--link" : "--ink";
             chart.add(
-                    "geom: 'line', " + mapping + (isFirst ? 1.2 : 0.8),
+                    "geom: 'line'",
+                    isFirst ? 1.2 : 0.8,
                     IntStream.rangeClosed(0, 100)
                             .mapToObj(percent -> new Point(within(percent, node), percent, colour))
                             .toList());
             for (int percent : isFirst ? List.of(50, 95, 100) : List.of(100)) {
-                marks.add(new Point(within(percent, node), percent, colour));
-                names.add(!isFirst ? node : percent == 50 ? node + ": median" : percent == 95 ? "p95" : "max");
+                var name = !isFirst ? node : percent == 50 ? node + ": median" : percent == 95 ? "p95" : "max";
+                chart.mark(name, new Point(within(percent, node), percent, colour));
             }
         }
-        chart.add("geom: 'point', " + mapping + 3.0, marks);
-        return chart.svg(names);
+        return chart.svg();
     }
 
     @Override

@@ -11,6 +11,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import node.Json;
 import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -18,13 +21,19 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import site.Book;
 import site.BrokenBook;
 import site.Course;
 import site.Knob;
+import site.KnobCommand;
 import site.Leadership;
-import site.Transcript;
+import site.RecordedRun;
+import site.RecordedRun.Change;
+import site.RecordedRun.Fault;
+import site.RecordedRun.Message;
 import site.TunedNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** A knob's table has the runs that its chapter declares, and its command repeats them. */
 class KnobTest {
@@ -82,10 +91,8 @@ class KnobTest {
                 }
             }
             var out = new StringWriter();
-            Book.commandLine()
-                    .setOut(new PrintWriter(out))
-                    .execute("book", "--knob", knob.stage(), row.get(0), row.get(1));
-            assertEquals(expected, out.toString().lines().skip(1).toList(), refresh(knob));
+            new KnobCommand(ROOT, MeasuredTest.IN_THIS_JVM, new PrintWriter(out), knob.stage()).run(row.subList(0, 2));
+            assertEquals(expected, out.toString().lines().toList(), refresh(knob));
         }
     }
 
@@ -122,24 +129,32 @@ class KnobTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"n0 | n1 n2", "'n0 cannot reach n1, n2 cannot reach n0'"})
-    void aLeaderCountsUntilItIsCutOffOrDeposed(String partition) {
-        String trace = """
-            100.000000 ms  n0 task 1: currentTerm: 0 → 1 (8a.java:1)
-            110.000000 ms  n1 task 2: currentTerm: 0 → 1 (8a.java:1)
-            110.000000 ms  n2 task 3: currentTerm: 0 → 1 (8a.java:1)
-            120.000000 ms  #1 n0 -> n1 heartbeat 1 is sent
-            500.000000 ms  begins: partition: %1$s
-            700.000000 ms  n1 task 4: currentTerm: 1 → 2 (8a.java:1)
-            710.000000 ms  n2 task 5: currentTerm: 1 → 2 (8a.java:1)
-            720.000000 ms  #2 n1 -> n2 heartbeat 2 is sent
-            800.000000 ms  ends: partition: %1$s
-            900.000000 ms  n1 task 6: currentTerm: 2 → 7 (8a.java:1)
-            905.000000 ms  #3 c0 -> n0 status is sent
-            """.formatted(partition);
-        Leadership leadership =
-                Leadership.in(Transcript.of(trace.lines().toList())).orElseThrow();
+    @ValueSource(strings = {"{'n0': ['n1', 'n2'], 'n1': ['n0'], 'n2': ['n0']}", "{'n1': ['n0'], 'n0': ['n2']}"})
+    void aLeaderCountsUntilItIsCutOffOrDeposed(String cuts) {
+        var run = new RecordedRun(
+                List.of(
+                        sent(120, "n0", "n1", "heartbeat", 1),
+                        sent(720, "n1", "n2", "heartbeat", 2),
+                        sent(905, "n1", "n0", "request_vote", 7)),
+                List.of(
+                        term(100, "n0", 1),
+                        term(110, "n1", 1),
+                        term(110, "n2", 1),
+                        term(700, "n1", 2),
+                        term(710, "n2", 2),
+                        term(900, "n1", 7)),
+                List.of(new Fault("", "partition", Json.MAPPER.readTree(cuts.replace('\'', '"')), 500, 800)));
+        Leadership leadership = Leadership.in(run).orElseThrow();
         assertEquals(120 + (720 - 500) + (905 - 900), leadership.leaderlessMillis());
         assertEquals(2, leadership.leadersElected());
+    }
+
+    private static Message sent(double time, String from, String to, String type, int term) {
+        ObjectNode body = Json.MAPPER.valueToTree(Map.of("type", type, "term", term));
+        return new Message(0, from, to, body, -1, time, time, RecordedRun.Fate.IN_FLIGHT);
+    }
+
+    private static Change term(double time, String node, int term) {
+        return new Change(0, time, node, "currentTerm", Optional.of(String.valueOf(term)));
     }
 }

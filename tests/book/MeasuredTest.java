@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import bench.process.Children;
 import bench.report.html.ReportPage;
 import cli.Check;
 import java.io.IOException;
@@ -20,15 +21,19 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import site.Checks;
 import site.Course;
 import site.Orphans;
 import site.Recipe;
 import site.RunPicture;
 import site.RunPictures;
+import site.SpaceTime;
 
 /** The files in docs/measured are the ones that pages use, and their commands reproduce them. */
 class MeasuredTest {
     private static final Path ROOT = Path.of("").toAbsolutePath();
+
+    static final Checks IN_THIS_JVM = new Checks(MeasuredTest::run, new PrintWriter(Writer.nullWriter()));
 
     @TempDir
     Path folder;
@@ -50,6 +55,17 @@ class MeasuredTest {
         assertTrue(Files.exists(measured.resolve("failures/shown.txt")));
         assertFalse(Files.exists(measured.resolve("failures/old.svg")));
         assertEquals(List.of(Path.of("docs/measured/draft.adoc")), Orphans.in(root));
+    }
+
+    private static Children.Finished run(List<String> words) {
+        Check verb = Check.run(words.toArray(String[]::new));
+        return new Children.Finished(verb.exit(), verb.out() + verb.err());
+    }
+
+    /** Returns the stored picture without its command and its style sheet. */
+    private static String storedPicture(Recipe recipe) throws IOException {
+        String svg = Files.readString(recipe.file(".svg"));
+        return svg.replaceAll("(?s)\n<metadata>.*?</metadata>|<style>.*</style>\n", "");
     }
 
     private static Stream<Recipe> recipes(Recipe.Kind kind) throws IOException {
@@ -75,10 +91,11 @@ class MeasuredTest {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("failures")
-    void eachFailureHasAReportThatThePageCanRead(Recipe recipe) throws IOException {
+    void eachFailureHasAReportAndItsDiagram(Recipe recipe) throws IOException {
         var report = Json.MAPPER.readTree(Files.readString(recipe.file(".json")));
         assertEquals(ReportPage.DATA_VERSION, report.get("version").asInt(), refresh(recipe));
         assertEquals(recipe.command(), report.get("replay").asString(), refresh(recipe));
+        assertEquals(storedPicture(recipe), new SpaceTime(report).svg(), refresh(recipe));
     }
 
     static Stream<Recipe> failures() throws IOException {
@@ -144,10 +161,8 @@ class MeasuredTest {
     @ParameterizedTest(name = "{0}")
     @MethodSource("plots")
     void aPlotIsDrawnAgain(Recipe recipe) throws IOException {
-        RunPicture again = new RunPictures(ROOT, new PrintWriter(Writer.nullWriter())).picture(recipe);
-        String kept = Files.readString(recipe.file(".svg"))
-                .replaceAll("(?s)\n<metadata>.*?</metadata>|<style>.*</style>\n", "");
-        assertEquals(kept.strip(), again.svg().strip(), refresh(recipe));
+        RunPicture again = new RunPictures(IN_THIS_JVM).picture(recipe);
+        assertEquals(storedPicture(recipe).strip(), again.svg().strip(), refresh(recipe));
         if (Files.exists(recipe.file(".adoc"))) { // a page may show only the plot
             assertEquals(
                     Files.readString(recipe.file(".adoc")),

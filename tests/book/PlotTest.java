@@ -28,10 +28,9 @@ import site.OverTime;
 import site.Pictures;
 import site.Plot;
 import site.Reads;
+import site.RecordedRun.Fault;
 import site.Score;
-import site.Sizes;
 import site.Survival;
-import site.Transcript;
 import site.Waits;
 import tools.jackson.databind.JsonNode;
 
@@ -138,8 +137,8 @@ class PlotTest {
     @Test
     void answersOfEachSecondAreCountedAndCutsShaded() {
         var cuts = List.of(
-                new Transcript.Spell("partition: n0 | n1", 1000, 2500),
-                new Transcript.Spell("partition: n0 n1 | ", 5000, 6000));
+                new Fault("", "partition", Json.MAPPER.valueToTree(Map.of("n0", List.of("n1"))), 1000, 2500),
+                new Fault("", "partition", Json.MAPPER.valueToTree(Map.of("n0", List.of())), 5000, 6000));
         var overTime = new OverTime("5b", cuts);
         var history = """
             [{"time": 100, "type": "invoke"}, {"time": 200, "type": "ok"}, {"time": 900000000, "type": "ok"},
@@ -209,22 +208,6 @@ class PlotTest {
         var picture = Jsoup.parse(losses.svg());
         assertEquals(List.of("wrong"), picture.select("text[fill*=fault]").eachText());
         assertEquals(List.of("right"), picture.select("text[fill*=link]").eachText());
-    }
-
-    /** What clients say does not count, nor what nodes say later. */
-    @Test
-    void aMessageBetweenNodesIsAsLongAsItIsWritten() {
-        var run = Transcript.of(List.of(
-                "  900.000000 ms  #1 n0 -> n1 merge 7 is sent",
-                " 1100.000000 ms  #2 n1 -> n0 merge 7 8 is sent",
-                " 1200.000000 ms  #3 n0 -> n1 merge_ok is sent",
-                " 1300.000000 ms  #4 c1 -> n1 txn 1 2 3 4 5 is sent",
-                "10000.000000 ms  #5 n0 -> n1 merge 7 8 9 is sent"));
-        var sizes = new Sizes(Map.of("6b", run), 10);
-        assertTrue(sizes.table().contains("\n|1 |7\n|2 |9\n|3 |0\n"), sizes.table());
-        assertEquals(
-                List.of("6b"),
-                Jsoup.parse(sizes.svg()).select("text[fill*=link]").eachText());
     }
 
     @Test

@@ -2,6 +2,7 @@ package bench.explain;
 
 import bench.explain.Explanation.Line;
 import bench.explain.finding.Finding;
+import bench.explain.graph.Bodies;
 import bench.explain.graph.Endpoints;
 import bench.explain.graph.EventGraph;
 import bench.explain.graph.FailedRun;
@@ -140,7 +141,7 @@ public final class Timeline {
     }
 
     private boolean mayDependOnLaterLine(TracedMessage request, TracedMessage reply) {
-        return !Phrases.payload(reply.body()).isEmpty()
+        return !Bodies.payload(reply.body()).isEmpty()
                 && shown.subSet(request.sent() + 1, reply.sent()).stream().anyMatch(id -> isInputOf(id, request));
     }
 
@@ -201,7 +202,7 @@ public final class Timeline {
 
     private static String replyNote(TracedMessage reply) {
         var verb = Endpoints.isService(reply.src()) ? " returns " : " replies ";
-        return reply.src() + verb + Phrases.reply(reply.body());
+        return reply.src() + verb + Bodies.reply(reply.body());
     }
 
     /** Gives the reason only if the finding does not. */

@@ -1,8 +1,8 @@
 package bench.explain.finding;
 
+import bench.explain.graph.Bodies;
 import bench.explain.graph.Endpoints;
 import bench.explain.graph.EventGraph;
-import bench.explain.graph.Phrases;
 import bench.explain.graph.TracedMessage;
 import java.util.List;
 import java.util.function.Function;
@@ -48,7 +48,7 @@ enum Topic {
             case RESEND ->
                 hasRepeats(
                         messages.filter(TracedMessage::isBetweenServers),
-                        message -> List.of(message.route(), message.type(), Phrases.payload(message.body())));
+                        message -> List.of(message.route(), message.type(), Bodies.payload(message.body())));
         };
     }
 

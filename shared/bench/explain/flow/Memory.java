@@ -1,8 +1,8 @@
 package bench.explain.flow;
 
+import bench.explain.graph.Bodies;
 import bench.explain.graph.Endpoints;
 import bench.explain.graph.EventGraph;
-import bench.explain.graph.Phrases;
 import bench.explain.graph.TracedMessage;
 import bench.explain.graph.TracedTask;
 import bench.explain.graph.Words;
@@ -113,7 +113,7 @@ final class Memory {
 
     /** Leaves out the fields that two long objects have in common, so that the difference is not cut off. */
     private static JsonNode changedPart(JsonNode value, JsonNode other) {
-        if (!(value instanceof ObjectNode object) || Phrases.value(value).length() <= Words.WIDTH) {
+        if (!(value instanceof ObjectNode object) || Bodies.value(value).length() <= Words.WIDTH) {
             return value;
         }
         ObjectNode part = object.deepCopy();
@@ -122,7 +122,7 @@ final class Memory {
     }
 
     static String content(JsonNode content) {
-        return content.isMissingNode() ? "nothing" : Words.oneLine(Phrases.value(content), Words.WIDTH);
+        return content.isMissingNode() ? "nothing" : Words.oneLine(Bodies.value(content), Words.WIDTH);
     }
 
     /** Returns the key that a request to a store names. */

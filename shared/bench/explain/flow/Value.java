@@ -1,8 +1,8 @@
 package bench.explain.flow;
 
 import bench.explain.flow.Memory.Cell;
+import bench.explain.graph.Bodies;
 import bench.explain.graph.Endpoints;
-import bench.explain.graph.Phrases;
 import bench.explain.graph.TracedMessage;
 import node.Json;
 import tools.jackson.databind.JsonNode;
@@ -40,7 +40,7 @@ interface Value {
         }
         ObjectNode payload = Json.MAPPER.createObjectNode();
         if (!message.isError()) {
-            Phrases.payload(message.body()).forEach(field -> payload.set(field.getKey(), field.getValue()));
+            Bodies.payload(message.body()).forEach(field -> payload.set(field.getKey(), field.getValue()));
         }
         return payload;
     }

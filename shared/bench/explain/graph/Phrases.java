@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -18,9 +17,6 @@ import tools.jackson.databind.node.ObjectNode;
 public final class Phrases {
     /** The most characters that fit into a width, but are dropped so as not to split a word. */
     private static final int MAX_DROPPED = 20;
-
-    private static final Set<String> PROTOCOL_FIELDS = Set.of("type", "msg_id", "in_reply_to");
-    private static final Set<String> STORE_FIELDS = Set.of("key", "value", "from", "to", "create_if_not_exists");
 
     private Phrases() {}
 
@@ -84,77 +80,6 @@ public final class Phrases {
         return text.substring(0, end).stripTrailing() + "…";
     }
 
-    /** Returns the fields of a body without {@code type}, {@code msg_id} and {@code in_reply_to}. */
-    public static List<Map.Entry<String, JsonNode>> payload(ObjectNode body) {
-        return body.properties().stream()
-                .filter(field -> !PROTOCOL_FIELDS.contains(field.getKey()))
-                .toList();
-    }
-
-    static String message(ObjectNode body) {
-        var type = body.path("type").asString("?");
-        if (type.equals("error")) {
-            return "error " + body.path("code") + ": " + body.path("text").asString("");
-        }
-        var fields = fields(body);
-        return fields.isEmpty() ? type : type + " " + fields;
-    }
-
-    /** Returns a reply's payload, or its type if it has none. */
-    public static String reply(ObjectNode body) {
-        var fields = fields(body);
-        return fields.isEmpty() || body.path("type").asString("").equals("error") ? message(body) : fields;
-    }
-
-    private static String fields(ObjectNode body) {
-        var fields = payload(body);
-        if (fields.size() == 1) {
-            return value(fields.getFirst().getValue());
-        }
-        if (body.has("key") && fields.stream().allMatch(field -> STORE_FIELDS.contains(field.getKey()))) {
-            return storeRequest(body);
-        }
-        return fields.stream()
-                .map(field -> field.getKey() + " " + value(field.getValue()))
-                .collect(Collectors.joining(", "));
-    }
-
-    private static String storeRequest(ObjectNode body) {
-        var key = value(body.get("key"));
-        if (body.has("from") && body.has("to")) {
-            return key + ": " + value(body.get("from")) + " → " + value(body.get("to"));
-        }
-        return body.has("value") ? key + " := " + value(body.get("value")) : key;
-    }
-
-    /** Returns JSON in a short notation: {@code [w 6 1] [r 7 nil]}. */
-    public static String value(JsonNode value) {
-        if (value.isString()) {
-            return value.stringValue().contains(" ") ? "\"" + value.stringValue() + "\"" : value.stringValue();
-        }
-        if (value.isArray()) {
-            return array(value);
-        }
-        if (value.isObject()) {
-            return value.properties().stream()
-                    .map(entry -> entry.getKey() + ": " + value(entry.getValue()))
-                    .collect(Collectors.joining(", ", "{", "}"));
-        }
-        return value.isNull() ? "nil" : value.toString();
-    }
-
-    /** An array of arrays or objects does without its outer brackets. */
-    private static String array(JsonNode array) {
-        var elements = array.valueStream()
-                .map(element -> element.isArray() && isNested(element) ? "[" + value(element) + "]" : value(element))
-                .collect(Collectors.joining(" "));
-        return isNested(array) ? elements : "[" + elements + "]";
-    }
-
-    private static boolean isNested(JsonNode array) {
-        return array.valueStream().anyMatch(JsonNode::isContainer);
-    }
-
     /**
      * Returns what a client did and saw, from the history alone: {@code assign [7 9]}, {@code txn [r 7 nil]}. A result
      * for several keys is narrowed to {@code key}, unless that is null.
@@ -167,7 +92,7 @@ public final class Phrases {
         }
         var value = action.valueStream()
                 .filter(component -> !component.isNull())
-                .map(Phrases::value)
+                .map(Bodies::value)
                 .collect(Collectors.joining(" "));
         return value.startsWith(kind + " ") ? value : (kind + " " + value).strip();
     }
@@ -206,7 +131,8 @@ public final class Phrases {
 
     /** Returns {@code declares "leader of term 4" to be n1}. */
     public static String declaration(Event.Declared declared) {
-        return "declares \"" + Words.oneLine(declared.name(), Words.WIDTH) + "\" to be " + value(declared.value());
+        return "declares \"" + Words.oneLine(declared.name(), Words.WIDTH) + "\" to be "
+                + Bodies.value(declared.value());
     }
 
     /** Returns the value of a field, as {@link Event.Changed} has it. */

@@ -129,7 +129,7 @@ public final class TracedMessage {
 
     /** Returns its type and payload: {@code broadcast 7}, {@code send key 9, msg 2}. */
     public String text() {
-        return Phrases.message(body());
+        return Bodies.message(body());
     }
 
     @Override

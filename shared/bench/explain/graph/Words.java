@@ -23,7 +23,7 @@ public final class Words {
 
     /** Returns {@code n0 replied `[1 2]` to c1's `read`}. */
     public static String reply(TracedMessage reply) {
-        return reply.src() + " replied " + quote(Phrases.reply(reply.body())) + " to "
+        return reply.src() + " replied " + quote(Bodies.reply(reply.body())) + " to "
                 + name(reply.request().orElse(reply));
     }
 

@@ -7,6 +7,7 @@ import bench.explain.finding.Cause;
 import bench.explain.finding.Cost;
 import bench.explain.finding.Facts;
 import bench.explain.finding.Finding;
+import bench.explain.graph.Bodies;
 import bench.explain.graph.EventGraph;
 import bench.explain.graph.Phrases;
 import bench.explain.graph.TracedMessage;
@@ -108,7 +109,7 @@ final class MessageCosts {
     }
 
     private static List<?> content(TracedMessage message) {
-        return List.of(message.src(), message.dest(), message.type(), Phrases.payload(message.body()));
+        return List.of(message.src(), message.dest(), message.type(), Bodies.payload(message.body()));
     }
 
     /** Returns a message from the middle of the run, sent by the line that sent the most. */

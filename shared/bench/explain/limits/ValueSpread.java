@@ -1,8 +1,8 @@
 package bench.explain.limits;
 
+import bench.explain.graph.Bodies;
 import bench.explain.graph.Endpoints;
 import bench.explain.graph.EventGraph;
-import bench.explain.graph.Phrases;
 import bench.explain.graph.TracedMessage;
 import java.util.BitSet;
 import java.util.HashMap;
@@ -57,7 +57,7 @@ final class ValueSpread {
     private BitSet values(TracedMessage message) {
         var values = new BitSet();
         if (message.isBetweenServers()) {
-            for (Map.Entry<String, JsonNode> field : Phrases.payload(message.body())) {
+            for (Map.Entry<String, JsonNode> field : Bodies.payload(message.body())) {
                 collect(field.getValue(), message.type() + "." + field.getKey(), knownBy(message.src()), values);
             }
         } else if (Endpoints.isClient(message.src())
