@@ -121,6 +121,7 @@ class MeasuredTest {
         return recipes(Recipe.Kind.OUTPUT);
     }
 
+    @Tag("long")
     @ParameterizedTest(name = "{0}", allowZeroInvocations = true)
     @MethodSource("outputs")
     void anOutputIsPrintedAgain(Recipe recipe) throws IOException {

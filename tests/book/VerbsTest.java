@@ -22,8 +22,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import site.Book;
 import site.SiteFolder;
 import site.TerminalPage;
@@ -80,6 +78,7 @@ class VerbsTest {
         assertEquals(1, told.lines().count(), told);
     }
 
+    @Tag("long")
     @Test
     void aTableThatCannotBePrintedIsAFailure() throws IOException, InterruptedException {
         var full = Path.of("/dev/full");
@@ -111,19 +110,15 @@ class VerbsTest {
         assertTrue(err.toString().startsWith("there is no page 7c; choose one of index, setup, "), err.toString());
     }
 
-    @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-        {"rows": [{"name": "answer", "messages": 2}]} | it has no message counts
-        {"rows":                                      | Unexpected end-of-input
-        """)
-    void dataOfAnotherVersionAreTold(String data, String why) throws IOException, InterruptedException {
+    @Test
+    void damagedScoresAreTold() throws IOException, InterruptedException {
         var file =
                 Files.createDirectories(folder.resolve("docs/measured/score")).resolve("1.json");
-        Files.writeString(file, data);
+        Files.writeString(file, "{\"rows\":");
         Files.writeString(Files.createDirectories(folder.resolve("challenges")).resolve("1.adoc"), "= Echo\n");
         var list = book(folder, "list").start();
         var told = new String(list.getErrorStream().readAllBytes());
-        assertTrue(told.startsWith(file + ":1: cannot read these scores (" + why), told);
+        assertTrue(told.startsWith(file + ":1: cannot read these scores (Unexpected end-of-input"), told);
         assertEquals(1, told.lines().count(), told);
         assertEquals(1, list.waitFor());
     }

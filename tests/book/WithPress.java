@@ -1,24 +1,22 @@
 package book;
 
 import java.nio.file.Path;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.TestInstance.Lifecycle;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.ResourceLock;
 import site.Press;
 
 /** Tests that share a press, since to make one takes seconds. */
-@TestInstance(Lifecycle.PER_CLASS)
+@ResourceLock("press")
 abstract class WithPress {
     static final Path ROOT = Path.of("");
 
-    final Press press = new Press();
+    /** Starts only when a test needs it. */
+    private static final class Shared {
+        static final Press PRESS = new Press();
+    }
+
+    final Press press = Shared.PRESS;
 
     @TempDir
     Path folder;
-
-    @AfterAll
-    void stop() {
-        press.close();
-    }
 }

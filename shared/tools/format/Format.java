@@ -8,6 +8,7 @@
 //RUNTIME_OPTIONS --add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED
 //RUNTIME_OPTIONS --add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED
 //RUNTIME_OPTIONS --add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED
+//RUNTIME_OPTIONS -XX:TieredStopAtLevel=1
 //MAIN tools.format.Format
 
 package tools.format;
@@ -17,11 +18,13 @@ import com.palantir.javaformat.java.FormatterException;
 import com.palantir.javaformat.java.JavaFormatterOptions;
 import com.palantir.javaformat.java.JavaFormatterOptions.Style;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
@@ -73,29 +76,64 @@ public final class Format implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        int different = 0;
-        int unreadable = 0;
+
         var sources = new ArrayList<Path>();
         for (var path : paths.isEmpty() ? List.of(repository()) : paths) {
             if (!Files.exists(path)) return usageError("there is no file or folder " + path);
             sources.addAll(sources(path));
         }
-        for (var source : sources) {
-            try {
-                var text = read(source);
-                var formatted = format(source, text);
-                if (formatted.equals(text)) continue;
-                different++;
-                System.out.println(source);
-                if (!check) Files.writeString(source, formatted);
-            } catch (Unreadable e) {
-                unreadable++;
-                System.err.println(e.getMessage());
+        int different = 0;
+        int unreadable = 0;
+        for (Change change : changes(sources)) {
+            switch (change) {
+                case Reformatted(Path source, String text) -> {
+                    different++;
+                    System.out.println(source);
+                    if (!check) {
+                        Files.writeString(source, text);
+                    }
+                }
+                case Failed(String message) -> {
+                    unreadable++;
+                    System.err.println(message);
+                }
             }
         }
         System.out.printf(
                 "%d of %d files %s%n", different, sources.size(), check ? "are not formatted" : "were changed");
         return unreadable > 0 || check && different > 0 ? DIFFERENT : 0;
+    }
+
+    /** What keeps a source from being left as it is. */
+    sealed interface Change {}
+
+    record Reformatted(Path source, String text) implements Change {
+        @Override
+        public String toString() {
+            return source.toString();
+        }
+    }
+
+    record Failed(String message) implements Change {}
+
+    /** Formats the sources on all cores, without writing them. */
+    List<Change> changes(List<Path> sources) {
+        return sources.parallelStream()
+                .map(this::change)
+                .flatMap(Optional::stream)
+                .toList();
+    }
+
+    private Optional<Change> change(Path source) {
+        try {
+            String text = read(source);
+            String formatted = format(source, text);
+            return formatted.equals(text) ? Optional.empty() : Optional.of(new Reformatted(source, formatted));
+        } catch (Unreadable e) {
+            return Optional.of(new Failed(e.getMessage()));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /** The repository of the launcher that started this, as a person in the working directory would write it. */

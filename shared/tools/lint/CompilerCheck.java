@@ -1,5 +1,6 @@
 package tools.lint;
 
+import bench.support.Folders;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.URI;
@@ -32,16 +33,15 @@ import tools.lint.SourceTree.Kind;
  * file that has to be compiled with them.
  */
 final class CompilerCheck {
-    private static final String LIBRARY_WARNINGS = "-Xlint:all";
+    private static final List<String> LIBRARY_OPTIONS = List.of("-Xlint:all", "-implicit:none", "-Xprefer:source");
 
     /**
      * No class can be named after {@code 3d.java}, so javac calls the class in it "auxiliary", and warns when another
      * file uses it. The risk is that javac cannot find such a class by its name, but JBang passes it every file.
      */
-    private static final String SCRIPT_WARNINGS = "-Xlint:all,-auxiliaryclass";
+    private static final List<String> SCRIPT_OPTIONS = List.of("-Xlint:all,-auxiliaryclass", "-implicit:class");
 
-    private static final List<String> OPTIONS =
-            List.of("-proc:none", "-implicit:none", "-Xprefer:source", "-Xmaxwarns", "100000");
+    private static final List<String> OPTIONS = List.of("-proc:none", "-Xmaxwarns", "100000");
 
     private final JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
     private final SourceTree tree;
@@ -54,17 +54,24 @@ final class CompilerCheck {
     List<Problem> run(List<Path> files) throws IOException {
         var checked = Set.copyOf(files);
         var problems = new ArrayList<Problem>();
+        Path classes = Files.createTempDirectory("lint-");
         try (var fileManager = compiler.getStandardFileManager(null, Locale.ROOT, StandardCharsets.UTF_8)) {
             var sourcePath =
                     tree.sourcePath().stream().filter(Files::isDirectory).toList();
             fileManager.setLocationFromPaths(StandardLocation.SOURCE_PATH, sourcePath);
+            var classPath = new ArrayList<>(List.of(classes));
+            fileManager.getLocationAsPaths(StandardLocation.CLASS_PATH).forEach(classPath::add);
+            fileManager.setLocationFromPaths(StandardLocation.CLASS_PATH, classPath);
+            fileManager.setLocationFromPaths(StandardLocation.CLASS_OUTPUT, List.of(classes));
             var library = ofKind(Kind.LIBRARY, files);
             if (!library.isEmpty()) {
-                problems.addAll(compile(fileManager, library, LIBRARY_WARNINGS, checked));
+                problems.addAll(compile(fileManager, library, LIBRARY_OPTIONS, checked));
             }
             for (var script : scriptsCovering(ofKind(Kind.SCRIPT, files))) {
-                problems.addAll(compile(fileManager, script.sources(), SCRIPT_WARNINGS, checked));
+                problems.addAll(compile(fileManager, script.sources(), SCRIPT_OPTIONS, checked));
             }
+        } finally {
+            Folders.delete(classes);
         }
         return problems;
     }
@@ -95,12 +102,15 @@ final class CompilerCheck {
     }
 
     private List<Problem> compile(
-            StandardJavaFileManager fileManager, Collection<Path> sources, String warnings, Set<Path> checked) {
+            StandardJavaFileManager fileManager,
+            Collection<Path> sources,
+            List<String> moreOptions,
+            Set<Path> checked) {
         var options = new ArrayList<>(OPTIONS);
-        options.add(warnings);
+        options.addAll(moreOptions);
         var diagnostics = new DiagnosticCollector<JavaFileObject>();
         var units = fileManager.getJavaFileObjectsFromPaths(sources);
-        compiler.getTask(null, new DiscardedOutput(fileManager), diagnostics, options, null, units)
+        compiler.getTask(null, new LibraryOutput(fileManager), diagnostics, options, null, units)
                 .call();
 
         var problems = new ArrayList<Problem>();
@@ -120,15 +130,18 @@ final class CompilerCheck {
         return problems;
     }
 
-    /** Keeps the compiler from writing class files next to the sources. */
-    private static final class DiscardedOutput extends ForwardingJavaFileManager<JavaFileManager> {
-        DiscardedOutput(JavaFileManager fileManager) {
+    /** Keeps only the classes of the source path, so that the kernel is not compiled again for every script. */
+    private static final class LibraryOutput extends ForwardingJavaFileManager<JavaFileManager> {
+        LibraryOutput(JavaFileManager fileManager) {
             super(fileManager);
         }
 
         @Override
         public JavaFileObject getJavaFileForOutput(
-                Location location, String className, JavaFileObject.Kind kind, FileObject sibling) {
+                Location location, String className, JavaFileObject.Kind kind, FileObject sibling) throws IOException {
+            if (contains(StandardLocation.SOURCE_PATH, sibling) && className.contains(".")) {
+                return super.getJavaFileForOutput(location, className, kind, sibling);
+            }
             return new SimpleJavaFileObject(URI.create("discarded:///output.class"), kind) {
                 @Override
                 public OutputStream openOutputStream() {

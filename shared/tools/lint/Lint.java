@@ -24,7 +24,10 @@
 //DEPS org.webjars.npm:uplot:1.6.30
 //DEPS tools.jackson.core:jackson-databind:3.3.0
 //DEPS tools.jackson.dataformat:jackson-dataformat-toml:3.3.0
+// Lint ends before the optimising compiler pays off:
+//RUNTIME_OPTIONS -XX:TieredStopAtLevel=1
 //SOURCES *.java
+//SOURCES ../../bench/support/Folders.java
 //MAIN tools.lint.Lint
 
 package tools.lint;
@@ -37,6 +40,9 @@ import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -102,8 +108,15 @@ public final class Lint implements Callable<Integer> {
         if (paths.isEmpty()) {
             problems.addAll(exemptions.staleEntries());
         }
-        problems.addAll(StyleCheck.run(tree.root(), files));
-        problems.addAll(new CompilerCheck(tree).run(files));
+        var compiler = new FutureTask<>(() -> new CompilerCheck(tree).run(files));
+        try (var thread = Executors.newSingleThreadExecutor()) {
+            thread.execute(compiler);
+            problems.addAll(StyleCheck.run(tree.root(), files));
+        }
+        if (compiler.state() == Future.State.FAILED) {
+            throw new LintException("the compiler cannot run: " + compiler.exceptionNow());
+        }
+        problems.addAll(compiler.resultNow());
 
         PrintWriter out = spec.commandLine().getOut();
         problems.forEach(problem -> out.println(problem.describe(tree.root())));

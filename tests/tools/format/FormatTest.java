@@ -22,15 +22,12 @@ class FormatTest {
 
     @Test
     @Tag("long")
-    void everySourceIsFormatted() throws IOException, Unreadable {
-        var different = new ArrayList<Path>();
+    void everySourceIsFormatted() throws IOException {
+        var sources = new ArrayList<Path>();
         for (var folder : TextTest.OURS) {
-            for (var source : Format.sources(Path.of(folder))) {
-                var text = Format.read(source);
-                if (!format.format(source, text).equals(text)) different.add(source);
-            }
+            sources.addAll(Format.sources(Path.of(folder)));
         }
-        assertEquals(List.of(), different, "run ./jbang format");
+        assertEquals(List.of(), format.changes(sources), "run ./jbang format");
     }
 
     @Test
