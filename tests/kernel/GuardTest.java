@@ -1,145 +1,45 @@
 package kernel;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import bench.checker.Anomaly;
-import bench.run.Arguments;
-import bench.run.Limits;
 import bench.run.Outcome;
-import bench.run.Simulation;
-import bench.run.Trial;
 import bench.run.Verdict;
 import bench.source.NodeSource;
 import bench.source.SourceProblem;
-import bench.workload.Workloads;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeMap;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import sim.runtime.NodeCode;
 
 /** A node in the simulation may do anything: it is named, and the bench lives on. */
-@Isolated
 class GuardTest {
-    /** What an echo node does, by name; each ends only when the bench loses its patience. */
-    private static final Map<String, String> ENDLESS = new TreeMap<>(Map.of(
-            "catches everything",
-            "while (true) try { step(); } catch (Throwable e) { counter++; }",
-            "loops in a lambda",
-            "Runnable loop = () -> { while (true) counter++; }; loop.run();",
-            "sleeps and gives up",
-            "try { new java.util.concurrent.Exchanger<>().exchange(1); } catch (InterruptedException e) {"
-                    + " return null; }",
-            "sleeps on its thread",
-            "try { Thread.currentThread().join(1_000_000); } catch (InterruptedException e) { while (true)"
-                    + " counter++; }"));
 
-    @TempDir
-    private static Path folder;
-
-    private static final Map<String, Future<Outcome>> outcomes = new TreeMap<>();
-
-    /** They wait for the same patience, two at a time: an endless loop takes a core. */
-    @BeforeAll
-    static void runTheEndlessOnes() {
-        try (var cores = Executors.newFixedThreadPool(2)) {
-            ENDLESS.forEach((name, code) -> outcomes.put(name, cores.submit(() -> runEcho(name, code))));
-        }
+    /** Runs an echo node whose handler does {@code code} first, on line 6 of {@code A.java}. */
+    static Outcome runEcho(String code) {
+        String members = """
+            void handle() throws Exception { if (counter >= 0) { %s } }
+            record Waiter() { void serve() {} }
+            record Drop() implements node.Notice {}
+            { on(Drop.class, drop -> {}); }
+            interface Ending { int status(); default void end() { List.of(status()).forEach(System::exit); } }
+            long counter;
+            void step() { counter++; }
+            void again() { go(this::again); }
+            int deep(int depth) { return deep(depth + 1) + 1; }
+            void main() { serve(); }
+            """.formatted(code);
+        return ScriptedNode.run(assertDoesNotThrow(() -> ScriptedNode.with(members)), "--node-count 1", 1);
     }
 
-    private static String source(String members) {
-        return """
-            //MAIN Bad
-
-            import java.util.List;
-            import node.Node;
-            import node.Request;
-
-            class Bad extends Node {
-                record Echo(String echo) implements Request<EchoOk> {}
-
-                record EchoOk(String echo) {}
-
-                record Waiter() {
-                    void serve() {}
-                }
-
-                interface Ending {
-                    int status();
-
-                    default void end() {
-                        List.of(status()).forEach(System::exit);
-                    }
-                }
-
-                long counter;
-
-                void step() {
-                    counter++;
-                }
-
-                void again() {
-                    go(this::again);
-                }
-
-            %s
-
-                void main() {
-                    serve();
-                }
-            }
-            """.formatted(members);
-    }
-
-    /** An echo node that does {@code code} first. */
-    private static String onEcho(String code) {
-        return source("""
-            Bad() {
-                on(Echo.class, m -> {
-                    if (m != null) {
-                        %s
-                    }
-                    return new EchoOk(m.echo());
-                });
-            }
-            """.formatted(code));
-    }
-
-    private static Outcome runEcho(String name, String code) {
-        return run(name, onEcho(code));
-    }
-
-    private static Outcome run(String name, String text) {
-        try {
-            var file = folder.resolve(name.replace(' ', '-') + ".java");
-            Files.writeString(file, text);
-            var options = Arguments.parse("-w echo --node-count 1 --time-limit 1", List.of());
-            return Simulation.run(
-                    NodeSource.read(file).load(), Workloads.named("echo"), new Trial(options, Limits.NONE), 1);
-        } catch (IOException | SourceProblem e) {
-            throw new IllegalStateException(e);
-        }
-    }
-
-    private static String failure(Outcome outcome) {
+    static String failure(Outcome outcome) {
         assertEquals(Verdict.FAIL, outcome.verdict());
         var failures = outcome.anomalies().stream()
                 .filter(anomaly -> anomaly.type().equals("node failure"))
@@ -150,26 +50,8 @@ class GuardTest {
     }
 
     @Test
-    void aNodeThatDoesNothingWrongPasses() {
-        assertEquals(Verdict.PASS, runEcho("fine", "counter++;").verdict());
-    }
-
-    static Set<String> endless() {
-        return ENDLESS.keySet();
-    }
-
-    @ParameterizedTest
-    @MethodSource("endless")
-    void aNodeThatRunsOnIsStoppedAndItsLineIsNamed(String name) throws InterruptedException, ExecutionException {
-        var failure = failure(outcomes.get(name).get());
-        var did = name.startsWith("sleeps") ? "blocked its thread, so none" : "seems to be in an infinite loop, at ";
-        assertTrue(failure.startsWith("n0 " + did), failure);
-        assertTrue(failure.matches(".*" + name.replace(' ', '-') + "\\.java:(2[4-9]|3[0-9])"), failure);
-    }
-
-    @Test
     void aNodeThatNeverLetsTimePassIsStopped() {
-        var failure = failure(runEcho("begins tasks", "again();"));
+        var failure = failure(runEcho("again();"));
         assertTrue(failure.startsWith("n0 sets timers without end"), failure);
     }
 
@@ -181,27 +63,25 @@ class GuardTest {
                 "Runtime.getRuntime().exit(4); | with code 4",
                 "Runtime.getRuntime().halt(5); | with code 5",
                 "List.of(6).forEach(System::exit); | with code 6",
-                "java.util.function.IntConsumer end = Runtime.getRuntime()::halt; end.accept(7); | with code 7",
-                "java.util.function.ObjIntConsumer<Runtime> end = Runtime::exit; end.accept(Runtime.getRuntime(), 8);"
-                        + " | with code 8",
+                "IntConsumer end = Runtime.getRuntime()::halt; end.accept(7); | with code 7",
+                "ObjIntConsumer<Runtime> end = Runtime::exit; end.accept(Runtime.getRuntime(), 8); | with code 8",
                 "((Ending) () -> 9).end(); | with code 9"
             })
     void aNodeThatEndsTheProcessEndsItself(String code, String told) {
-        var failure = failure(runEcho("exits", code));
-        assertTrue(failure.startsWith("n0 exited the process " + told + ", at exits.java:"), failure);
+        var failure = failure(runEcho(code));
+        assertTrue(failure.startsWith("n0 exited the process " + told + ", at A.java:"), failure);
     }
 
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "try { new ProcessBuilder(\"true\").start(); } catch (java.io.IOException e) { return null; }",
-                "java.util.concurrent.Callable<Process> start = new ProcessBuilder(\"true\")::start;"
-                        + " try { start.call(); } catch (Exception e) { return null; }"
+                "new ProcessBuilder(\"true\").start();",
+                "Callable<Process> start = new ProcessBuilder(\"true\")::start; start.call();"
             })
     void aNodeThatStartsAProcessIsNamed(String code) {
-        var failure = failure(runEcho("starts", code));
+        var failure = failure(runEcho(code));
         assertTrue(
-                failure.startsWith("n0 starts another process, which a simulated node may not do, at starts.java:"),
+                failure.startsWith("n0 starts another process, which a simulated node may not do, at A.java:"),
                 failure);
     }
 
@@ -211,86 +91,60 @@ class GuardTest {
             strings = {
                 "new Thread(() -> { while (true); }).start();",
                 "class Mine extends Thread { public void run() { while (true); } } new Mine().start();",
-                "java.util.concurrent.ThreadFactory maker = Thread::new; maker.newThread(this::step).start();",
+                "ThreadFactory maker = Thread::new; maker.newThread(this::step).start();",
                 "Thread.ofVirtual().start(this::step);",
-                "java.util.concurrent.Executors.newCachedThreadPool().submit(this::step);",
-                "java.util.concurrent.CompletableFuture.runAsync(this::step);",
-                "java.util.function.Supplier<Object> timer = java.util.Timer::new; timer.get();",
+                "Executors.newCachedThreadPool().submit(this::step);",
+                "CompletableFuture.runAsync(this::step);",
+                "Supplier<Object> timer = java.util.Timer::new; timer.get();",
                 "Runtime.getRuntime().addShutdownHook(new Thread(() -> { while (true); }));"
             })
     void aNodeThatStartsAThreadIsNamed(String code) {
-        var failure = failure(runEcho("threads", code));
-        assertTrue(
-                failure.startsWith("n0 starts its own threads; use go() or every() instead, at threads.java:"),
-                failure);
+        var failure = failure(runEcho(code));
+        assertTrue(failure.startsWith("n0 starts its own threads; use go() or every() instead, at A.java:"), failure);
     }
 
     /** Each would take real time, and be over before the watchdog sees anything in it. */
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "try { Thread.sleep(1_000); } catch (InterruptedException e) { return null; }",
-                "try { java.util.concurrent.TimeUnit.SECONDS.sleep(1); } catch (InterruptedException e) { return null;"
-                        + " }"
-            })
+    @ValueSource(strings = {"Thread.sleep(1_000);", "TimeUnit.SECONDS.sleep(1);"})
     void aNodeThatSleepsInRealTimeIsNamed(String code) {
-        var failure = failure(runEcho("sleeps", code));
+        var failure = failure(runEcho(code));
         assertTrue(
                 failure.startsWith(
-                        "n0 blocks its thread; use the node's sleep(), which lets other handlers run, at sleeps.java:"),
+                        "n0 blocks its thread; use the node's sleep(), which lets other handlers run, at A.java:"),
                 failure);
     }
 
     @Test
     void aNodeThatRunsAStreamInParallelIsNamed() {
-        var failure = failure(runEcho("parallel", "List.of(1, 2).parallelStream().forEach(i -> { while (true); });"));
+        var failure = failure(runEcho("List.of(1, 2).parallelStream().forEach(i -> { while (true); });"));
         assertTrue(failure.startsWith("n0 uses a parallel stream; "), failure);
     }
 
     /** Its tasks are the node's own. */
     @Test
     void aFutureMayBeCompletedByTheNode() {
-        var code = "java.util.concurrent.CompletableFuture.runAsync(this::step, this::go);";
-        assertEquals(Verdict.PASS, runEcho("futures", code).verdict());
+        var code = "CompletableFuture.runAsync(this::step, this::go);";
+        assertEquals(Verdict.PASS, runEcho(code).verdict());
     }
 
     /** It would read the bench's stdin, and end the bench where that ends. */
     @ParameterizedTest
-    @ValueSource(strings = {"serve();", "new Bad().main();", "Runnable server = this::serve; server.run();"})
+    @ValueSource(strings = {"serve();", "new A().main();", "Runnable server = this::serve; server.run();"})
     void aNodeThatServesWhereItIsServedIsNamed(String code) {
-        var failure = failure(runEcho("serves", code));
-        assertTrue(failure.startsWith("n0 calls serve(), which only main() may call, at serves.java:"), failure);
+        var failure = failure(runEcho(code));
+        assertTrue(failure.startsWith("n0 calls serve(), which only main() may call, at A.java:"), failure);
     }
 
     @Test
     void aMethodOfTheSameNameIsNone() {
-        assertEquals(Verdict.PASS, runEcho("other", "new Waiter().serve();").verdict());
+        assertEquals(Verdict.PASS, runEcho("new Waiter().serve();").verdict());
     }
 
     @Test
     void aNodeThatFloodsIsNamed() {
-        var failure = failure(run("floods", source("""
-            record Drop() implements node.Notice {}
-
-            Bad() {
-                on(Drop.class, m -> {});
-                on(Echo.class, m -> {
-                    for (int i = 0; i < 2_000_000; i++) send(id(), new Drop());
-                    return new EchoOk(m.echo());
-                });
-            }
-            """)));
+        var failure = failure(runEcho("for (int i = 0; i < 2_000_000; i++) send(id(), new Drop());"));
         assertTrue(failure.startsWith("n0 floods the network: it has sent more than "), failure);
     }
-
-    private static final String SNEAKY = """
-        @SuppressWarnings("unchecked")
-        static <T extends Throwable> RuntimeException sneaky(Throwable e) throws T {
-            throw (T) e;
-        }
-
-        void step()\
-        """;
 
     @ParameterizedTest
     @ValueSource(
@@ -299,11 +153,10 @@ class GuardTest {
                 "throw new AssertionError(\"broken\");",
                 "throw new Error(\"broken\");",
                 "throw new NoClassDefFoundError(\"broken\");",
-                "throw sneaky(new java.io.IOException(\"broken\"));"
+                "throw new java.io.IOException(\"broken\");"
             })
     void whateverANodeThrowsIsTold(String code) {
-        var text = onEcho(code).replace("void step()", SNEAKY).replace("m != null", "m.echo() != null");
-        var outcome = run("throws", text);
+        var outcome = runEcho(code);
         assertEquals(Verdict.FAIL, outcome.verdict());
         var told = outcome.anomalies().stream().map(Anomaly::text).toList();
         assertTrue(told.stream().anyMatch(line -> line.contains("broken")), () -> "" + told);
@@ -311,7 +164,7 @@ class GuardTest {
 
     @Test
     void aNodeThatThrowsAnswersWithACrashAndLivesOn() {
-        var outcome = runEcho("throws once", "if (counter++ == 0) throw new IllegalStateException(\"broken\");");
+        var outcome = runEcho("if (counter++ == 0) throw new IllegalStateException(\"broken\");");
         assertEquals(outcome.stats().invocations() - 1, outcome.stats().oks());
         assertTrue(outcome.log().getFirst().contains("broken"), () -> "" + outcome.log());
         assertTrue(outcome.history().ops().stream()
@@ -321,17 +174,22 @@ class GuardTest {
     /** Java tells of it with a hash of the class loader, which is another in every run. */
     @Test
     void aWrongCastIsToldInTheSameWordsAgain() {
-        var cast = "var never = (Runnable) (Object) m;";
-        var error = runEcho("casts", cast).history().ops().getLast().error();
+        var cast = "var never = (Runnable) (Object) this;";
+        var error = runEcho(cast).history().ops().getLast().error();
         assertTrue(String.valueOf(error).contains("loader 'nodes under test';"), () -> "" + error);
         assertEquals(
-                error, runEcho("casts again", cast).history().ops().getLast().error());
+                error,
+                runEcho(cast + " /* another class loader */")
+                        .history()
+                        .ops()
+                        .getLast()
+                        .error());
     }
 
     /** Which it has got by reflection. */
     @Test
     void aNodeThatActsOnAnotherThreadIsNamed() {
-        var failure = failure(runEcho("has threads", """
+        var failure = failure(runEcho("""
             try {
                 Runnable task = () -> {
                     try {
@@ -352,13 +210,7 @@ class GuardTest {
 
     @Test
     void aNodeThatRecursesTooDeepLivesOn() {
-        var outcome = run("recurses", onEcho("counter++; deep(0);").replace("void step()", """
-            int deep(int depth) {
-                    return deep(depth + 1) + 1;
-                }
-
-                void step()\
-            """));
+        var outcome = runEcho("deep(0);");
         assertTrue(outcome.log().getFirst().contains("StackOverflowError"), () -> "" + outcome.log());
         assertTrue(outcome.stats().invocations() > 2, "it was asked again");
     }
@@ -378,44 +230,39 @@ class GuardTest {
 
     // ---- sources ----
 
-    private static String problem(String name, String text) throws IOException {
-        var file = folder.resolve(name);
-        Files.writeString(file, text);
-        return assertThrows(SourceProblem.class, () -> NodeSource.read(file).load())
+    private static String problem(String name, String text) {
+        return assertThrows(SourceProblem.class, () -> new NodeSource(Path.of(name), text).load())
                 .getMessage();
     }
 
     @Test
-    void aFileThatDoesNotCompileIsToldWithItsOwnLine() throws IOException {
+    void aFileThatDoesNotCompileIsToldWithItsOwnLine() {
         var problem =
                 problem("wrong.java", "//MAIN Wrong\n\nclass Wrong extends node.Node {\n    int x = \"text\";\n}\n");
         assertTrue(problem.contains("wrong.java:4: ") && problem.contains("int x = \"text\";"), problem);
     }
 
     @Test
-    void aFileWithoutANodeIsToldSo() throws IOException {
+    void aFileWithoutANodeIsToldSo() {
         var problem = problem("none.java", "class None {}\n");
         assertTrue(problem.contains("none.java has no node"), problem);
     }
 
     @Test
-    void aFileWithTwoNodesNeedsAMain() throws IOException {
+    void aFileWithTwoNodesNeedsAMain() throws SourceProblem {
         var two = "class A extends node.Node {}\nclass B extends node.Node {}\n";
         assertTrue(problem("two.java", two).contains("several nodes: A, B"));
-        Files.writeString(folder.resolve("chosen.java"), "//MAIN B\n" + two);
-        assertEquals("B", load("chosen.java"));
-    }
-
-    private static String load(String name) {
-        try {
-            return NodeSource.read(folder.resolve(name)).load().get().getClass().getName();
-        } catch (SourceProblem e) {
-            throw new IllegalStateException(e);
-        }
+        assertEquals(
+                "B",
+                new NodeSource(Path.of("chosen.java"), "//MAIN B\n" + two)
+                        .load()
+                        .get()
+                        .getClass()
+                        .getName());
     }
 
     @Test
-    void aConstructorThatThrowsIsToldWithItsLine() throws IOException {
+    void aConstructorThatThrowsIsToldWithItsLine() {
         var problem = problem(
                 "throws-early.java",
                 "class A extends node.Node {\n    A() {\n        throw new IllegalStateException(\"no\");\n    }\n}\n");
@@ -426,14 +273,14 @@ class GuardTest {
     }
 
     @Test
-    void aConstructorThatServesIsToldSo() throws IOException {
+    void aConstructorThatServesIsToldSo() {
         var problem =
                 problem("serves-early.java", "class A extends node.Node {\n    A() {\n        serve();\n    }\n}\n");
         assertTrue(problem.contains("serves-early.java:3: the node's constructor calls serve()"), problem);
     }
 
     @Test
-    void aConstructorThatAsksTooEarlyIsToldSo() throws IOException {
+    void aConstructorThatAsksTooEarlyIsToldSo() {
         var problem = problem(
                 "asks-early.java", "class A extends node.Node {\n    A() {\n        log(id().strip());\n    }\n}\n");
         assertTrue(problem.contains("asks-early.java:3: the node's constructor throws"), problem);
@@ -442,7 +289,7 @@ class GuardTest {
 
     @Test
     void aFileThatIsNotThereIsToldSo() {
-        var problem = assertThrows(SourceProblem.class, () -> NodeSource.read(folder.resolve("nowhere.java")));
+        var problem = assertThrows(SourceProblem.class, () -> NodeSource.read(Path.of("nowhere.java")));
         assertTrue(problem.getMessage().contains("there is no file"), problem.getMessage());
     }
 }

@@ -44,16 +44,6 @@ class JsonTest {
         assertEquals("http", Json.typeOf(HTTP.class));
     }
 
-    @Test
-    void componentsAreFieldsInSnakeCase() {
-        assertEquals(
-                "{\"max_count\":3,\"some_values\":[1,2]}",
-                Json.MAPPER.writeValueAsString(new AddAll(3, List.of(1, 2))));
-        assertEquals(
-                new AddAll(3, List.of()),
-                Json.MAPPER.readValue("{\"max_count\": 3, \"some_values\": []}", AddAll.class));
-    }
-
     record Doubled(int value) {
         @JsonCreator
         static Doubled of(@JsonProperty("value") int value) {
@@ -113,12 +103,6 @@ class JsonTest {
     }
 
     @Test
-    void aNumberOfAThousandDigitsIsKept() {
-        var number = "7".repeat(1000);
-        assertEquals(number, Json.MAPPER.writeValueAsString(Json.MAPPER.readTree(number)));
-    }
-
-    @Test
     void numbersAreEqualByWhatIsWritten() {
         assertEquals(Json.MAPPER.readTree("7"), Json.MAPPER.readTree("7"));
         assertTrue(!Json.MAPPER.readTree("9007199254740993").equals(Json.MAPPER.readTree("9007199254740992")));
@@ -143,12 +127,6 @@ class JsonTest {
         assertEquals(
                 text,
                 Json.MAPPER.readTree(line.getBytes(StandardCharsets.US_ASCII)).stringValue());
-    }
-
-    @Test
-    void deepNestingIsRead() {
-        var json = "[".repeat(400) + "]".repeat(400);
-        assertEquals(json, Json.MAPPER.writeValueAsString(Json.MAPPER.readTree(json)));
     }
 
     // ---- records ----

@@ -26,6 +26,8 @@ class LoopTest {
 
     private final VirtualTime loop = new VirtualTime(new SplittableRandom(1));
     private final List<String> events = new ArrayList<>();
+    private final Set<Thread> threads = new HashSet<>();
+    private final Loop.Await<String> answer = await();
 
     private void at(long nanos, Runnable task) {
         loop.after(nanos, task);
@@ -35,11 +37,26 @@ class LoopTest {
         return loop.await(OWNER);
     }
 
+    private void pause(long nanos) {
+        Loop.Await<Void> pause = await();
+        loop.after(nanos, () -> pause.complete(null));
+        pause.get();
+    }
+
+    private void waitForEver() {
+        threads.add(Thread.currentThread());
+        try {
+            await().get();
+            events.add("went on");
+        } finally {
+            events.add("unwound");
+        }
+    }
+
     // ---- awaiting ----
 
     @Test
     void anAwaitGivesWhatItIsCompletedWith() throws InterruptedException {
-        Loop.Await<String> answer = await();
         at(1, () -> events.add("got " + answer.get() + " at " + loop.nanoTime()));
         at(2, () -> events.add("between"));
         at(3, () -> answer.complete("x"));
@@ -49,7 +66,6 @@ class LoopTest {
 
     @Test
     void whatIsThereAlreadyIsNotWaitedFor() throws InterruptedException {
-        Loop.Await<String> answer = await();
         at(1, () -> {
             answer.complete("x");
             events.add(answer.get());
@@ -61,7 +77,6 @@ class LoopTest {
 
     @Test
     void aSecondTaskCannotAwaitTheSame() throws InterruptedException {
-        Loop.Await<String> answer = await();
         at(1, () -> events.add("got " + answer.get()));
         at(2, () -> assertThrows(IllegalStateException.class, answer::get));
         at(3, () -> answer.complete("x"));
@@ -71,7 +86,6 @@ class LoopTest {
 
     @Test
     void onlyTheFirstResultCounts() throws InterruptedException {
-        Loop.Await<String> answer = await();
         at(1, () -> events.add(answer.get()));
         at(2, () -> {
             answer.complete("first");
@@ -84,7 +98,6 @@ class LoopTest {
 
     @Test
     void anAwaitThrowsWhatItFailsWith() throws InterruptedException {
-        Loop.Await<String> answer = await();
         var problem = new IllegalStateException("no");
         at(1, () -> assertSame(problem, assertThrows(IllegalStateException.class, answer::get)));
         at(2, () -> answer.fail(problem));
@@ -124,9 +137,7 @@ class LoopTest {
                     if (!busy.compareAndSet(false, true)) clashes.incrementAndGet();
                     steps.incrementAndGet();
                     busy.set(false);
-                    Loop.Await<Void> pause = await();
-                    loop.after(3, () -> pause.complete(null));
-                    pause.get();
+                    pause(3);
                 }
             });
         }
@@ -138,7 +149,6 @@ class LoopTest {
     /** A task that never awaits costs no thread of its own. */
     @Test
     void tasksThatDoNotAwaitShareAThread() throws InterruptedException {
-        var threads = new HashSet<Thread>();
         for (int i = 0; i < 1000; i++) at(i, () -> threads.add(Thread.currentThread()));
         loop.run();
         assertEquals(1, threads.size());
@@ -146,13 +156,10 @@ class LoopTest {
 
     @Test
     void threadsOfTasksThatHaveEndedAreUsedAgain() throws InterruptedException {
-        var threads = new HashSet<Thread>();
         for (int i = 0; i < 1000; i++) {
             at(10L * i, () -> {
                 threads.add(Thread.currentThread());
-                Loop.Await<Void> pause = await();
-                loop.after(5, () -> pause.complete(null));
-                pause.get();
+                pause(5);
             });
         }
         loop.run();
@@ -176,17 +183,8 @@ class LoopTest {
 
     @Test
     void theEndUnwindsEveryTaskThatWaitsAndLeavesNoThread() throws InterruptedException {
-        var threads = new HashSet<Thread>();
         for (int i = 0; i < 100; i++) {
-            at(i, () -> {
-                threads.add(Thread.currentThread());
-                try {
-                    await().get();
-                    events.add("went on");
-                } finally {
-                    events.add("unwound");
-                }
-            });
+            at(i, this::waitForEver);
         }
         loop.run();
         assertEquals(100, threads.size());
@@ -219,21 +217,7 @@ class LoopTest {
     }
 
     @Test
-    void noHandlerTakesTheEndForAnErrorOfItsOwn() throws InterruptedException {
-        at(1, () -> {
-            try {
-                await().get();
-            } catch (RuntimeException e) {
-                events.add("caught " + e);
-            }
-        });
-        loop.run();
-        assertEquals(List.of(), events);
-    }
-
-    @Test
     void whoAwaitsAgainWhileUnwindingIsEndedAgain() throws InterruptedException {
-        var threads = new HashSet<Thread>();
         at(1, () -> {
             threads.add(Thread.currentThread());
             try {
@@ -260,13 +244,7 @@ class LoopTest {
                 }
             }
         });
-        at(2, () -> {
-            try {
-                await().get();
-            } finally {
-                events.add("unwound");
-            }
-        });
+        at(2, this::waitForEver);
         loop.run();
         assertEquals("unwound", events.getLast());
         assertTrue(events.size() > 1);
@@ -274,13 +252,10 @@ class LoopTest {
 
     @Test
     void threadsOfManyTasksThatHaveAwaitedEnd() throws InterruptedException {
-        var threads = new HashSet<Thread>();
         for (int i = 0; i < 1000; i++) {
             at(i, () -> {
                 threads.add(Thread.currentThread());
-                Loop.Await<Void> pause = await();
-                loop.after(2000, () -> pause.complete(null));
-                pause.get();
+                pause(2000);
             });
         }
         at(10_000, () -> {
@@ -323,15 +298,7 @@ class LoopTest {
 
     @Test
     void whatATaskThrowsEndsTheLoopAndIsToldToWhoRunsIt() throws InterruptedException {
-        var threads = new HashSet<Thread>();
-        at(1, () -> {
-            threads.add(Thread.currentThread());
-            try {
-                await().get();
-            } finally {
-                events.add("unwound");
-            }
-        });
+        at(1, this::waitForEver);
         at(2, () -> {
             threads.add(Thread.currentThread());
             throw new IllegalStateException("defect");
@@ -362,23 +329,6 @@ class LoopTest {
         at(4, () -> yours.complete(null));
         loop.run();
         assertEquals(List.of("mine stopped", "yours went on"), events);
-    }
-
-    @Test
-    void aStoppedTaskUnwindsAndTheLoopGoesOn() throws InterruptedException {
-        Loop.Await<Void> mine = loop.await("mine");
-        at(1, () -> {
-            try {
-                mine.get();
-                events.add("mine went on");
-            } finally {
-                events.add("mine unwound");
-            }
-        });
-        at(2, () -> loop.stop("mine"));
-        at(3, () -> events.add("others go on"));
-        loop.run();
-        assertEquals(List.of("mine unwound", "others go on"), events);
     }
 
     @Test

@@ -19,11 +19,13 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The contract, kept by a real process on real pipes; and what a process owes besides, which has lines and an end. */
 @Order(1) // it takes long
+@Tag("long")
 class ProcessNodeTest extends NodeContract {
     /** Of the classes that a node loads, which are half of what it costs to start one. */
     private static Path archive;

@@ -12,7 +12,7 @@ import java.util.List;
 import node.MonotonicClock;
 import node.Node;
 import node.ResettableTimer;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import sim.Cluster;
 import sim.Simulator;
@@ -26,17 +26,14 @@ class ResettableTimerTest {
         private final ResettableTimer timer = new ResettableTimer(this, () -> timeouts.add(clock.since(start)));
     }
 
+    @AutoClose
     private final Simulator simulator = new Simulator(1);
+
     private final Cluster<Follower> cluster = simulator.cluster(1, Follower::new);
     private final Follower follower = cluster.node("n0");
 
     ResettableTimerTest() {
         follower.start = follower.clock.now();
-    }
-
-    @AfterEach
-    void close() {
-        simulator.close();
     }
 
     private void resetAndRun(int delayMillis, int runMillis) {

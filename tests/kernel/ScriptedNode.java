@@ -16,29 +16,26 @@ import java.util.List;
 final class ScriptedNode {
     private ScriptedNode() {}
 
-    /** The members begin on line 6 of {@code A.java}. They must include {@code void handle()}, which each echo calls. */
+    /** The members begin on line 6 of {@code A.java}. They may include {@code void handle()}, which each echo calls. */
     static Nodes with(String members) throws SourceProblem {
         String text = """
-            import java.time.*; import java.util.*; import java.util.function.*;
+            import java.time.*; import java.util.*; import java.util.function.*; import java.util.stream.*;
             import java.util.concurrent.*; import java.util.concurrent.locks.*;
             import java.security.SecureRandom; import java.util.random.RandomGenerator;
-            import node.Node; import node.Request;
+            import node.Node; import node.Request; import node.Json; import java.util.concurrent.atomic.*;
             class A extends Node {
             %s
                 record Echo(String echo) implements Request<EchoOk> {}
                 record EchoOk(String echo) {}
+                static <T extends Exception> void rethrow(Exception e) throws T { throw (T) e; }
                 A() {
                     on(Echo.class, request -> {
-                        try {
-                            handle();
-                        } catch (Exception e) {
-                            throw new IllegalStateException(e);
-                        }
+                        try { handle(); } catch (Exception e) { rethrow(e); }
                         return new EchoOk(request.echo());
                     });
                 }
             }
-            """.formatted(members);
+            """.formatted(members.contains("void handle()") ? members : members + " void handle() {}");
         return new NodeSource(Path.of("A.java"), text).load();
     }
 

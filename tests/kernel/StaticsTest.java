@@ -3,26 +3,12 @@ package kernel;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
-import bench.source.NodeSource;
-import bench.source.Nodes;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Nodes share no static state, as processes share none, and no classes where these have any. */
 class StaticsTest {
-    @TempDir
-    private Path folder;
-
-    private Nodes nodes(String members) throws Exception {
-        var text = "import java.time.*; import java.util.*; final class A extends node.Node {\n" + members
-                + "\nvoid main() { serve(); } }";
-        return NodeSource.read(Files.writeString(folder.resolve("1-test.java"), text))
-                .load();
-    }
 
     @ParameterizedTest
     @ValueSource(
@@ -37,7 +23,7 @@ class StaticsTest {
                         + " Sub();"
             })
     void whereStateMayBeEachNodeHasItsOwnClasses(String members) throws Exception {
-        var nodes = nodes(members);
+        var nodes = ScriptedNode.with(members);
         assertNotEquals(nodes.get().getClass(), nodes.get().getClass());
     }
 
@@ -52,13 +38,13 @@ class StaticsTest {
                 "final List<Integer> seen = new ArrayList<>(); void f() { assert seen.isEmpty(); }"
             })
     void constantsAreShared(String members) throws Exception {
-        var nodes = nodes(members);
+        var nodes = ScriptedNode.with(members);
         assertEquals(nodes.get().getClass(), nodes.get().getClass());
     }
 
     @Test
     void eachNodeBeginsWithTheInitialValue() throws Exception {
-        var nodes = nodes("static int made; A() { made++; } public String toString() { return \"\" + made; }");
+        var nodes = ScriptedNode.with("static int made; { made++; } public String toString() { return \"\" + made; }");
         assertEquals("1", nodes.get().toString());
         assertEquals("1", nodes.get().toString());
     }

@@ -31,7 +31,7 @@ class SubstitutesTest {
     }
 
     private static void assertSeeded(int drawsPerNode, String members) throws SourceProblem {
-        Nodes nodes = ScriptedNode.with(members + "void handle() {}");
+        Nodes nodes = ScriptedNode.with(members);
         List<String> draws = logged(nodes, 1);
 
         assertEquals(List.of(), nodes.hazards());
@@ -91,7 +91,6 @@ class SubstitutesTest {
             final Clock clock = Clock.systemUTC();
             final Supplier<Instant> instant = Instant::now;
             final Function<ZoneId, ZonedDateTime> zoned = ZonedDateTime::now;
-            void handle() {}
             { whenInitialised(this::readClocksAtTwoSeconds); }
             void readClocksAtTwoSeconds() {
                 after(Duration.ofSeconds(2).minusNanos(now().getNano()), () -> {

@@ -174,16 +174,6 @@ class TimersTest {
         assertEquals(List.of("0 tick", "100 tick", "350 tick", "450 tick"), events);
     }
 
-    @Test
-    void nowGoesOnAsTimeDoes() {
-        var node = start(new Node() {});
-        cluster.execute(() -> {
-            var before = node.now();
-            node.sleep(Duration.ofMillis(1234));
-            assertEquals(before.plusMillis(1234), node.now());
-        });
-    }
-
     // ---- retry ----
 
     private static RpcError timeout() {

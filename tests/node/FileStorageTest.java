@@ -63,6 +63,7 @@ class FileStorageTest {
             recording.dump(events);
         }
         Set<String> forced = RecordingFile.readAllEvents(events).stream()
+                .filter(event -> event.getEventType().getName().equals("jdk.FileForce"))
                 .map(event -> String.valueOf(event.getString("path")))
                 .collect(Collectors.toSet());
         Path disk = folder.resolve("my disk");

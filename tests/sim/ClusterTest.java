@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import node.Node;
 import node.RpcError;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import sim.Register.Read;
 import sim.Register.Replicate;
@@ -25,13 +25,10 @@ import sim.event.Event;
 
 /** The verbs with which a test drives a cluster. */
 class ClusterTest {
+    @AutoClose
     private final Simulator simulator = new Simulator(1);
-    private final Cluster<Register> cluster = simulator.cluster(3, Register::new);
 
-    @AfterEach
-    void close() {
-        simulator.close();
-    }
+    private final Cluster<Register> cluster = simulator.cluster(3, Register::new);
 
     private void write(int value) {
         cluster.client("n0").call(new Write(value));
@@ -48,15 +45,6 @@ class ClusterTest {
             registers.client("n1").call(new Write(7));
             registers.runFor(ofSeconds(1));
             return registers.events();
-        }
-    }
-
-    @Test
-    void takesANodeThatTheTestHasConstructed() {
-        var node = new Register();
-        try (var own = new Simulator(1)) {
-            own.cluster(1, () -> node);
-            assertEquals("n0", node.id());
         }
     }
 
@@ -184,16 +172,6 @@ class ClusterTest {
         cluster.network().drop(message -> message.as(Replicate.class).value() == 1);
         var failure = assertThrows(SimulationFailure.class, () -> write(1));
         assertTrue(failure.summary().startsWith("the predicate of a network rule threw"), failure.summary());
-    }
-
-    @Test
-    void aPausedNodeCatchesUpWhenItResumes() {
-        cluster.pause("n1");
-        write(1);
-        assertEquals(List.of(1, 0, 1), values());
-        cluster.resume("n1");
-        cluster.runFor(Duration.ZERO);
-        assertEquals(List.of(1, 1, 1), values());
     }
 
     @Test

@@ -105,8 +105,9 @@ class EnvelopeTest {
     /** Of 16 MB, with a comma after each digit. */
     @Test
     void aListThatIsTooLongCannotBeSent() {
-        Envelope.seal(message(Collections.nCopies(7_999_000, 1)));
-        assertThrows(NodeEnded.class, () -> Envelope.seal(message(Collections.nCopies(8_000_000, 1))));
+        String padding = "x".repeat(15_980_000);
+        Envelope.seal(message(List.of(padding, Collections.nCopies(9_000, 1))));
+        assertThrows(NodeEnded.class, () -> Envelope.seal(message(List.of(padding, Collections.nCopies(10_000, 1)))));
     }
 
     record News(ObjectNode object, JsonNode any, Map<String, JsonNode> named, List<List<Object>> lists)

@@ -19,7 +19,7 @@ import bench.source.SourceProblem;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -32,13 +32,10 @@ import sim.fault.RandomFaults;
 
 /** Faults as data: written by a test, drawn at random, or recorded from a run. */
 class FaultScheduleTest {
+    @AutoClose
     private final Simulator simulator = new Simulator(1);
-    private final Cluster<Register> cluster = simulator.cluster(3, Register::new);
 
-    @AfterEach
-    void close() {
-        simulator.close();
-    }
+    private final Cluster<Register> cluster = simulator.cluster(3, Register::new);
 
     /** Writes 1, 2, 3 and so on, about a second apart. */
     private static void write(Cluster<Register> cluster, int count) {

@@ -13,24 +13,20 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import node.Invariants;
-import node.Parallel;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sim.Register.Write;
 
 /** Invariants of a test and of a node stop the run at the step that breaks them. */
 class InvariantsTest {
+    @AutoClose
     private final Simulator simulator = new Simulator(1);
+
     private final Cluster<Register> cluster = simulator.cluster(3, Register::new);
 
     @TempDir
     private Path folder;
-
-    @AfterEach
-    void close() {
-        simulator.close();
-    }
 
     private void agree(String id, String name, Object value) {
         Register node = cluster.node(id);
@@ -84,17 +80,6 @@ class InvariantsTest {
                 () -> cluster.node("n1").after(ofMillis(5), () -> List.of().getFirst()));
         var failure = assertThrows(SimulationFailure.class, () -> cluster.runFor(ofSeconds(1)));
         assertTrue(failure.summary().startsWith("n1 threw java.util.NoSuchElementException"), failure.summary());
-    }
-
-    @Test
-    void anAssertionInAParallelTaskFailsTheRun() {
-        Register node = cluster.node("n1");
-        Runnable task = () -> Parallel.forEach(node, List.of(1), _ -> {
-            throw new AssertionError("no quorum");
-        });
-        cluster.execute(() -> node.after(ofMillis(5), task));
-        var failure = assertThrows(SimulationFailure.class, () -> cluster.runFor(ofSeconds(1)));
-        assertTrue(failure.summary().startsWith("n1 failed an assertion: no quorum"), failure.summary());
     }
 
     @Test

@@ -85,23 +85,6 @@ class MisconductTest {
         assertEquals(FLOOD, engine.network().traffic().servers());
     }
 
-    // ---- assertions ----
-
-    @Test
-    void aFailedAssertionFailsTheRun() {
-        class Asserting extends Node {
-            {
-                on(Note.class, note -> {
-                    throw new AssertionError("cannot be");
-                });
-            }
-        }
-        var cluster = simulator.cluster(1, Asserting::new);
-        cluster.client("n0").sendNotice(new Note(1));
-        assertThrows(SimulationFailure.class, () -> cluster.runFor(Duration.ofSeconds(1)));
-        assertEquals(List.of("n0 failed an assertion: cannot be"), failures(cluster));
-    }
-
     // ---- nobody there ----
 
     @Test

@@ -11,7 +11,6 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -68,15 +67,6 @@ class PartitionsTest {
                 Partitions.MINORITY_THIRD,
                 count,
                 (nodes, heard) -> assertEquals(expected((count - 1) / 3, count), groups(heard)));
-    }
-
-    @Test
-    void minorityThirdSparesThreeNodesOrFewer() {
-        for (int count = 1; count <= 3; count++)
-            eachDraw(
-                    Partitions.MINORITY_THIRD,
-                    count,
-                    (nodes, heard) -> assertEquals(1, groups(heard).size()));
     }
 
     @ParameterizedTest

@@ -53,6 +53,8 @@ class ServicesTest {
     private final Simulator simulator = new Simulator(1);
 
     private final Cluster<Node> cluster = simulator.cluster(2, () -> new Node() {});
+    private final Node node = cluster.node("n0");
+    private final Kv<Integer> writer = fresh(Kv.SEQ);
 
     /** A client of {@code service} whom it has never seen before. */
     private Kv<Integer> fresh(String service) {
@@ -117,7 +119,6 @@ class ServicesTest {
     @ParameterizedTest
     @ValueSource(strings = {Kv.LIN, Kv.SEQ, Kv.LWW})
     void errorsHaveTheirCodes(String service) {
-        var node = cluster.node("n0");
         cluster.execute(() -> {
             var missing = assertThrows(RpcError.class, () -> node.rpc(service, new Read(json("7"))));
             assertEquals(RpcError.KEY_DOES_NOT_EXIST, missing.code());
@@ -135,7 +136,6 @@ class ServicesTest {
     @ParameterizedTest
     @ValueSource(strings = {"null", "0", "1.50", "\"\"", "[]", "{\"a\":[1,null]}", "123456789012345678901234567890"})
     void keysAndValuesAreAnyJson(String text) {
-        var node = cluster.node("n0");
         cluster.execute(() -> {
             node.rpc(Kv.LIN, new Write(json(text), json(text)));
             node.rpc(Kv.LIN, new Write(json("\"another\""), json("1")));
@@ -146,7 +146,6 @@ class ServicesTest {
     /** In JSON, and in Maelstrom's store, {@code 1} and {@code "1"} are two keys. */
     @Test
     void aNumberIsNotTheTextOfIt() {
-        var node = cluster.node("n0");
         cluster.execute(() -> {
             node.rpc(Kv.LIN, new Write(json("1"), json("true")));
             assertThrows(RpcError.class, () -> node.rpc(Kv.LIN, new Read(json("\"1\""))));
@@ -176,7 +175,6 @@ class ServicesTest {
 
     @Test
     void aValueOfAnotherTypeIsADefectNotAMissingKey() {
-        var node = cluster.node("n0");
         var numbers = new Kv<>(node, Kv.LIN, Integer.class);
         var texts = new Kv<>(node, Kv.LIN, String.class);
         cluster.execute(() -> {
@@ -222,7 +220,6 @@ class ServicesTest {
     @ParameterizedTest
     @ValueSource(strings = {Kv.LIN, Kv.SEQ, Kv.LWW, "lin-tso"})
     void aServiceIsSilentWhenItIsAskedWhatItDoesNotKnow(String service) {
-        var node = cluster.node("n0");
         cluster.execute(() -> assertEquals(
                 RpcError.TIMEOUT,
                 assertThrows(RpcError.class, () -> node.rpc(service, new Raed()))
@@ -236,7 +233,6 @@ class ServicesTest {
     /** An answer to nothing is sent all the same, and counted. */
     @Test
     void aServiceAnswersAlsoWhoAsksWithoutANumber() {
-        var node = cluster.node("n0");
         cluster.execute(() -> {
             node.send(Kv.LIN, new Ping());
             node.send("lin-tso", new Ts());
@@ -263,7 +259,6 @@ class ServicesTest {
     /** Of 100 writes the state after the 69th is the oldest of the last 32. */
     @Test
     void seqKvServesAnyOfTheLast32States() {
-        var writer = fresh(Kv.SEQ);
         var seen = new TreeSet<Integer>();
         cluster.execute(() -> {
             for (int i = 1; i <= 100; i++) writer.write("x", i);
@@ -274,7 +269,6 @@ class ServicesTest {
 
     @Test
     void seqKvNeverShowsAClientAnOlderStateThanBefore() {
-        var writer = fresh(Kv.SEQ);
         var reader = fresh(Kv.SEQ);
         var seen = new ArrayList<Integer>();
         cluster.execute(() -> {
@@ -291,7 +285,6 @@ class ServicesTest {
     /** The position is one for all keys: who has seen a write of y has seen the write of x before it. */
     @Test
     void seqKvKeepsTheOrderBetweenKeys() {
-        var writer = fresh(Kv.SEQ);
         cluster.execute(() -> {
             for (int i = 1; i <= 15; i++) { // two states each, and 32 are kept
                 writer.write("x", i);
@@ -309,7 +302,6 @@ class ServicesTest {
     /** Maelstrom keeps the position of a client that is far behind, and shows it one of the 32 states there are. */
     @Test
     void seqKvMayShowAnOlderStateAgainToWhoIsFarBehind() {
-        var writer = fresh(Kv.SEQ);
         cluster.execute(() -> {
             int backwards = 0;
             for (int i = 1; i <= 1000; i++) writer.write("x", i);
@@ -327,7 +319,6 @@ class ServicesTest {
     @Test
     void seqKvMayHideAKeyFromWhoHasNotSeenItYet() {
         var answers = new HashSet<Optional<Integer>>();
-        var writer = fresh(Kv.SEQ);
         cluster.execute(() -> {
             writer.write("x", 1);
             for (int i = 0; i < 50; i++) answers.add(fresh(Kv.SEQ).read("x"));
@@ -337,7 +328,6 @@ class ServicesTest {
 
     @Test
     void seqKvChangesOnlyTheNewestState() {
-        var writer = fresh(Kv.SEQ);
         cluster.execute(() -> {
             for (int i = 1; i <= 20; i++) writer.write("x", i);
             for (int i = 0; i < 200; i++) assertFalse(fresh(Kv.SEQ).cas("x", 15, 1000));
@@ -347,7 +337,6 @@ class ServicesTest {
 
     @Test
     void seqKvCatchesUpWhoWrites() {
-        var writer = fresh(Kv.SEQ);
         cluster.execute(() -> {
             for (int i = 1; i <= 30; i++) writer.write("x", i);
             for (int i = 0; i < 50; i++) {
@@ -361,7 +350,6 @@ class ServicesTest {
     /** Writing what an old state already holds changes that state as little as a read does, and may be answered from there. */
     @Test
     void seqKvMayAnswerAWriteThatChangesNothingFromTheBeginning() {
-        var writer = fresh(Kv.SEQ);
         cluster.execute(() -> {
             for (int i = 1; i <= 10; i++) writer.write("x", i);
             int lost = 0;

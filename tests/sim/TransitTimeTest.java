@@ -11,12 +11,12 @@ import sim.engine.TransitTime;
 
 /** Holds the model against the round trips that were measured under Maelstrom. */
 class TransitTimeTest {
-    private final double[] millis = DoubleStream.generate(new TransitTime(new SplittableRandom(1))::nextMillis)
+    private static final double[] MILLIS = DoubleStream.generate(new TransitTime(new SplittableRandom(1))::nextMillis)
             .limit(250_000)
             .toArray();
 
     private double meanRoundTrip(int fromMessage, int toMessage) {
-        return 2 * Arrays.stream(millis, fromMessage, toMessage).average().orElseThrow();
+        return 2 * Arrays.stream(MILLIS, fromMessage, toMessage).average().orElseThrow();
     }
 
     @Test
@@ -32,13 +32,13 @@ class TransitTimeTest {
     @Test
     void someMessagesAreStillSlowOnAWarmNetworkSoThatRacesCanHappen() {
         long slow =
-                Arrays.stream(millis, 200_000, 250_000).filter(time -> time > 1).count();
+                Arrays.stream(MILLIS, 200_000, 250_000).filter(time -> time > 1).count();
         assertEquals(500, slow, 100);
     }
 
     @Test
     void noMessageIsInstantOrTakesMoreThanTwoMilliseconds() {
-        assertTrue(Arrays.stream(millis).allMatch(time -> time >= 0.07 && time <= 2));
+        assertTrue(Arrays.stream(MILLIS).allMatch(time -> time >= 0.07 && time <= 2));
     }
 
     @Test

@@ -16,7 +16,7 @@ import node.Disk;
 import node.Invariants;
 import node.Node;
 import node.Notice;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -42,13 +42,10 @@ class UnwindingTest {
         }
     }
 
+    @AutoClose
     private final Simulator simulator = new Simulator(1);
-    private final Cluster<Sleeper> cluster = simulator.cluster(2, Sleeper::new);
 
-    @AfterEach
-    void close() {
-        simulator.close();
-    }
+    private final Cluster<Sleeper> cluster = simulator.cluster(2, Sleeper::new);
 
     static Stream<Named<Consumer<Sleeper>>> cleanUps() {
         return Stream.of(

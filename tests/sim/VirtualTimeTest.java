@@ -79,8 +79,9 @@ class VirtualTimeTest {
     void theSeedOrdersWhatHappensAtTheSameInstant() throws InterruptedException {
         var orders = new HashSet<List<Integer>>();
         for (long seed = 0; seed < 2000; seed++) {
-            orders.add(orderOfOneInstant(seed));
-            assertEquals(orderOfOneInstant(seed), orderOfOneInstant(seed));
+            var order = orderOfOneInstant(seed);
+            orders.add(order);
+            assertEquals(order, orderOfOneInstant(seed));
         }
         assertEquals(120, orders.size(), "all 5! orders");
     }

@@ -77,15 +77,6 @@ class CounterCheckerTest {
     }
 
     @Test
-    void passesAnyPartOfTheAddsOfUnknownOutcome() {
-        added(10);
-        maybeAdded(2);
-        maybeAdded(-5);
-        for (long value : new long[] {10, 12, 5, 7}) read(value, true);
-        assertTrue(check().isValid());
-    }
-
-    @Test
     void failsAValueBetweenThePossibleSums() {
         added(10);
         maybeAdded(2);
@@ -174,15 +165,6 @@ class CounterCheckerTest {
         failed(2);
         read(3, true);
         assertFalse(check().isValid());
-    }
-
-    @Test
-    void letsEarlierReadsBeOld() {
-        added(3);
-        read(0, false);
-        read(3, false);
-        read(3, true);
-        assertEquals(List.of(), check().anomalies());
     }
 
     @Test

@@ -42,6 +42,7 @@ final class KafkaCheckerTest extends KafkaHistory {
         sends(0, 2, 1);
         polls(1, 0, 1, 1, 2, 2, 1);
         assertFails("duplicate");
+        assertFirst("message 1 of key k appeared at offset 0 and at offset 2");
     }
 
     @Test
@@ -88,15 +89,6 @@ final class KafkaCheckerTest extends KafkaHistory {
         polls(1, 0, 2);
         assertFails("inconsistent-offsets");
         assertFirst("offset 0 of key k held different messages: 1 and 2");
-    }
-
-    @Test
-    void failsAMessageWithTwoOffsets() {
-        sends(0, 1, 0);
-        polls(1, 0, 1);
-        polls(1, 1, 1);
-        assertEquals("duplicate", check().anomalies().getFirst().type());
-        assertFirst("message 1 of key k appeared at offset 0 and at offset 1");
     }
 
     @Test

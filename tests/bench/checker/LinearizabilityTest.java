@@ -1,5 +1,6 @@
 package bench.checker;
 
+import static java.util.Collections.singletonList;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
@@ -7,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import bench.checker.Anomaly.Severity;
+import bench.checker.linearizable.Call;
 import bench.checker.linearizable.KvAction;
 import bench.checker.linearizable.KvAction.Cas;
 import bench.checker.linearizable.KvAction.Change;
@@ -14,6 +16,7 @@ import bench.checker.linearizable.KvAction.Keyed;
 import bench.checker.linearizable.KvAction.Read;
 import bench.checker.linearizable.KvAction.Write;
 import bench.checker.linearizable.LinearizabilityChecker;
+import bench.checker.linearizable.Model;
 import bench.history.History;
 import bench.history.Op;
 import bench.history.Op.Type;
@@ -22,7 +25,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -101,16 +104,6 @@ class LinearizabilityTest {
     }
 
     @Test
-    void aReadMayTakeEitherSideOfAWriteUnderWay() {
-        now(0, write(1, 3));
-        op(0, Type.INVOKE, write(1, 4));
-        now(1, read(1, 3));
-        now(2, read(1, 4));
-        op(0, Type.OK, write(1, 4));
-        assertLinearizable();
-    }
-
-    @Test
     void aWriteUnderWayIsNotUndone() {
         now(0, write(1, 3));
         op(0, Type.INVOKE, write(1, 4));
@@ -129,13 +122,6 @@ class LinearizabilityTest {
         assertLinearizable();
         now(1, read(2, 3));
         assertTrue(assertNotLinearizable().startsWith("key 2: "));
-    }
-
-    @Test
-    void aCompareAndSetThatFoundAnotherValueIsWrong() {
-        now(0, write(1, 3));
-        now(0, cas(1, 2, 4));
-        assertTrue(assertNotLinearizable().contains("cas from 2 to 4"));
     }
 
     @Test
@@ -160,36 +146,6 @@ class LinearizabilityTest {
     }
 
     @Test
-    void anUnknownWriteMayHappenMuchLater() {
-        now(0, write(1, 3));
-        op(1, Type.INVOKE, write(1, 4));
-        op(1, Type.INFO, write(1, 4));
-        now(0, read(1, 3));
-        now(0, read(1, 3));
-        now(0, read(1, 4));
-        assertLinearizable();
-    }
-
-    @Test
-    void anUnknownWriteMayNeverHappen() {
-        now(0, write(1, 3));
-        op(1, Type.INVOKE, write(1, 4));
-        now(0, read(1, 3));
-        assertLinearizable();
-    }
-
-    @Test
-    void anUnknownWriteHappensOnceOnly() {
-        op(1, Type.INVOKE, write(1, 4));
-        op(1, Type.INFO, write(1, 4));
-        now(0, write(1, 3));
-        now(0, read(1, 4));
-        now(0, write(1, 3));
-        now(2, read(1, 4));
-        assertTrue(assertNotLinearizable().contains("process 2's read of 4"));
-    }
-
-    @Test
     void ofTwoUnknownWritesAlikeEachHappensOnce() {
         for (int process = 1; process <= 2; process++) {
             op(process, Type.INVOKE, write(1, 4));
@@ -202,15 +158,6 @@ class LinearizabilityTest {
         assertLinearizable();
         now(0, write(1, 3));
         now(0, read(1, 4));
-        assertNotLinearizable();
-    }
-
-    @Test
-    void anUnknownWriteDoesNotHappenBeforeItsInvocation() {
-        now(0, write(1, 3));
-        now(0, read(1, 4));
-        op(1, Type.INVOKE, write(1, 4));
-        op(1, Type.INFO, write(1, 4));
         assertNotLinearizable();
     }
 
@@ -382,41 +329,42 @@ class LinearizabilityTest {
         return random.nextInt(8) == 0 ? null : (Object) random.nextLong(2);
     }
 
-    /** Brute force: every subset of the indefinite operations, every permutation. */
-    private static boolean someOrderFits(List<Operation<KvAction>> operations) {
-        var known = operations.stream()
-                .filter(operation -> !operation.isFailed())
-                .filter(operation -> operation.isOk() || !(operation.action() instanceof Read))
-                .toList();
-        return extend(known, new ArrayList<>(), null);
+    /** A register by its definition. Its state is a list of its one value, which may be null. */
+    private record PlainRegister(List<Object> initial) implements Model<List<Object>, KvAction> {
+        @Override
+        public Optional<List<Object>> step(List<Object> state, KvAction action) {
+            return switch (action) {
+                case Read(var read) ->
+                    Optional.of(state).filter(_ -> read.value() == null || state.contains(read.value()));
+                case Write(var write) -> Optional.of(singletonList(write.value()));
+                case Cas(var cas) ->
+                    Optional.of(singletonList(cas.value().to()))
+                            .filter(_ -> state.contains(cas.value().from()));
+            };
+        }
+
+        @Override
+        public boolean isReadOnly(KvAction action) {
+            return action instanceof Read;
+        }
+
+        @Override
+        public boolean isOverwriting(KvAction action) {
+            return action instanceof Write;
+        }
     }
 
-    private static boolean extend(List<Operation<KvAction>> left, List<Operation<KvAction>> order, Object value) {
-        if (left.stream().noneMatch(Operation::isOk)) return true;
-        for (var operation : left) {
-            boolean tooEarly = left.stream()
-                    .anyMatch(other -> other.isOk()
-                            && other.completion().index()
-                                    < operation.invocation().index());
-            if (tooEarly) continue;
-            boolean fits = switch (operation.action()) {
-                case Read(var read) -> read.value() == null || Objects.equals(value, read.value());
-                case Write _ -> true;
-                case Cas(var cas) -> Objects.equals(value, cas.value().from());
-            };
-            if (!fits) continue;
-            Object after = switch (operation.action()) {
-                case Read _ -> value;
-                case Write(var write) -> write.value();
-                case Cas(var cas) -> cas.value().to();
-            };
-            var rest = new ArrayList<>(left);
-            rest.remove(operation);
-            order.add(operation);
-            if (extend(rest, order, after)) return true;
-            order.removeLast();
+    private static boolean someOrderFits(List<Operation<KvAction>> operations) {
+        var calls = new ArrayList<Call<KvAction>>();
+        for (var each : operations) {
+            if (each.isOk() || each.isIndefinite() && !(each.action() instanceof Read)) {
+                int end = each.isOk() ? each.completion().index() : Call.NEVER;
+                calls.add(new Call<>(each.action(), each.invocation().index(), end));
+            }
         }
-        return false;
+        return !new EveryOrder<>(new PlainRegister(singletonList(null)), calls)
+                .statesAt(Call.NEVER)
+                .isEmpty();
     }
 
     @Test

@@ -75,6 +75,7 @@ class TxnBruteForceTest {
             Function<List<Operation<Txn>>, Set<Cycles.Edge>> dataEdges,
             Function<String, Checker<Txn>> checker) {
         Map<String, Integer> violated = new TreeMap<>();
+        var checkers = new HashMap<String, Checker<Txn>>();
         for (int i = 0; i < 700; i++) {
             var history = source.next();
             var operations = history.operations();
@@ -84,7 +85,7 @@ class TxnBruteForceTest {
             for (var model : MODELS) {
                 var forbidden = ConsistencyModels.forbiddenBy(List.of(model));
                 boolean expected = cycles.stream().noneMatch(forbidden::contains);
-                boolean found = checker.apply(model).check(history).anomalies().stream()
+                boolean found = checkers.computeIfAbsent(model, checker).check(history).anomalies().stream()
                         .map(Anomaly::official)
                         .filter(anomaly -> anomaly.severity() == Anomaly.Severity.FAILS)
                         .map(Anomaly::type)

@@ -105,6 +105,11 @@ final class TxnHistory {
         return check(new RegisterChecker(List.of(model), CONCURRENCY, nodeCount));
     }
 
+    /** Allows a hundredth of the usual steps, which a history of a tenth of the length exhausts. */
+    Findings registersBriefly(String model) {
+        return new RegisterChecker(List.of(model), CONCURRENCY, nodeCount).check(history(), 500_000);
+    }
+
     Findings lists(String model) {
         return check(new ListAppendChecker(List.of(model), CONCURRENCY, nodeCount));
     }

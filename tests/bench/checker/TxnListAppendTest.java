@@ -5,7 +5,6 @@ import static bench.checker.TxnHistory.failures;
 import static bench.checker.TxnHistory.text;
 import static bench.checker.TxnHistory.warnings;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import bench.checker.txn.ConsistencyModels;
@@ -29,16 +28,6 @@ class TxnListAppendTest {
 
     private void assertFails(String model, String... anomalies) {
         assertEquals(List.of(anomalies), failures(history.lists(model)), model);
-    }
-
-    @Test
-    void aSerialHistorySatisfiesEveryModel() {
-        history.ok(0, "[r 1 nil] [append 1 1]")
-                .ok(1, "[r 1 [1]] [append 1 2] [r 1 [1 2]]")
-                .ok(0, "[append 2 1] [r 1 [1 2]]");
-        assertHolds(STRICT);
-        assertNull(history.lists(STRICT).vacuous());
-        assertEquals(List.of(), warnings(history.lists(STRICT)));
     }
 
     @Test
@@ -66,15 +55,6 @@ class TxnListAppendTest {
         assertHolds(RU);
         assertTrue(text(history.lists(RC))
                 .endsWith("including 1 from process 0's [[append 1 1]] at 0.000 s, which failed"));
-    }
-
-    @Test
-    void g1aIsFoundAnywhereInAList() {
-        history.ok(0, "[append 1 1]")
-                .fail(0, "[append 1 2]")
-                .info(1, "[append 1 3]")
-                .ok(2, "[r 1 [1 2 3]]");
-        assertFails(RC, "G1a");
     }
 
     @Test

@@ -89,12 +89,6 @@ class TxnModelsTest {
     }
 
     @Test
-    void everyNameIsAccepted() {
-        for (var name : ConsistencyModels.names()) forbidden(name);
-        assertTrue(ConsistencyModels.names().size() > 40);
-    }
-
-    @Test
     void anAnomalyRulesOutTheModelsThatForbidIt() {
         var byWriteSkew = ConsistencyModels.ruledOutBy(List.of("G2-item"));
         assertTrue(byWriteSkew.containsAll(List.of("repeatable-read", "serializable", "strict-serializable")));
@@ -122,6 +116,7 @@ class TxnModelsTest {
 
     @Test
     void forbiddingAndRulingOutAgree() {
+        assertTrue(ConsistencyModels.names().size() > 40);
         for (var model : ConsistencyModels.names())
             for (var anomaly : forbidden(model))
                 assertTrue(

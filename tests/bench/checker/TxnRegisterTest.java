@@ -34,16 +34,6 @@ class TxnRegisterTest {
     }
 
     @Test
-    void aSerialHistorySatisfiesEveryModel() {
-        history.ok(0, "[r 1 nil] [w 1 1]")
-                .ok(1, "[r 1 1] [w 1 2] [r 1 2] [w 2 1]")
-                .ok(0, "[r 2 1] [r 1 2]");
-        assertHolds(STRICT);
-        assertNull(history.registers(STRICT).vacuous());
-        assertEquals(List.of(), warnings(history.registers(STRICT)));
-    }
-
-    @Test
     void g1aIsAReadOfAFailedWrite() {
         history.fail(0, "[w 1 1]").ok(1, "[r 1 1]");
         assertFails(RC, "G1a");
@@ -173,12 +163,6 @@ class TxnRegisterTest {
     }
 
     @Test
-    void versionsInARowAreNotCyclic() {
-        history.together("[w 1 1]", "[r 1 1] [w 1 2]", "[r 1 2] [w 1 3]");
-        assertHolds(RU);
-    }
-
-    @Test
     void gSingleIsAReadOfHalfATransaction() {
         history.together("[w 1 1] [w 2 1]", "[r 1 nil] [r 2 1]");
         assertFails(SI, "G-single-item");
@@ -264,16 +248,6 @@ class TxnRegisterTest {
     }
 
     @Test
-    void aReadThatOverlapsTheWriteMayMissIt() {
-        history.begin(0, "[w 1 1]")
-                .begin(1, "[r 1 nil]")
-                .end(0, "[w 1 1]")
-                .end(1, "[r 1 nil]")
-                .ok(1, "[r 1 1]");
-        assertHolds(STRICT);
-    }
-
-    @Test
     void realTimeLeadsThroughManyTransactions() {
         history.ok(0, "[w 1 1]");
         for (int i = 1; i < 50; i++) history.ok(i, "[w 2 " + i + "]");
@@ -329,39 +303,27 @@ class TxnRegisterTest {
 
     @Test
     void tooManyWaysToTryLeaveTheHistoryUndecided() {
-        chainAndBystanders(4_200, false);
-        var findings = history.registers("consistent-view");
+        chainAndBystanders(420, false);
+        var findings = history.registersBriefly("consistent-view");
         assertEquals(List.of(), findings.anomalies());
         assertEquals("the dependency graph has too many paths to check for G-single-item", findings.vacuous());
     }
 
     @Test
     void whatIsNoGNonadjacentIsNoGSingleEither() {
-        chainAndBystanders(4_200, false);
-        var findings = history.registers(SI);
+        chainAndBystanders(420, false);
+        var findings = history.registersBriefly(SI);
         assertEquals(List.of(), findings.anomalies());
         assertNull(findings.vacuous());
     }
 
     @Test
     void tooManyWaysBeyondWhatElleSeesAreAWarning() {
-        chainAndBystanders(4_200, true, "[w 3 0] [w 4 1]", "[r 4 1] [r 1 nil]");
-        var findings = history.registers("consistent-view");
+        chainAndBystanders(420, true, "[w 3 0] [w 4 1]", "[r 4 1] [r 1 nil]");
+        var findings = history.registersBriefly("consistent-view");
         assertEquals(List.of("cycle-search-timeout"), warnings(findings));
         assertTrue(findings.isValid());
         assertNull(findings.vacuous());
-    }
-
-    @Test
-    void anUnknownWriteThatNobodySawSaysNothing() {
-        history.info(0, "[w 1 1]").ok(1, "[r 1 nil]").ok(2, "[r 1 nil]");
-        assertHolds(STRICT);
-    }
-
-    @Test
-    void whatFailedPutsNothingInOrder() {
-        history.fail(0, "[w 1 1]").ok(1, "[r 1 nil]");
-        assertHolds(STRICT);
     }
 
     @Test

@@ -7,6 +7,7 @@ import bench.workload.Options.Topology;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
 import node.Node;
 import node.Request;
 import org.junit.jupiter.api.Test;
@@ -92,7 +93,8 @@ class TopologyTest {
     @EnumSource(Topology.class)
     void neighboursAreMutualAndLeadEverywhere(Topology shape) {
         for (int count = 2; count <= 30; count++) {
-            var topology = topology(shape, count);
+            var topology = Neighbours.in(
+                    shape, IntStream.range(0, count).mapToObj(i -> "n" + i).toList());
             topology.forEach((node, neighbours) -> {
                 for (var neighbour : neighbours)
                     assertTrue(topology.get(neighbour).contains(node), () -> node + " " + neighbour);

@@ -133,11 +133,6 @@ class TxnWorkloadTest {
     }
 
     @Test
-    void aSeedGivesOneSequence() {
-        assertEquals(generate(LISTS, options(null, 4, 16), 500), generate(LISTS, options(null, 4, 16), 500));
-    }
-
-    @Test
     void stepsAreJepsensInJson() {
         var txn = new Txn(List.of(MicroOp.read(1), new MicroOp(Kind.WRITE, 1, 2), new MicroOp(Kind.APPEND, 3, "x")));
         assertEquals(

@@ -16,8 +16,7 @@ import java.util.function.IntPredicate;
 final class CausalPast {
     static final int NONE = -1;
 
-    private static final long MOST = 50_000_000;
-
+    private final long mostSteps;
     private final Transactions txns;
     private final Dependencies dependencies;
     private final int[] previous; // by transaction: the one before it of its process, where it knows what that knew
@@ -34,7 +33,8 @@ final class CausalPast {
     private int from; // the place in that order from which on anybody matters
 
     /** @param ofSessions whether a transaction knows of the earlier ones of its process, and what they knew */
-    CausalPast(Transactions txns, Dependencies dependencies, boolean ofSessions) {
+    CausalPast(Transactions txns, Dependencies dependencies, boolean ofSessions, long mostSteps) {
+        this.mostSteps = mostSteps;
         this.txns = txns;
         this.dependencies = dependencies;
         previous = ofSessions ? previous(txns) : filled(txns.count());
@@ -88,7 +88,7 @@ final class CausalPast {
         addSources(reader);
         for (int i = 1; i < count && !isCutOff; i++) {
             if (cleared.get(known[i]) && candidates.readsAlike(reader, known[i])) continue;
-            if (found > MOST) isCutOff = true;
+            if (found > mostSteps) isCutOff = true;
             else addSources(known[i]);
         }
     }

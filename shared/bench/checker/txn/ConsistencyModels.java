@@ -182,6 +182,8 @@ public final class ConsistencyModels {
             "strict-serializable");
 
     private static final List<String> NAMES = allNames();
+    private static final Map<String, List<String>> IMPLIED_BY = reversed(IMPLIES);
+    private static final Map<String, List<String>> STRONGER = reversed(WEAKER);
 
     private static Map<String, List<String>> table(String text) {
         var table = new LinkedHashMap<String, List<String>>();
@@ -242,7 +244,7 @@ public final class ConsistencyModels {
         for (var model :
                 reachable(models.stream().map(ConsistencyModels::canonical).toList(), WEAKER))
             forbidden.addAll(FORBIDS.getOrDefault(model, List.of()));
-        return reachable(forbidden, reversed(IMPLIES));
+        return reachable(forbidden, IMPLIED_BY);
     }
 
     /**
@@ -303,7 +305,7 @@ public final class ConsistencyModels {
                         || FORBIDS.get(model).stream().anyMatch(shown::contains))
                 .toList();
         var ruledOut = new LinkedHashSet<String>();
-        for (var model : reachable(violated, reversed(WEAKER))) ruledOut.add(friendly(model));
+        for (var model : reachable(violated, STRONGER)) ruledOut.add(friendly(model));
         return ruledOut;
     }
 }

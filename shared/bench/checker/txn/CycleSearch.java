@@ -37,9 +37,6 @@ final class CycleSearch {
     /** Cycles looked at for a short one, once there is one. */
     private static final int COMPARED = 32;
 
-    /** Edges walked in search of one kind of cycle in one component; then the search ends with what it has, if anything. */
-    private static final long MOST_STEPS = 50_000_000;
-
     /**
      * A kind of cycle.
      *
@@ -85,15 +82,17 @@ final class CycleSearch {
     private final DependencyGraph graph;
     private final int transactions; // the vertices from here on are moments
     private final Set<String> wanted;
+    private final long mostSteps; // edges walked in search of one kind of cycle in one component
 
     /**
      * @param transactions how many of the vertices are transactions; the others only pass on what leads to them
      * @param wanted the names of the cycles to look for
      */
-    CycleSearch(DependencyGraph graph, int transactions, Set<String> wanted) {
+    CycleSearch(DependencyGraph graph, int transactions, Set<String> wanted, long mostSteps) {
         this.graph = graph;
         this.transactions = transactions;
         this.wanted = wanted;
+        this.mostSteps = mostSteps;
     }
 
     /** The types of edges that matter for cycles of these names. */
@@ -162,7 +161,7 @@ final class CycleSearch {
         int closing = -1;
         int compared = 0;
         for (int edge : promisingEdges(kind, part, order, sources)) {
-            if (compared == COMPARED || ways.steps() > MOST_STEPS || best != null && best.cost() == 1) break;
+            if (compared == COMPARED || ways.steps() > mostSteps || best != null && best.cost() == 1) break;
             var way = ways.find(part.target(edge), sources[edge]);
             if (way == null) continue;
             compared++;
@@ -172,7 +171,7 @@ final class CycleSearch {
             }
         }
         if (best != null) return cycle(part, members, copies, best.edges(), closing, sources);
-        if (ways.steps() > MOST_STEPS) open.add(kind.name);
+        if (ways.steps() > mostSteps) open.add(kind.name);
         return null;
     }
 

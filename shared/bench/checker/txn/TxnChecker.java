@@ -20,6 +20,8 @@ import java.util.function.Consumer;
  * the consistency models asked for forbid, and for no others.
  */
 abstract sealed class TxnChecker implements Checker<Txn> permits RegisterChecker, ListAppendChecker {
+    private static final long MOST_STEPS = 50_000_000;
+
     /** What both kinds of histories may show beside cycles. */
     private static final Set<String> OF_BOTH = Set.of(
             "G1a",
@@ -81,11 +83,16 @@ abstract sealed class TxnChecker implements Checker<Txn> permits RegisterChecker
 
     @Override
     public final Findings check(History<Txn> history) {
+        return check(history, MOST_STEPS);
+    }
+
+    /** Leaves an anomaly undecided if a search for it takes more than {@code mostSteps}. */
+    public Findings check(History<Txn> history, long mostSteps) {
         var txns = number(history);
         var anomalies = new Anomalies(forbidden, unwanted);
         var dependencies = examine(txns, history.installations(), anomalies);
         noteLostUpdates(txns, anomalies);
-        noteCycles(txns, dependencies, anomalies);
+        noteCycles(txns, dependencies, anomalies, mostSteps);
         if (this instanceof RegisterChecker) {
             DirtyWrites.note(txns, anomalies);
         }
@@ -136,29 +143,29 @@ abstract sealed class TxnChecker implements Checker<Txn> permits RegisterChecker
     }
 
     /** First the cycles that Maelstrom finds too; then, of every kind, those that are seen by all that is known. */
-    private void noteCycles(Transactions txns, Dependencies dependencies, Anomalies anomalies) {
+    private void noteCycles(Transactions txns, Dependencies dependencies, Anomalies anomalies, long mostSteps) {
         var all = graph(txns, edges -> {
             dependencies.addTo(edges);
             dependencies.addBeyondTo(edges);
             TimeOrder.addProcessOrder(txns, txns.sessions(), edges);
         });
         if (all.isAcyclic()) { // then what Maelstrom sees of it is, too
-            Visibility.note(txns, dependencies, all, anomalies); // but readers may know more of the order of versions
+            Visibility.note(txns, dependencies, all, anomalies, mostSteps); // but readers may know more
             return;
         }
         var seenByMaelstrom = graph(txns, edges -> {
             dependencies.addTo(edges);
             TimeOrder.addProcessOrder(txns, txns.byProcess(), edges);
         });
-        var seen = new CycleSearch(seenByMaelstrom, txns.count(), forbidden).search();
+        var seen = new CycleSearch(seenByMaelstrom, txns.count(), forbidden, mostSteps).search();
         anomalies.noteUndecided(seen.undecided());
         for (var cycle : seen.cycles())
             anomalies.note(
                     cycle.name(),
                     txns.evidence(cycle.transactions()).ofCycle(cycle.dependencies()),
                     () -> cycle.tell(txns, dependencies::because));
-        Visibility.note(txns, dependencies, all, anomalies);
-        var known = new CycleSearch(all, txns.count(), CycleSearch.NAMES).search();
+        Visibility.note(txns, dependencies, all, anomalies, mostSteps);
+        var known = new CycleSearch(all, txns.count(), CycleSearch.NAMES, mostSteps).search();
         for (var cycle : known.cycles())
             if (!Visibility.NAMES.contains(cycle.name()))
                 anomalies.noteBeyond(

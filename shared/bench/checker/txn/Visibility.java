@@ -40,9 +40,6 @@ final class Visibility {
     static final Set<String> NAMES = Set.of(
             "observed-transaction-vanishes", "fractured-read", "causality-violation", "causality-violation-process");
 
-    /** Transactions put in order, over and over; then nobody knows whether there is an order that all reads agree with. */
-    private static final long MOST_ORDERED = 50_000_000;
-
     /** That {@code reader}, who read the version {@code after}, knew of the one {@code before}; so that was there first. */
     private record CausalOrder(int before, int after, int reader) {}
 
@@ -51,16 +48,19 @@ final class Visibility {
     private final Anomalies anomalies;
     private final boolean ofSessions;
     private final int types; // of the edges that hold whatever the order of versions
+    private final long mostSteps;
     private final CausalPast past;
     private final Set<String> undecided = new TreeSet<>(); // of the names
 
-    private Visibility(Transactions txns, Dependencies dependencies, Anomalies anomalies, boolean ofSessions) {
+    private Visibility(
+            Transactions txns, Dependencies dependencies, Anomalies anomalies, boolean ofSessions, long mostSteps) {
+        this.mostSteps = mostSteps;
         this.txns = txns;
         this.dependencies = dependencies;
         this.anomalies = anomalies;
         this.ofSessions = ofSessions;
         this.types = WW | WR | ATOMIC | WW_CAUSAL | (ofSessions ? PROCESS : 0);
-        this.past = new CausalPast(txns, dependencies, ofSessions);
+        this.past = new CausalPast(txns, dependencies, ofSessions, mostSteps);
     }
 
     /** What Maelstrom calls each of {@link #NAMES}; null for other names. */
@@ -74,12 +74,13 @@ final class Visibility {
      *
      * @param all what is known of the order of transactions
      */
-    static void note(Transactions txns, Dependencies dependencies, DependencyGraph all, Anomalies anomalies) {
+    static void note(
+            Transactions txns, Dependencies dependencies, DependencyGraph all, Anomalies anomalies, long mostSteps) {
         var none = new Anomalies(Set.of(), Set.of());
-        var widest = new Visibility(txns, dependencies, none, true); // it has the other cases too
+        var widest = new Visibility(txns, dependencies, none, true, mostSteps); // it has the other cases too
         if (!widest.note(all) && none.undecided().isEmpty()) return; // as usual
-        if (!new Visibility(txns, dependencies, anomalies, false).note(all))
-            new Visibility(txns, dependencies, anomalies, true).note(all);
+        if (!new Visibility(txns, dependencies, anomalies, false, mostSteps).note(all))
+            new Visibility(txns, dependencies, anomalies, true, mostSteps).note(all);
     }
 
     /** Returns whether a case was found. Where none was, and it takes too long to tell, notes that. */
@@ -168,9 +169,9 @@ final class Visibility {
      */
     private boolean noteCycles(DependencyGraph.Builder edges, Candidates candidates, boolean isNoted) {
         var orders = new ArrayList<CausalOrder>();
-        for (long ordered = 0; ordered < MOST_ORDERED; ordered += txns.count()) {
+        for (long ordered = 0; ordered < mostSteps; ordered += txns.count()) {
             if (candidates.order().isCyclic()) {
-                var cycles = new CycleSearch(edges.build(txns.count()), txns.count(), NAMES).search();
+                var cycles = new CycleSearch(edges.build(txns.count()), txns.count(), NAMES, mostSteps).search();
                 for (var cycle : cycles.cycles()) note(cycle, orders);
                 if (!cycles.cycles().isEmpty()) return true;
                 if (!ofSessions) undecided.addAll(cycles.undecided());
