@@ -1,7 +1,6 @@
 package bench.edn;
 
 import bench.checker.EchoChecker.Echo;
-import bench.checker.UniqueIdsChecker.Generate;
 import bench.checker.counter.CounterAction;
 import bench.checker.kafka.KafkaAction;
 import bench.checker.linearizable.KvAction;
@@ -30,10 +29,6 @@ public final class Recorded {
 
     public static History<Echo> echoes(String run) throws IOException {
         return history(run, new EchoNotation());
-    }
-
-    public static History<Generate> ids(String run) throws IOException {
-        return history(run, new IdNotation());
     }
 
     public static History<SetAction> broadcasts(String run) throws IOException {
