@@ -46,6 +46,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -94,8 +95,6 @@ public final class Tests implements Callable<Integer> {
     private static final int FAILED = 1;
     private static final int USAGE = 64;
     private static final TestTag LONG = TestTag.create("long");
-    private static final TestTag REAL_TIME = TestTag.create(RealTime.TAG);
-    private static final String SECOND_JVM = "--second-jvm";
 
     /** Marks tests that only another test runs, because they fail on purpose. */
     private static final TestTag FIXTURE = TestTag.create("fixture");
@@ -116,6 +115,8 @@ public final class Tests implements Callable<Integer> {
             "org.junit.jupiter.api.ClassOrderer$OrderAnnotation", // long ones first: the last test has a core to itself
             "junit.jupiter.execution.parallel.config.executor-service",
             "worker_thread_pool",
+            "junit.jupiter.execution.parallel.config.strategy",
+            "fixed",
             "jqwik.database",
             "",
             "jqwik.reporting.onlyfailures",
@@ -124,6 +125,30 @@ public final class Tests implements Callable<Integer> {
             "ALLOW");
 
     private static final Logger JQWIK_LOG = Logger.getLogger("net.jqwik");
+
+    /** The tests that share a JVM. */
+    private enum Group {
+        MAIN,
+        REAL_TIME,
+        ALONE;
+
+        static Group of(TestDescriptor test) {
+            if (test.getTags().contains(TestTag.create(RealTime.ALONE))) {
+                return ALONE;
+            }
+            return test.getTags().contains(TestTag.create(RealTime.TAG)) ? REAL_TIME : MAIN;
+        }
+
+        /** Returns how many classes run at a time. Even in the main group, some wait for processes. */
+        int parallelism() {
+            int cores = Runtime.getRuntime().availableProcessors();
+            return switch (this) {
+                case MAIN -> cores * 3 / 2;
+                case REAL_TIME -> cores;
+                case ALONE -> 1;
+            };
+        }
+    }
 
     @Parameters(
             arity = "0..1",
@@ -136,10 +161,10 @@ public final class Tests implements Callable<Integer> {
             description = "Run only the long tests. Without this option, a long test runs only if PATTERN matches it.")
     private boolean runsLong;
 
-    @Option(names = SECOND_JVM, hidden = true)
-    private boolean isSecondJvm;
+    @Option(names = "--group", hidden = true)
+    private Group group = Group.MAIN;
 
-    private boolean needsSecondJvm;
+    private final Set<Group> groupsAskedFor = EnumSet.noneOf(Group.class);
 
     @Option(
             names = {"-h", "--help"},
@@ -159,30 +184,31 @@ public final class Tests implements Callable<Integer> {
     }
 
     @Override
-    public Integer call() throws URISyntaxException, InterruptedException, ExecutionException {
+    public Integer call() throws URISyntaxException, IOException, InterruptedException, ExecutionException {
         if (!Files.exists(Path.of("tests/Tests.java")))
             throw usageError("Run the tests from the repository's top folder. The current folder is "
                     + Path.of("").toAbsolutePath());
         var report = new Report();
         try (var session = LauncherFactory.openSession()) {
             var plan = session.getLauncher().discover(request());
-            if (!plan.containsTests() && !needsSecondJvm)
+            if (groupsAskedFor.isEmpty())
                 throw usageError((runsLong ? "No long test has '" : "No test has '") + pattern
                         + "' in the name of its class or method.");
             Thread.ofPlatform().daemon().name("deadline").start(report::watch);
-            var secondJvm = new FutureTask<>(() -> runSecondJvm(report));
+            var secondJvm = new FutureTask<>(() -> runInSecondJvm(Group.REAL_TIME, report));
             Thread.ofPlatform().daemon().start(secondJvm);
             session.getLauncher().execute(plan, report);
             report.add(secondJvm.get());
+            report.add(runInSecondJvm(Group.ALONE, report));
         }
         return report.finish();
     }
 
-    private Counts runSecondJvm(Report report) throws IOException, InterruptedException {
-        if (!needsSecondJvm) {
+    private Counts runInSecondJvm(Group other, Report report) throws IOException, InterruptedException {
+        if (group != Group.MAIN || !groupsAskedFor.contains(other)) {
             return new Counts(0, 0, 0);
         }
-        return RealTimeJvm.run(Tests.class, List.of(SECOND_JVM, "--long", "--", pattern), report::print);
+        return RealTimeJvm.run(Tests.class, List.of("--group=" + other, "--long", "--", pattern), report::print);
     }
 
     private ParameterException usageError(String message) {
@@ -196,13 +222,13 @@ public final class Tests implements Callable<Integer> {
                 .selectors(selectClasspathRoots(Set.of(classes)))
                 .filters((PostDiscoveryFilter) test -> FilterResult.includedIf(runsHere(test)))
                 .configurationParameters(SETTINGS)
-                // Classes per core. Even in the first JVM, some wait for processes.
                 .configurationParameter(
-                        "junit.jupiter.execution.parallel.config.dynamic.factor", isSecondJvm ? "1" : "1.5")
+                        "junit.jupiter.execution.parallel.config.fixed.parallelism",
+                        String.valueOf(group.parallelism()))
                 .build();
     }
 
-    /** Also notes whether any test is left to the second JVM. */
+    /** Also notes the groups that have tests to run. */
     private boolean runsHere(TestDescriptor test) {
         if (!(test.getSource().orElse(null) instanceof MethodSource)) {
             return true;
@@ -210,9 +236,8 @@ public final class Tests implements Callable<Integer> {
         if (!isAskedFor(test)) {
             return false;
         }
-        boolean isRealTime = test.getTags().contains(REAL_TIME);
-        needsSecondJvm |= isRealTime && !isSecondJvm;
-        return isRealTime == isSecondJvm;
+        groupsAskedFor.add(Group.of(test));
+        return Group.of(test) == group;
     }
 
     private boolean isAskedFor(TestDescriptor test) {
@@ -387,7 +412,7 @@ public final class Tests implements Callable<Integer> {
                     .limit(SLOWEST_SHOWN)
                     .forEach(test -> print("%8d ms  %s".formatted(test.took.toMillis(), test.test)));
             print(passed + " passed, " + failed + " failed" + (skipped > 0 ? ", " + skipped + " skipped" : ""));
-            if (isSecondJvm) {
+            if (group != Group.MAIN) {
                 print(new Counts(passed, failed, skipped).line());
             }
             return failed == 0 && passed > 0 ? 0 : FAILED;

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import node.Json;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -36,6 +37,7 @@ final class BrokerCheckTest {
 
     /** The first round completes on any machine, and the long interval lets the clients get going before it. */
     @Test
+    @Tag(RealTime.ALONE)
     void theBrokerPassesUnderFaults() throws IOException {
         var json = folder.resolve("result.json");
         var history = folder.resolve("history.edn");
@@ -66,6 +68,7 @@ final class BrokerCheckTest {
 
     /** Uses the launcher, whose judge does not have Kafka's library on its class path. */
     @Test
+    @Tag(RealTime.ALONE)
     void theBrokerPassesWithKafkasJavaClient() throws IOException {
         var command = new ProcessBuilder(
                 "./jbang", "check", "7", "--client=kafka", "--strict", "--time-limit=15", "--rate=50");
@@ -74,6 +77,7 @@ final class BrokerCheckTest {
     }
 
     @Test
+    @Tag(RealTime.ALONE)
     void aBrokerThatAcknowledgesBeforeReplicatingFails() throws IOException {
         var command = Jvm.command(EarlyAcknowledgement.class);
         var outcome = judge(BrokerProgram.of(command), "--time-limit", "12", "--nemesis-interval", "2");
@@ -88,6 +92,7 @@ final class BrokerCheckTest {
     }
 
     @Test
+    @Tag(RealTime.ALONE)
     void aRunWithoutFaultsIsVacuous() {
         var outcome = judge(BrokerProgram.build(), "--time-limit", "5", "--nemesis-interval", "1000");
         assertEquals(Verdict.VACUOUS, outcome.verdict(), outcome.opinion()::toString);

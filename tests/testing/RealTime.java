@@ -13,4 +13,7 @@ import org.junit.jupiter.api.Tag;
 @Tag(RealTime.TAG)
 public @interface RealTime {
     String TAG = "real-time";
+
+    /** A further tag, for a test whose verdict depends on latency. It runs last, with the machine to itself. */
+    String ALONE = "alone";
 }
