@@ -5,6 +5,7 @@
 //DEPS org.slf4j:slf4j-nop:2.0.18
 //DEPS info.picocli:picocli:4.7.7
 //RUNTIME_OPTIONS -XX:TieredStopAtLevel=1
+//SOURCES Accessibility.java
 //SOURCES ChapterTests.java
 //SOURCES Exhibition.java
 //SOURCES PlayPage.java
@@ -17,19 +18,19 @@
 
 package browser;
 
-import com.deque.html.axecore.playwright.AxeBuilder;
-import com.microsoft.playwright.options.ColorScheme;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Queue;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine;
@@ -48,8 +49,6 @@ import picocli.CommandLine.Parameters;
 public final class BookInBrowser implements Callable<Integer> {
     private static final int FAILED = 1;
     static final int USAGE = 64;
-
-    private static final List<Integer> WIDTHS = List.of(400, 1000, 1600);
 
     /** Reports are all made alike, so those of stages 3c and 6c stand for the rest. */
     private static final String OTHER_REPORTS = "report-(?![36]c-).*";
@@ -78,19 +77,16 @@ public final class BookInBrowser implements Callable<Integer> {
     @Override
     public Integer call() throws IOException, InterruptedException, ExecutionException {
         if (pictures != null) Files.createDirectories(pictures);
-        String axe;
-        try (var script = AxeBuilder.class.getResourceAsStream("/axe.min.js")) {
-            axe = new String(script.readAllBytes(), StandardCharsets.UTF_8);
-        }
+
         int passed = 0;
         int failed = 0;
         var slowest = new ArrayList<Visitor.Ready>();
         try (var threads = Executors.newFixedThreadPool(2)) {
+            Exhibition.requireChromium();
+            var samples = threads.submit(() -> ReportTests.Samples.make(root));
             var book = Exhibition.build(root);
-            var samples = ReportTests.Samples.make(root);
-            var visits = threads.invokeAll(List.<Callable<Visitor>>of(
-                    () -> visit(book, samples, axe, ColorScheme.LIGHT),
-                    () -> visit(book, samples, axe, ColorScheme.DARK)));
+            var jobs = jobs(book, samples.get());
+            var visits = threads.invokeAll(Collections.<Callable<Visitor>>nCopies(2, () -> visit(book, jobs)));
             for (var visit : visits) {
                 passed += visit.get().passed();
                 failed += visit.get().failed();
@@ -107,18 +103,25 @@ public final class BookInBrowser implements Callable<Integer> {
         return failed == 0 && passed > 0 ? 0 : FAILED;
     }
 
-    /** All widths in one colour scheme, with a browser for this thread. */
-    private Visitor visit(Path book, ReportTests.Samples samples, String axe, ColorScheme scheme) throws IOException {
+    /** The longest come first, so that both browsers finish together. */
+    private Queue<Consumer<Visitor>> jobs(Path book, ReportTests.Samples samples) throws IOException {
+        var jobs = new ConcurrentLinkedQueue<Consumer<Visitor>>();
+        jobs.add(visitor -> new PlayTests(visitor, root).run());
+        jobs.add(visitor -> new ScenarioTests(visitor, visitor.exhibition()).run());
+        jobs.add(visitor -> new ReportTests(visitor, visitor.exhibition(), samples).run());
+        jobs.add(visitor -> new ChapterTests(visitor, visitor.exhibition()).run());
+        jobs.add(Visitor::clickOnEverything);
+        pages(book).forEach(page -> jobs.add(visitor -> visitor.lookAt(page)));
+        return jobs;
+    }
+
+    /** Takes jobs until none is left, with a browser for this thread. */
+    private Visitor visit(Path book, Queue<Consumer<Visitor>> jobs) throws IOException {
         try (var exhibition = Exhibition.at(book)) {
-            var visitor = new Visitor(exhibition, axe, pattern, pictures);
-            for (int width : WIDTHS) visitor.lookAtAll(pages(book), width, scheme);
-            if (scheme == ColorScheme.DARK) {
-                new PlayTests(visitor, root).run();
+            var visitor = new Visitor(exhibition, pattern, pictures);
+            for (var job = jobs.poll(); job != null; job = jobs.poll()) {
+                job.accept(visitor);
             }
-            if (scheme == ColorScheme.LIGHT) visitor.clickOnEverything();
-            new ChapterTests(visitor, exhibition).run(scheme);
-            new ReportTests(visitor, exhibition, samples).run(scheme);
-            new ScenarioTests(visitor, exhibition).run(scheme);
             return visitor;
         }
     }

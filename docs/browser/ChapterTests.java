@@ -6,7 +6,6 @@ import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.BrowserContext;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
-import com.microsoft.playwright.options.ColorScheme;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -14,8 +13,8 @@ import java.util.List;
 record ChapterTests(Visitor visitor, Exhibition exhibition) {
     private static final int PHONE_WIDTH = 400;
 
-    void run(ColorScheme scheme) {
-        try (BrowserContext context = visitor.context(PHONE_WIDTH, scheme)) {
+    void run() {
+        try (BrowserContext context = visitor.context(PHONE_WIDTH)) {
             Page page = context.newPage();
             for (String chapter : List.of("3d", "3e", "5c", "8a")) {
                 visitor.test(

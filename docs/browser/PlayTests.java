@@ -6,7 +6,6 @@ import bench.process.Children;
 import bench.process.Launcher;
 import browser.Visitor.Wrong;
 import com.microsoft.playwright.Page;
-import com.microsoft.playwright.options.ColorScheme;
 import com.microsoft.playwright.options.ReducedMotion;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -26,12 +25,12 @@ final class PlayTests {
     }
 
     void run() {
-        test("play: a cut link loses a value, and the saved test shows it", 1300, ColorScheme.LIGHT, this::loseValue);
-        test("play: a crashed leader is replaced", 400, ColorScheme.DARK, this::crashLeader);
+        test("play: a cut link loses a value, and the saved test shows it", 1300, this::loseValue);
+        test("play: a crashed leader is replaced", 400, this::crashLeader);
     }
 
-    private void test(String name, int width, ColorScheme scheme, Visitor.Test test) {
-        try (var context = visitor.context(width, scheme)) {
+    private void test(String name, int width, Visitor.Test test) {
+        try (var context = visitor.context(width)) {
             context.setDefaultTimeout(TIMEOUT_MILLIS);
             visitor.test(name, context.newPage(), test);
         }

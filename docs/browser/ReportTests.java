@@ -7,7 +7,6 @@ import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.BoundingBox;
-import com.microsoft.playwright.options.ColorScheme;
 import com.microsoft.playwright.options.SelectOption;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -61,10 +60,10 @@ final class ReportTests {
         this.samples = samples;
     }
 
-    void run(ColorScheme scheme) {
-        try (var context = visitor.context(1200, scheme)) {
+    void run() {
+        try (var context = visitor.context(1200)) {
             var page = context.newPage();
-            String name = "report, " + scheme.name().toLowerCase() + ": ";
+            String name = "report: ";
             visitor.test(name + "a chapter links to the report of its failure", page, this::followLink);
             visitor.test(name + "a click on an arrow shows its message and source", page, this::clickMessage);
             visitor.test(name + "the keys step through the events", page, this::useKeys);

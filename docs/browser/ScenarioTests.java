@@ -7,7 +7,6 @@ import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.BrowserContext;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
-import com.microsoft.playwright.options.ColorScheme;
 import com.microsoft.playwright.options.ReducedMotion;
 import java.io.File;
 import java.net.URI;
@@ -21,8 +20,8 @@ record ScenarioTests(Visitor visitor, Exhibition exhibition) {
     private static final int PHONE_WIDTH = 400;
     private static final int MAX_BYTES = 500_000;
 
-    void run(ColorScheme scheme) {
-        try (BrowserContext context = visitor.context(PHONE_WIDTH, scheme)) {
+    void run() {
+        try (BrowserContext context = visitor.context(PHONE_WIDTH)) {
             Page page = context.newPage();
             for (String chapter : CHAPTERS) {
                 visitor.test("the scenario of " + chapter + " shows every step", page, _ -> walk(page, chapter));

@@ -7,6 +7,7 @@ import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.PlaywrightException;
 import com.microsoft.playwright.options.ColorScheme;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,19 +16,11 @@ import java.util.Map;
 /** One reader with a browser of their own, who looks at pages and clicks on what can be clicked. */
 final class Visitor {
     private static final int HEIGHT = 900;
+    private static final List<Integer> WIDTHS = List.of(1600, 1000, 400);
+    private static final List<ColorScheme> SCHEMES = List.of(ColorScheme.LIGHT, ColorScheme.DARK);
     private static final int SMALLEST_TEXT_PX = 11;
     private static final int MOST_READY_MILLIS = 1000;
     private static final int PICTURE_MILLIS = 60_000; // the longest page is 30,000 pixels high
-
-    /**
-     * What axe-core finds. Its wrapper for Java lists as well what passes, which takes ten times as long. Style sheets cannot be
-     * loaded once more from a folder.
-     */
-    private static final String VIOLATIONS = """
-        async () => (await axe.run({resultTypes: ["violations"], preload: false})).violations
-          .flatMap(rule => rule.nodes.map(node => rule.id + ": " + node.html.slice(0, 160)))
-          .join("\\n")\
-        """;
 
     /** Tables, pictures and stories that one would have to move to see all of them. */
     private static final String HIDDEN = """
@@ -41,11 +34,13 @@ final class Visitor {
         """;
 
     private final Exhibition exhibition;
-    private final String axe;
+    private final Accessibility accessibility = new Accessibility();
     private final String pattern;
     private final Path pictures;
     private final List<String> requests = new ArrayList<>();
     private final List<String> complaints = new ArrayList<>();
+    private Page reader;
+    private String lastLayout = "";
     private int passed;
     private int failed;
     private Ready slowest = new Ready("no page", 0);
@@ -54,13 +49,12 @@ final class Visitor {
     record Ready(String page, long millis) {}
 
     /**
-     * @param axe the script of axe-core
      * @param pattern what the names of tests have in them that are run
      * @param pictures where pictures of the pages go; null where nobody wants them
      */
-    Visitor(Exhibition exhibition, String axe, String pattern, Path pictures) {
+    Visitor(Exhibition exhibition, String pattern, Path pictures) throws IOException {
         this.exhibition = exhibition;
-        this.axe = axe;
+
         this.pattern = pattern;
         this.pictures = pictures;
     }
@@ -88,22 +82,28 @@ final class Visitor {
         void run(Page page) throws Wrong;
     }
 
-    void lookAtAll(List<String> pages, int width, ColorScheme scheme) {
-        try (var context = context(width, scheme)) {
-            var page = context.newPage();
-            for (var name : pages) {
-                var view = name + " at " + width + " px, " + scheme.name().toLowerCase();
-                test(view, page, at -> look(at, name, width, scheme));
+    /** Loads a page once, and tests it at each width in both colour schemes. */
+    void lookAt(String name) {
+        if (reader == null) {
+            reader = context(WIDTHS.getFirst()).newPage();
+        }
+        for (int width : WIDTHS) {
+            for (ColorScheme scheme : SCHEMES) {
+                String view = name + " at " + width + " px, " + scheme.name().toLowerCase();
+                test(view, reader, page -> look(page, name, width, scheme));
             }
         }
     }
 
-    BrowserContext context(int width, ColorScheme scheme) {
+    Exhibition exhibition() {
+        return exhibition;
+    }
+
+    BrowserContext context(int width) {
         var context = exhibition
                 .browser()
                 .newContext(new Browser.NewContextOptions()
                         .setViewportSize(width, HEIGHT)
-                        .setColorScheme(scheme)
                         .setPermissions(List.of("clipboard-read", "clipboard-write")));
         context.setDefaultTimeout(10_000);
         context.onRequest(request -> requests.add(request.url()));
@@ -141,9 +141,17 @@ final class Visitor {
     }
 
     private void look(Page page, String name, int width, ColorScheme scheme) throws Wrong {
-        double millis = readyMillis(page, name);
-        if (millis > slowest.millis) slowest = new Ready(name, Math.round(millis));
-        require(millis <= MOST_READY_MILLIS, "is ready after " + Math.round(millis) + " ms of the browser's work");
+
+        if (!lastLayout.startsWith(name + " at ")
+                || pictures != null) { // a picture shows the page before its details are opened
+            page.navigate("about:blank");
+            page.setViewportSize(width, HEIGHT);
+            double millis = readyMillis(page, name);
+            if (millis > slowest.millis) slowest = new Ready(name, Math.round(millis));
+            require(millis <= MOST_READY_MILLIS, "is ready after " + Math.round(millis) + " ms of the browser's work");
+        }
+        page.setViewportSize(width, HEIGHT);
+        switchTo(scheme, page);
         double over = number(page, "document.documentElement.scrollWidth - document.documentElement.clientWidth");
         require(over <= 0, "is wider than the window by " + over + " px");
         if (pictures != null) {
@@ -164,15 +172,32 @@ final class Visitor {
               .slice(0, 3).join("; ")\
             """, SMALLEST_TEXT_PX);
         require("".equals(tiny), "has text smaller than " + SMALLEST_TEXT_PX + " px: " + tiny);
-        requireAccessible(page);
+        String layout = name + " at " + width;
+        requireAccessible(page, layout.equals(lastLayout));
+        lastLayout = layout;
     }
 
-    /** Requires that axe-core finds nothing on the page as it is now, and that the browser has logged no error. */
+    /** Requires that axe-core finds nothing in either colour scheme, and that the browser has logged no error. */
     void requireAccessible(Page page) throws Wrong {
+        requireAccessible(page, false);
+        try {
+            switchTo(ColorScheme.DARK, page);
+            requireAccessible(page, true);
+        } finally {
+            switchTo(ColorScheme.LIGHT, page);
+        }
+    }
+
+    private void requireAccessible(Page page, boolean onlyColours) throws Wrong {
         require(complaints.isEmpty(), "the browser complains: " + complaints);
-        page.evaluate(axe);
-        var violations = page.evaluate(VIOLATIONS);
-        require("".equals(violations), "axe-core finds " + violations);
+        String violations = accessibility.violations(page, onlyColours);
+        require(violations.isEmpty(), "axe-core finds " + violations);
+    }
+
+    /** Waits for two frames, in which the page's scripts react to a new size or new colours. */
+    private static void switchTo(ColorScheme scheme, Page page) {
+        page.emulateMedia(new Page.EmulateMediaOptions().setColorScheme(scheme));
+        page.evaluate("new Promise(done => requestAnimationFrame(() => requestAnimationFrame(done)))");
     }
 
     /** How long the browser works until all of the page is there: no longer on a machine that has other things to do. */
@@ -197,7 +222,7 @@ final class Visitor {
     }
 
     void clickOnEverything() {
-        try (var context = context(1000, ColorScheme.LIGHT)) {
+        try (var context = context(1000)) {
             var page = context.newPage();
             test("the Next links visit every page in the contents", page, this::walk);
             test("the contents link to a chapter", page, this::useMap);
