@@ -2,23 +2,17 @@ package book;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import bench.run.Stage;
-import bench.source.SourceProblem;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import site.Course;
 import site.StageScores;
-import tools.gallery.Variant;
 
 /** Every chapter has the same structure, so a reader who knows one can find their way around the others. */
 class ChaptersTest {
@@ -72,16 +66,17 @@ class ChaptersTest {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("chapters")
-    void comparesFewVariantsWithShortLabels(Course.Entry chapter) throws IOException, SourceProblem {
-        Stage stage = Stage.find(chapter.name()).orElseThrow();
-        Map<String, String> labels = Variant.of(stage, Path.of("")).stream()
-                .collect(
-                        Collectors.toMap(variant -> variant.file().getFileName().toString(), Variant::idea));
+    void comparesFewVariantsWithShortLabels(Course.Entry chapter) throws IOException {
         List<String> compared = StageScores.comparedIn(Files.readString(chapter.source()));
         assertTrue(1 + compared.size() <= MAX_ROWS, "with the solution, :compare: gives more than eight rows");
         for (String name : compared) {
-            String label = labels.get(stage.id() + "-" + name + ".java");
-            assertNotNull(label, ":compare: lists " + name + ", which is not a variant of this stage");
+            Path variant = Path.of("challenges/variants", chapter.name() + "-" + name + ".java");
+            assertTrue(Files.exists(variant), ":compare: lists " + name + ", which is not a variant of this stage");
+            String label = Files.readString(variant)
+                    .split("// idea: ")[1]
+                    .lines()
+                    .findFirst()
+                    .orElseThrow();
             assertTrue(label.length() <= MAX_LABEL_LENGTH, "shorten the idea: line of " + name + ": " + label);
         }
     }

@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
@@ -80,25 +81,21 @@ final class CompilerCheck {
         return files.stream().filter(file -> tree.kindOf(file) == kind).toList();
     }
 
+    /** A part is compiled with the first runnable script that uses it, or alone if none does. */
     private Set<Script> scriptsCovering(List<Path> files) throws IOException {
-        var scripts = new LinkedHashSet<Script>();
-        for (var file : files) {
-            scripts.add(Script.isRunnable(file) ? Script.of(file) : scriptUsing(file));
-        }
-        return scripts;
-    }
-
-    /** Returns the first runnable script that uses {@code part}, or the part alone if none does. */
-    private Script scriptUsing(Path part) throws IOException {
+        var covering = new HashMap<Path, Script>();
         for (var file : ofKind(Kind.SCRIPT, tree.javaFiles())) {
             if (Script.isRunnable(file)) {
                 var script = Script.of(file);
-                if (script.sources().contains(part)) {
-                    return script;
-                }
+                covering.put(file, script);
+                script.sources().forEach(part -> covering.putIfAbsent(part, script));
             }
         }
-        return Script.of(part);
+        var scripts = new LinkedHashSet<Script>();
+        for (var file : files) {
+            scripts.add(covering.containsKey(file) ? covering.get(file) : Script.of(file));
+        }
+        return scripts;
     }
 
     private List<Problem> compile(

@@ -26,6 +26,7 @@
 //DEPS tools.jackson.dataformat:jackson-dataformat-toml:3.3.0
 // Lint ends before the optimising compiler pays off:
 //RUNTIME_OPTIONS -XX:TieredStopAtLevel=1
+//RUNTIME_OPTIONS -XX:-UseG1GC -XX:-UseSerialGC -XX:-UseShenandoahGC -XX:-UseZGC -XX:+UseParallelGC
 //SOURCES *.java
 //SOURCES ../../bench/support/Folders.java
 //MAIN tools.lint.Lint
