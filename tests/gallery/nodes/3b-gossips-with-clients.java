@@ -2,7 +2,7 @@
 //JAVA 25+
 //DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../../shared/node/*.java
-//SOURCES messages/BroadcastMessages.java
+//SOURCES parts/SeenValuesNode.java
 //MAIN BroadcastNode
 
 // run: 3b
@@ -13,21 +13,17 @@
 
 import java.util.LinkedHashSet;
 import java.util.Set;
-import node.Node;
 import node.Notice;
 import tools.jackson.databind.JsonNode;
 
 /** Whoever has sent something is taken for a peer, and gets to know of all values. Clients get what they never asked for. */
-final class BroadcastNode extends Node implements BroadcastMessages {
+final class BroadcastNode extends SeenValuesNode {
     record Deliver(JsonNode message) implements Notice {}
 
-    private final Set<JsonNode> seen = new LinkedHashSet<>();
     private final Set<String> contacts = new LinkedHashSet<>();
 
     BroadcastNode() {
         whenInitialised(() -> contacts.addAll(peers()));
-        on(Topology.class, m -> new TopologyOk());
-        on(Read.class, m -> new ReadOk(seen));
         on(Broadcast.class, (m, from) -> {
             contacts.add(from);
             seen.add(m.message());

@@ -2,7 +2,7 @@
 //JAVA 25+
 //DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../../shared/node/*.java
-//SOURCES messages/BroadcastMessages.java
+//SOURCES parts/SeenValuesNode.java
 //MAIN BroadcastNode
 
 // run: 3b
@@ -11,24 +11,18 @@
 // seeds: 1
 // look-alike: challenges/3b.java
 
-import java.util.LinkedHashSet;
-import java.util.Set;
-import node.Node;
 import node.Notice;
 import tools.jackson.databind.JsonNode;
 
 /** The handler turns in circles until acknowledgements have come. They cannot: one handler runs at a time, and it is this one. */
-final class BroadcastNode extends Node implements BroadcastMessages {
+final class BroadcastNode extends SeenValuesNode {
     record Deliver(JsonNode message) implements Notice {}
 
     record Acknowledge() implements Notice {}
 
-    private final Set<JsonNode> seen = new LinkedHashSet<>();
     private int missing;
 
     BroadcastNode() {
-        on(Topology.class, m -> new TopologyOk());
-        on(Read.class, m -> new ReadOk(seen));
         on(Broadcast.class, m -> {
             seen.add(m.message());
             missing = peers().size();

@@ -2,7 +2,7 @@
 //JAVA 25+
 //DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../../shared/node/*.java
-//SOURCES messages/BroadcastMessages.java
+//SOURCES parts/SeenValuesNode.java
 //MAIN BroadcastNode
 
 // run: 3c
@@ -11,10 +11,7 @@
 // look-alike: challenges/3c.java
 
 import java.util.HashMap;
-import java.util.LinkedHashSet;
 import java.util.Map;
-import java.util.Set;
-import node.Node;
 import node.Request;
 import tools.jackson.databind.JsonNode;
 
@@ -22,18 +19,15 @@ import tools.jackson.databind.JsonNode;
  * Each sender numbers its messages, and one with a lower number than the last is taken for a repetition: so is the one that was
  * lost and is sent again after the next has come.
  */
-final class BroadcastNode extends Node implements BroadcastMessages {
+final class BroadcastNode extends SeenValuesNode {
     record Deliver(int number, JsonNode message) implements Request<DeliverOk> {}
 
     record DeliverOk() {}
 
-    private final Set<JsonNode> seen = new LinkedHashSet<>();
     private final Map<String, Integer> last = new HashMap<>(); // by sender
     private int sent;
 
     BroadcastNode() {
-        on(Topology.class, m -> new TopologyOk());
-        on(Read.class, m -> new ReadOk(seen));
         on(Broadcast.class, m -> {
             var deliver = new Deliver(++sent, m.message());
             if (seen.add(m.message())) peers().forEach(peer -> go(() -> retry(() -> rpc(peer, deliver))));

@@ -2,7 +2,7 @@
 //JAVA 25+
 //DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../../shared/node/*.java
-//SOURCES messages/BroadcastMessages.java
+//SOURCES parts/AcknowledgingNode.java
 //MAIN BroadcastNode
 
 // run: 3e
@@ -10,31 +10,13 @@
 // seeds: 1
 // look-alike: challenges/3e.java
 
-import java.util.LinkedHashSet;
-import java.util.Set;
-import node.Node;
-import node.Request;
-import tools.jackson.databind.JsonNode;
-
 /** Nothing is faster than to tell everybody at once, and be told by everybody that it has arrived: 24 messages, and 24 more. */
-final class BroadcastNode extends Node implements BroadcastMessages {
-    record Deliver(JsonNode message) implements Request<DeliverOk> {}
-
-    record DeliverOk() {}
-
-    private final Set<JsonNode> seen = new LinkedHashSet<>();
-
+final class BroadcastNode extends AcknowledgingNode {
     BroadcastNode() {
-        on(Topology.class, m -> new TopologyOk());
-        on(Read.class, m -> new ReadOk(seen));
         on(Broadcast.class, m -> {
             if (seen.add(m.message()))
                 for (var peer : peers()) go(() -> retry(() -> rpc(peer, new Deliver(m.message()))));
             return new BroadcastOk();
-        });
-        on(Deliver.class, m -> {
-            seen.add(m.message());
-            return new DeliverOk();
         });
     }
 

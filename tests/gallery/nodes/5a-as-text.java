@@ -2,51 +2,21 @@
 //JAVA 25+
 //DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../../shared/node/*.java
-//SOURCES messages/LogMessages.java
+//SOURCES parts/OwnLogsNode.java
 //MAIN LogNode
 
 // run: 5a --time-limit 5 --rate 200
 // caught for: phantom
 // seeds: 5
 
-import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
-import node.Node;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.StringNode;
 
 /** Messages are kept as text and come back as text: who sent 7 polls "7", which nobody sent. */
-final class LogNode extends Node implements LogMessages {
-    private final Map<String, List<Entry>> logs = new HashMap<>();
-    private final Map<String, Long> committed = new HashMap<>();
-
-    LogNode() {
-        on(Send.class, m -> {
-            var log = logs.computeIfAbsent(m.key(), key -> new ArrayList<>());
-            log.add(new Entry(log.size(), StringNode.valueOf(m.msg().toString())));
-            return new SendOk(log.size() - 1);
-        });
-        on(Poll.class, m -> {
-            var msgs = new TreeMap<String, List<Entry>>();
-            m.offsets().forEach((key, offset) -> msgs.put(key, from(key, offset)));
-            return new PollOk(msgs);
-        });
-        on(CommitOffsets.class, m -> {
-            m.offsets().forEach((key, offset) -> committed.merge(key, offset, Math::max));
-            return new CommitOffsetsOk();
-        });
-        on(ListCommittedOffsets.class, m -> {
-            var offsets = new HashMap<>(committed);
-            offsets.keySet().retainAll(m.keys());
-            return new ListCommittedOffsetsOk(offsets);
-        });
-    }
-
-    private List<Entry> from(String key, int offset) {
-        var log = logs.getOrDefault(key, List.of());
-        return log.subList(Math.min(offset, log.size()), log.size());
+final class LogNode extends OwnLogsNode {
+    @Override
+    SendOk append(String key, JsonNode message) {
+        return super.append(key, StringNode.valueOf(message.toString()));
     }
 
     void main() {

@@ -2,57 +2,22 @@
 //JAVA 25+
 //DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../../shared/node/*.java
-//SOURCES messages/LogMessages.java
+//SOURCES parts/OwnLogsNode.java
 //MAIN LogNode
 
 // run: 5a --time-limit 5 --rate 200
 // caught for: unseen
 // seeds: 5
 
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
-import node.Node;
 
 /** Messages are taken into the log four at a time. The last ones have an offset, and wait for others to come. */
-final class LogNode extends Node implements LogMessages {
-    private final Map<String, List<Entry>> logs = new HashMap<>();
-    private final Map<String, List<Entry>> batches = new HashMap<>();
-    private final Map<String, Long> committed = new HashMap<>();
+final class LogNode extends OwnLogsNode {
+    private static final int BATCH = 4;
 
-    LogNode() {
-        on(Send.class, m -> {
-            var batch = batches.computeIfAbsent(m.key(), key -> new ArrayList<>());
-            var log = logs.computeIfAbsent(m.key(), key -> new ArrayList<>());
-            long offset = log.size() + batch.size();
-            batch.add(new Entry(offset, m.msg()));
-            if (batch.size() == 4) {
-                log.addAll(batch);
-                batch.clear();
-            }
-            return new SendOk(offset);
-        });
-        on(Poll.class, m -> {
-            var msgs = new TreeMap<String, List<Entry>>();
-            m.offsets().forEach((key, offset) -> msgs.put(key, from(key, offset)));
-            return new PollOk(msgs);
-        });
-        on(CommitOffsets.class, m -> {
-            m.offsets().forEach((key, offset) -> committed.merge(key, offset, Math::max));
-            return new CommitOffsetsOk();
-        });
-        on(ListCommittedOffsets.class, m -> {
-            var offsets = new HashMap<>(committed);
-            offsets.keySet().retainAll(m.keys());
-            return new ListCommittedOffsetsOk(offsets);
-        });
-    }
-
-    private List<Entry> from(String key, int offset) {
-        var log = logs.getOrDefault(key, List.of());
-        return log.subList(Math.min(offset, log.size()), log.size());
+    @Override
+    List<Entry> from(List<Entry> log, int offset) {
+        return super.from(log.subList(0, log.size() / BATCH * BATCH), offset);
     }
 
     void main() {

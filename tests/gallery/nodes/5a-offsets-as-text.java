@@ -2,7 +2,7 @@
 //JAVA 25+
 //DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../../shared/node/*.java
-//SOURCES messages/LogMessages.java
+//SOURCES parts/BaseLogNode.java
 //MAIN LogNode
 
 // run: 5a --time-limit 5 --rate 200
@@ -14,12 +14,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import node.Node;
 
 /** Offsets are the keys of a sorted map, but as text, as keys of JSON are: 10 comes before 2. */
-final class LogNode extends Node implements LogMessages {
+final class LogNode extends BaseLogNode {
     private final Map<String, TreeMap<String, Entry>> logs = new HashMap<>();
-    private final Map<String, Long> committed = new HashMap<>();
 
     LogNode() {
         on(Send.class, m -> {
@@ -33,18 +31,11 @@ final class LogNode extends Node implements LogMessages {
             m.offsets().forEach((key, offset) -> msgs.put(key, from(key, offset)));
             return new PollOk(msgs); // blamed
         });
-        on(CommitOffsets.class, m -> {
-            m.offsets().forEach((key, offset) -> committed.merge(key, offset, Math::max));
-            return new CommitOffsetsOk();
-        });
-        on(ListCommittedOffsets.class, m -> {
-            var offsets = new HashMap<>(committed);
-            offsets.keySet().retainAll(m.keys());
-            return new ListCommittedOffsetsOk(offsets);
-        });
+        keepCommits();
     }
 
-    private List<Entry> from(String key, int offset) {
+    @Override
+    List<Entry> from(String key, int offset) {
         var log = logs.getOrDefault(key, new TreeMap<>());
         return log.values().stream().filter(entry -> entry.offset() >= offset).toList();
     }

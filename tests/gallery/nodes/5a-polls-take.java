@@ -2,7 +2,7 @@
 //JAVA 25+
 //DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../../shared/node/*.java
-//SOURCES messages/LogMessages.java
+//SOURCES parts/MemoryLogNode.java
 //MAIN LogNode
 
 // run: 5a --time-limit 5 --rate 200
@@ -10,23 +10,19 @@
 // seeds: 5
 // look-alike: challenges/5a.java
 
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import node.Node;
 
 /** A log is taken for a queue: whoever polls takes what is there, and the next client does not get it. */
-final class LogNode extends Node implements LogMessages {
-    private final Map<String, List<Entry>> logs = new HashMap<>();
+final class LogNode extends MemoryLogNode {
     private final Map<String, Long> next = new HashMap<>();
-    private final Map<String, Long> committed = new HashMap<>();
 
     LogNode() {
         on(Send.class, m -> {
             long offset = next.merge(m.key(), 1L, Long::sum) - 1;
-            logs.computeIfAbsent(m.key(), key -> new ArrayList<>()).add(new Entry(offset, m.msg())); // blamed
+            logOf(m.key()).add(new Entry(offset, m.msg())); // blamed
             return new SendOk(offset);
         });
         on(Poll.class, m -> {
@@ -37,15 +33,7 @@ final class LogNode extends Node implements LogMessages {
             }
             return new PollOk(msgs);
         });
-        on(CommitOffsets.class, m -> {
-            m.offsets().forEach((key, offset) -> committed.merge(key, offset, Math::max));
-            return new CommitOffsetsOk();
-        });
-        on(ListCommittedOffsets.class, m -> {
-            var offsets = new HashMap<>(committed);
-            offsets.keySet().retainAll(m.keys());
-            return new ListCommittedOffsetsOk(offsets);
-        });
+        keepCommits();
     }
 
     void main() {

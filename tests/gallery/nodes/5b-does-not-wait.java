@@ -2,7 +2,7 @@
 //JAVA 25+
 //DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../../shared/node/*.java
-//SOURCES messages/LogMessages.java
+//SOURCES parts/BaseLogNode.java
 //MAIN LogNode
 
 // run: 5b --time-limit 5 --rate 200 --faults loss
@@ -14,7 +14,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import node.Node;
 import node.Notice;
 import node.Request;
 
@@ -22,7 +21,7 @@ import node.Request;
  * Messages are passed on to the leader and acknowledged at once, with the offset that is next as far as the node knows. Some
  * never arrive.
  */
-final class LogNode extends Node implements LogMessages {
+final class LogNode extends BaseLogNode {
     record Append(Entry entry, String key) implements Notice {}
 
     record Fetch(Map<String, Integer> offsets) implements Request<PollOk> {}
@@ -40,18 +39,14 @@ final class LogNode extends Node implements LogMessages {
             logs.computeIfAbsent(m.key(), key -> new TreeMap<>()).put(m.entry().offset(), m.entry());
         });
         on(Poll.class, m -> rpc(nodes().getFirst(), new Fetch(m.offsets())));
-        on(Fetch.class, m -> {
-            var msgs = new TreeMap<String, List<Entry>>();
-            m.offsets().forEach((key, offset) -> msgs.put(key, from(key, offset)));
-            return new PollOk(msgs);
-        });
-        on(CommitOffsets.class, m -> new CommitOffsetsOk());
-        on(ListCommittedOffsets.class, m -> new ListCommittedOffsetsOk(Map.of()));
+        on(Fetch.class, m -> poll(m.offsets()));
+        ignoreCommits();
     }
 
-    private List<Entry> from(String key, long offset) {
+    @Override
+    List<Entry> from(String key, int offset) {
         return List.copyOf(
-                logs.getOrDefault(key, new TreeMap<>()).tailMap(offset).values());
+                logs.getOrDefault(key, new TreeMap<>()).tailMap((long) offset).values());
     }
 
     void main() {

@@ -2,21 +2,17 @@
 //JAVA 25+
 //DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../../shared/node/*.java
-//SOURCES messages/LogMessages.java
+//SOURCES parts/MemoryLogNode.java
 //MAIN LogNode
 
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import node.Node;
 import node.Request;
 import tools.jackson.databind.JsonNode;
 
 /** Right: a key has one owner, on which all agree, and all its messages stand there. */
-final class LogNode extends Node implements LogMessages {
+final class LogNode extends MemoryLogNode {
     record Append(String key, JsonNode msg) implements Request<SendOk> {}
 
     record Fetch(String key, int offset) implements Request<FetchOk> {}
@@ -31,16 +27,9 @@ final class LogNode extends Node implements LogMessages {
 
     record CommittedOk(Optional<Long> offset) {}
 
-    private final Map<String, List<Entry>> logs = new HashMap<>();
-    private final Map<String, Long> committed = new HashMap<>();
-
     LogNode() {
         on(Send.class, m -> rpc(owner(m.key()), new Append(m.key(), m.msg())));
-        on(Append.class, m -> {
-            var log = logs.computeIfAbsent(m.key(), key -> new ArrayList<>());
-            log.add(new Entry(log.size(), m.msg()));
-            return new SendOk(log.size() - 1);
-        });
+        on(Append.class, m -> append(m.key(), m.msg()));
         on(Poll.class, m -> {
             var msgs = new TreeMap<String, List<Entry>>();
             m.offsets()
@@ -49,10 +38,7 @@ final class LogNode extends Node implements LogMessages {
             msgs.values().removeIf(List::isEmpty);
             return new PollOk(msgs);
         });
-        on(Fetch.class, m -> {
-            var log = logs.getOrDefault(m.key(), List.of());
-            return new FetchOk(List.copyOf(log.subList(Math.min(m.offset(), log.size()), log.size())));
-        });
+        on(Fetch.class, m -> new FetchOk(from(m.key(), m.offset())));
         on(CommitOffsets.class, m -> {
             m.offsets().forEach((key, offset) -> rpc(owner(key), new Commit(key, offset)));
             return new CommitOffsetsOk();

@@ -3,7 +3,7 @@
 //DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../../shared/node/*.java
 //SOURCES ../../../shared/kv/*.java
-//SOURCES messages/LogMessages.java
+//SOURCES parts/BaseLogNode.java
 //MAIN LogNode
 
 // run: 5b --time-limit 20 --rate 200 --faults pause
@@ -13,17 +13,14 @@
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import kv.Kv;
-import node.Node;
 import tools.jackson.databind.JsonNode;
 
 /**
  * An offset is taken by compare-and-set, and the message is written after that. Who polls in between leaves the place out,
  * goes on after it, and never comes back.
  */
-final class LogNode extends Node implements LogMessages {
+final class LogNode extends BaseLogNode {
     private final Kv<Integer> ends = new Kv<>(this, Kv.LIN, Integer.class);
     private final Kv<JsonNode> messages = new Kv<>(this, Kv.LIN, JsonNode.class);
 
@@ -35,16 +32,12 @@ final class LogNode extends Node implements LogMessages {
             messages.write(m.key() + "/" + offset, m.msg());
             return new SendOk(offset);
         });
-        on(Poll.class, m -> {
-            var msgs = new TreeMap<String, List<Entry>>();
-            m.offsets().forEach((key, offset) -> msgs.put(key, from(key, offset)));
-            return new PollOk(msgs);
-        });
-        on(CommitOffsets.class, m -> new CommitOffsetsOk());
-        on(ListCommittedOffsets.class, m -> new ListCommittedOffsetsOk(Map.of()));
+        on(Poll.class, m -> poll(m.offsets()));
+        ignoreCommits();
     }
 
-    private List<Entry> from(String key, int offset) {
+    @Override
+    List<Entry> from(String key, int offset) {
         var entries = new ArrayList<Entry>();
         int end = ends.read(key).orElse(0);
         for (int at = offset; at < end; at++) {

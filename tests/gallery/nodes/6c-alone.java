@@ -2,7 +2,7 @@
 //JAVA 25+
 //DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../../shared/node/*.java
-//SOURCES messages/TxnMessages.java
+//SOURCES parts/RegisterTxnNode.java
 //MAIN TransactionNode
 
 // run: 6c --time-limit 10 --rate 100
@@ -17,24 +17,10 @@
 // seeds: 20
 // look-alike: tests/gallery/nodes/rw-primary.java
 
-import java.util.HashMap;
-import java.util.Map;
-import node.Node;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.NullNode;
-
 /** 6a's answer, on two nodes, that know nothing of each other. All that is read was committed, and Maelstrom asks no more. */
-final class TransactionNode extends Node implements TxnMessages {
-    private final Map<JsonNode, JsonNode> store = new HashMap<>();
-
+final class TransactionNode extends RegisterTxnNode {
     TransactionNode() {
-        on(Txn.class, m -> new TxnOk(m.txn().stream().map(this::carryOut).toList()));
-    }
-
-    private Op carryOut(Op op) {
-        if (op.isRead()) return op.with(store.getOrDefault(op.k(), NullNode.instance));
-        store.put(op.k(), op.v());
-        return op;
+        on(Txn.class, m -> execute(m.txn()));
     }
 
     void main() {

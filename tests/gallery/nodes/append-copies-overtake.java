@@ -2,7 +2,7 @@
 //JAVA 25+
 //DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../../shared/node/*.java
-//SOURCES messages/TxnMessages.java
+//SOURCES parts/ListTxnNode.java
 //MAIN TransactionNode
 
 // run: -w txn-list-append --node-count 2 --concurrency 6n --rate 100 --time-limit 5
@@ -19,29 +19,19 @@
 // seeds: 60
 // look-alike: tests/gallery/nodes/append-primary.java
 
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import node.Json;
-import node.Node;
 import node.Request;
 import node.RpcError;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ArrayNode;
-import tools.jackson.databind.node.NullNode;
 
 /**
  * Half of the keys live on each node, which carries out what is appended to them and tells the other before it answers. But
  * what it tells has no number, and a later append may overtake an earlier one on the way.
  */
-final class TransactionNode extends Node implements TxnMessages {
-    record Execute(List<Op> txn) implements Request<TxnOk> {}
-
+final class TransactionNode extends ListTxnNode {
     record Apply(List<Op> appends) implements Request<ApplyOk> {}
 
     record ApplyOk() {}
-
-    private final Map<JsonNode, ArrayNode> lists = new HashMap<>();
 
     TransactionNode() {
         on(Txn.class, m -> {
@@ -67,13 +57,6 @@ final class TransactionNode extends Node implements TxnMessages {
 
     private String home(JsonNode key) {
         return nodes().get(key.intValue() % nodes().size());
-    }
-
-    private Op carryOut(Op op) {
-        if (op.isRead())
-            return op.with(lists.containsKey(op.k()) ? lists.get(op.k()).deepCopy() : NullNode.instance);
-        lists.computeIfAbsent(op.k(), key -> Json.MAPPER.createArrayNode()).add(op.v());
-        return op;
     }
 
     void main() {

@@ -2,7 +2,7 @@
 //JAVA 25+
 //DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../../shared/node/*.java
-//SOURCES messages/TxnMessages.java
+//SOURCES parts/ListTxnNode.java
 //MAIN TransactionNode
 
 // run: -w txn-list-append --node-count 2 --concurrency 4n --rate 100 --time-limit 5 --faults loss
@@ -10,32 +10,11 @@
 // seeds: 20
 // look-alike: tests/gallery/nodes/append-primary.java
 
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
-import node.Json;
-import node.Node;
-import node.Request;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ArrayNode;
-import tools.jackson.databind.node.NullNode;
-
 /** What the primary does not answer is sent again, and carried out again: it cannot tell that it has done so before. */
-final class TransactionNode extends Node implements TxnMessages {
-    record Execute(List<Op> txn) implements Request<TxnOk> {}
-
-    private final Map<JsonNode, ArrayNode> lists = new HashMap<>();
-
+final class TransactionNode extends ListTxnNode {
     TransactionNode() {
         on(Txn.class, m -> retry(() -> rpc(nodes().getFirst(), new Execute(m.txn()))));
-        on(Execute.class, m -> new TxnOk(m.txn().stream().map(this::carryOut).toList()));
-    }
-
-    private Op carryOut(Op op) {
-        if (op.isRead())
-            return op.with(lists.containsKey(op.k()) ? lists.get(op.k()).deepCopy() : NullNode.instance);
-        lists.computeIfAbsent(op.k(), key -> Json.MAPPER.createArrayNode()).add(op.v());
-        return op;
+        on(Execute.class, m -> execute(m.txn()));
     }
 
     void main() {

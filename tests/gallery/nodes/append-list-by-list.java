@@ -2,7 +2,7 @@
 //JAVA 25+
 //DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../../shared/node/*.java
-//SOURCES messages/TxnMessages.java
+//SOURCES parts/ListTxnNode.java
 //MAIN TransactionNode
 
 // run: -w txn-list-append --node-count 3 --concurrency 3n --rate 100 --time-limit 5 --latency 20
@@ -13,27 +13,16 @@
 // seeds: 10
 // look-alike: tests/gallery/nodes/append-primary.java
 
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
-import node.Json;
-import node.Node;
 import node.Notice;
-import node.Request;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
-import tools.jackson.databind.node.NullNode;
 
 /**
  * One node carries out all that appends; the others answer who only reads, from copies. They get each list in a message of its
  * own. So a copy is never wrong, but for a while it has one list with what a transaction appended, and another without.
  */
-final class TransactionNode extends Node implements TxnMessages {
-    record Execute(List<Op> txn) implements Request<TxnOk> {}
-
+final class TransactionNode extends ListTxnNode {
     record Copy(JsonNode key, ArrayNode list) implements Notice {}
-
-    private final Map<JsonNode, ArrayNode> lists = new HashMap<>();
 
     TransactionNode() {
         on(Txn.class, m -> {
@@ -51,17 +40,6 @@ final class TransactionNode extends Node implements TxnMessages {
             return done;
         });
         on(Copy.class, m -> lists.merge(m.key(), m.list(), (one, other) -> one.size() > other.size() ? one : other));
-    }
-
-    private TxnOk execute(List<Op> txn) {
-        return new TxnOk(txn.stream().map(this::carryOut).toList());
-    }
-
-    private Op carryOut(Op op) {
-        if (op.isRead())
-            return op.with(lists.containsKey(op.k()) ? lists.get(op.k()).deepCopy() : NullNode.instance);
-        lists.computeIfAbsent(op.k(), key -> Json.MAPPER.createArrayNode()).add(op.v());
-        return op;
     }
 
     void main() {

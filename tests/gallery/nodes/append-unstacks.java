@@ -2,7 +2,7 @@
 //JAVA 25+
 //DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../../shared/node/*.java
-//SOURCES messages/TxnMessages.java
+//SOURCES parts/ListTxnNode.java
 //MAIN TransactionNode
 
 // run: -w txn-list-append --node-count 2 --concurrency 4n --rate 100 --time-limit 5
@@ -11,33 +11,20 @@
 // look-alike: tests/gallery/nodes/append-primary.java
 
 import java.util.ArrayDeque;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
 import node.Json;
-import node.Node;
-import node.Request;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.NullNode;
 
 /**
  * Appends wait on a stack until their transaction is done, so that it could still be given up. What is on top of it was put
  * there last: of one transaction's appends the last one comes first.
  */
-final class TransactionNode extends Node implements TxnMessages {
-    record Execute(List<Op> txn) implements Request<TxnOk> {}
-
-    private final Map<JsonNode, ArrayNode> lists = new HashMap<>();
-
+final class TransactionNode extends ListTxnNode {
     TransactionNode() {
         on(Txn.class, m -> rpc(nodes().getFirst(), new Execute(m.txn())));
         on(Execute.class, m -> {
             var appends = new ArrayDeque<Op>();
             var done = m.txn().stream().map(op -> carryOut(op, appends)).toList();
-            for (var append : appends)
-                lists.computeIfAbsent(append.k(), key -> Json.MAPPER.createArrayNode())
-                        .add(append.v());
+            for (var append : appends) listOf(append.k()).add(append.v());
             return new TxnOk(done);
         });
     }

@@ -2,28 +2,22 @@
 //JAVA 25+
 //DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../../shared/node/*.java
-//SOURCES messages/BroadcastMessages.java
+//SOURCES parts/SeenValuesNode.java
 //MAIN BroadcastNode
 
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.LinkedHashSet;
-import java.util.Set;
-import node.Node;
 import node.Notice;
 import tools.jackson.databind.JsonNode;
 
 /** Values go round in a ring, one at a time. Who hears a value passes it on, and takes it for a sign that its own came too. */
-final class BroadcastNode extends Node implements BroadcastMessages {
+final class BroadcastNode extends SeenValuesNode {
     record Pass(JsonNode message) implements Notice {}
 
-    private final Set<JsonNode> seen = new LinkedHashSet<>();
     private final Deque<JsonNode> queue = new ArrayDeque<>();
 
     BroadcastNode() {
-        on(Topology.class, m -> new TopologyOk());
-        on(Read.class, m -> new ReadOk(seen));
         on(Broadcast.class, m -> {
             seen.add(m.message());
             queue.add(m.message());

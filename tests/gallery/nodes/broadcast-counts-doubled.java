@@ -2,17 +2,14 @@
 //JAVA 25+
 //DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../../shared/node/*.java
-//SOURCES messages/BroadcastMessages.java
+//SOURCES parts/SeenValuesNode.java
 //MAIN BroadcastNode
 
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import node.Node;
 import node.Request;
 import tools.jackson.databind.JsonNode;
 
@@ -20,19 +17,16 @@ import tools.jackson.databind.JsonNode;
  * Each node has a log of what its clients told it, and feeds it to every other one. The answer says how many values
  * have come from here in all, and that is where the next message begins.
  */
-final class BroadcastNode extends Node implements BroadcastMessages {
+final class BroadcastNode extends SeenValuesNode {
     record Deliver(List<JsonNode> messages) implements Request<DeliverOk> {}
 
     record DeliverOk(int received) {}
 
-    private final Set<JsonNode> seen = new LinkedHashSet<>();
     private final List<JsonNode> log = new ArrayList<>();
     private final Map<String, Integer> received = new HashMap<>(); // how many values have come from each peer
 
     BroadcastNode() {
         whenInitialised(() -> peers().forEach(peer -> go(() -> feed(peer))));
-        on(Topology.class, m -> new TopologyOk());
-        on(Read.class, m -> new ReadOk(seen));
         on(Broadcast.class, m -> {
             if (seen.add(m.message())) log.add(m.message());
             return new BroadcastOk();

@@ -2,29 +2,23 @@
 //JAVA 25+
 //DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../../shared/node/*.java
-//SOURCES messages/BroadcastMessages.java
+//SOURCES parts/SeenValuesNode.java
 //MAIN BroadcastNode
 
 import java.util.HashMap;
-import java.util.LinkedHashSet;
 import java.util.Map;
-import java.util.Set;
-import node.Node;
 import node.Request;
 import tools.jackson.databind.JsonNode;
 
 /** A node counts what it hears from each peer, and has no count for any yet; no client hears of the exception. */
-final class BroadcastNode extends Node implements BroadcastMessages {
+final class BroadcastNode extends SeenValuesNode {
     record Tell(JsonNode value) implements Request<TellOk> {}
 
     record TellOk() {}
 
-    private final Set<JsonNode> seen = new LinkedHashSet<>();
     private final Map<String, Integer> heard = new HashMap<>();
 
     BroadcastNode() {
-        on(Topology.class, m -> new TopologyOk());
-        on(Read.class, m -> new ReadOk(seen));
         on(Broadcast.class, m -> {
             seen.add(m.message());
             for (var peer : peers()) go(() -> rpc(peer, new Tell(m.message())));

@@ -2,29 +2,24 @@
 //JAVA 25+
 //DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../../shared/node/*.java
-//SOURCES messages/BroadcastMessages.java
+//SOURCES parts/SeenValuesNode.java
 //MAIN BroadcastNode
 
 import java.time.Duration;
 import java.util.HashSet;
-import java.util.LinkedHashSet;
 import java.util.Set;
-import node.Node;
 import node.Request;
 import tools.jackson.databind.JsonNode;
 
 /** A peer that is being told is not told anew until it has answered, also where no answer comes. */
-final class BroadcastNode extends Node implements BroadcastMessages {
+final class BroadcastNode extends SeenValuesNode {
     record Deliver(Set<JsonNode> messages) implements Request<DeliverOk> {}
 
     record DeliverOk() {}
 
-    private final Set<JsonNode> seen = new LinkedHashSet<>();
     private final Set<String> sending = new HashSet<>();
 
     BroadcastNode() {
-        on(Topology.class, m -> new TopologyOk());
-        on(Read.class, m -> new ReadOk(seen));
         on(Broadcast.class, m -> {
             seen.add(m.message());
             return new BroadcastOk();

@@ -2,28 +2,23 @@
 //JAVA 25+
 //DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../../shared/node/*.java
-//SOURCES messages/BroadcastMessages.java
+//SOURCES parts/SeenValuesNode.java
 //MAIN BroadcastNode
 
 import java.util.HashSet;
-import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
-import node.Node;
 import node.Request;
 import tools.jackson.databind.JsonNode;
 
 /** Greets its peers at once. One that is not initialised yet refuses, which ends the task: it counts as being told for ever. */
-final class BroadcastNode extends Node implements BroadcastMessages {
+final class BroadcastNode extends SeenValuesNode {
     record News(Map<String, Set<JsonNode>> values) implements Request<News> {}
 
-    private final Set<JsonNode> seen = new LinkedHashSet<>();
     private final Set<String> beingTold = new HashSet<>();
 
     BroadcastNode() {
         whenInitialised(() -> peers().forEach(this::tell));
-        on(Topology.class, m -> new TopologyOk());
-        on(Read.class, m -> new ReadOk(seen));
         on(Broadcast.class, m -> {
             seen.add(m.message());
             peers().forEach(this::tell);

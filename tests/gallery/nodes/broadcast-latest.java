@@ -2,27 +2,21 @@
 //JAVA 25+
 //DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../../shared/node/*.java
-//SOURCES messages/BroadcastMessages.java
+//SOURCES parts/SeenValuesNode.java
 //MAIN BroadcastNode
 
-import java.util.LinkedHashSet;
-import java.util.Set;
-import node.Node;
 import node.Request;
 import tools.jackson.databind.JsonNode;
 
 /** Tells each peer the latest value until it has it. By then the latest may be another. */
-final class BroadcastNode extends Node implements BroadcastMessages {
+final class BroadcastNode extends SeenValuesNode {
     record Latest(JsonNode value) implements Request<LatestOk> {}
 
     record LatestOk() {}
 
-    private final Set<JsonNode> seen = new LinkedHashSet<>();
     private JsonNode latest;
 
     BroadcastNode() {
-        on(Topology.class, m -> new TopologyOk());
-        on(Read.class, m -> new ReadOk(seen));
         on(Broadcast.class, m -> {
             latest = m.message(); // blamed
             seen.add(latest);

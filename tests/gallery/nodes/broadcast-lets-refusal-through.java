@@ -3,18 +3,15 @@
 //DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../../shared/node/*.java
 //SOURCES ../../../shared/kv/*.java
-//SOURCES messages/BroadcastMessages.java
+//SOURCES parts/SeenValuesNode.java
 //MAIN BroadcastNode
 
-import java.util.LinkedHashSet;
-import java.util.Set;
 import kv.Kv;
-import node.Node;
 import node.Request;
 import tools.jackson.databind.JsonNode;
 
 /** Who is told a value counts that in a store first, and does not reckon with another who is quicker. */
-final class BroadcastNode extends Node implements BroadcastMessages {
+final class BroadcastNode extends SeenValuesNode {
     record Deliver(JsonNode message) implements Request<DeliverOk> {}
 
     record DeliverOk() {}
@@ -24,11 +21,8 @@ final class BroadcastNode extends Node implements BroadcastMessages {
     record CasOk() {}
 
     private final Kv<Long> counts = new Kv<>(this, Kv.LIN, Long.class);
-    private final Set<JsonNode> seen = new LinkedHashSet<>();
 
     BroadcastNode() {
-        on(Topology.class, m -> new TopologyOk());
-        on(Read.class, m -> new ReadOk(seen));
         on(Broadcast.class, m -> {
             seen.add(m.message());
             for (var peer : peers()) go(() -> rpc(peer, new Deliver(m.message())));

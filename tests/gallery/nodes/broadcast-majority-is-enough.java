@@ -2,31 +2,26 @@
 //JAVA 25+
 //DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../../shared/node/*.java
-//SOURCES messages/BroadcastMessages.java
+//SOURCES parts/SeenValuesNode.java
 //MAIN BroadcastNode
 
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
-import node.Node;
 import node.Notice;
 import tools.jackson.databind.JsonNode;
 
 /** A value is sent again until a majority has it. */
-final class BroadcastNode extends Node implements BroadcastMessages {
+final class BroadcastNode extends SeenValuesNode {
     record Deliver(JsonNode message) implements Notice {}
 
     record Ack(JsonNode message) implements Notice {}
 
-    private final Set<JsonNode> seen = new LinkedHashSet<>();
     private final Map<JsonNode, Set<String>> holders = new LinkedHashMap<>();
 
     BroadcastNode() {
-        on(Topology.class, m -> new TopologyOk());
-        on(Read.class, m -> new ReadOk(seen));
         on(Broadcast.class, m -> {
             seen.add(m.message());
             holders.put(m.message(), new HashSet<>(Set.of(id())));

@@ -2,30 +2,24 @@
 //JAVA 25+
 //DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../../shared/node/*.java
-//SOURCES messages/BroadcastMessages.java
+//SOURCES parts/SeenValuesNode.java
 //MAIN BroadcastNode
 
 import java.time.Duration;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.Map;
-import java.util.Set;
-import node.Node;
 import node.Notice;
 import tools.jackson.databind.JsonNode;
 
 /** What is to be sent again stands under its value, and there is room for one peer. */
-final class BroadcastNode extends Node implements BroadcastMessages {
+final class BroadcastNode extends SeenValuesNode {
     record Deliver(JsonNode message) implements Notice {}
 
     record Ack(JsonNode message) implements Notice {}
 
-    private final Set<JsonNode> seen = new LinkedHashSet<>();
     private final Map<JsonNode, String> open = new LinkedHashMap<>();
 
     BroadcastNode() {
-        on(Topology.class, m -> new TopologyOk());
-        on(Read.class, m -> new ReadOk(seen));
         on(Broadcast.class, m -> {
             seen.add(m.message());
             for (var peer : peers()) {

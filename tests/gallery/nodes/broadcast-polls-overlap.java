@@ -2,30 +2,26 @@
 //JAVA 25+
 //DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../../shared/node/*.java
-//SOURCES messages/BroadcastMessages.java
+//SOURCES parts/SeenValuesNode.java
 //MAIN BroadcastNode
 
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import node.Node;
 import node.Request;
 import tools.jackson.databind.JsonNode;
 
 /** The second node asks the first for what is new, again before it has the answer, and counts what comes twice as more. */
-final class BroadcastNode extends Node implements BroadcastMessages {
+final class BroadcastNode extends SeenValuesNode {
     record Fetch(int known) implements Request<News> {}
 
     record News(List<JsonNode> messages) {}
 
-    private final Set<JsonNode> seen = new LinkedHashSet<>();
     private final Set<JsonNode> own = new LinkedHashSet<>();
     private int known; // of the other's own
 
     BroadcastNode() {
-        on(Topology.class, m -> new TopologyOk());
-        on(Read.class, m -> new ReadOk(seen));
         on(Broadcast.class, m -> {
             seen.add(m.message());
             own.add(m.message());

@@ -2,24 +2,17 @@
 //JAVA 25+
 //DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../../shared/node/*.java
-//SOURCES messages/BroadcastMessages.java
+//SOURCES parts/SeenValuesNode.java
 //MAIN BroadcastNode
 
-import java.util.LinkedHashSet;
-import java.util.Set;
-import node.Node;
 import node.Notice;
 import tools.jackson.databind.JsonNode;
 
 /** Sends to all nodes, itself too. What comes a second time is taken out. */
-final class BroadcastNode extends Node implements BroadcastMessages {
+final class BroadcastNode extends SeenValuesNode {
     record Deliver(JsonNode message) implements Notice {}
 
-    private final Set<JsonNode> seen = new LinkedHashSet<>();
-
     BroadcastNode() {
-        on(Topology.class, m -> new TopologyOk());
-        on(Read.class, m -> new ReadOk(seen));
         on(Broadcast.class, m -> {
             for (var node : nodes()) send(node, new Deliver(m.message()));
             return new BroadcastOk();

@@ -2,27 +2,23 @@
 //JAVA 25+
 //DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../../shared/node/*.java
-//SOURCES messages/BroadcastMessages.java
+//SOURCES parts/SeenValuesNode.java
 //MAIN BroadcastNode
 
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.Set;
-import node.Node;
 import node.Notice;
 import tools.jackson.databind.JsonNode;
 
 /** The first value sets a timer that sends all that came until then, and no other value sets it again. */
-final class BroadcastNode extends Node implements BroadcastMessages {
+final class BroadcastNode extends SeenValuesNode {
     record Deliver(Set<JsonNode> messages) implements Notice {}
 
-    private final Set<JsonNode> seen = new LinkedHashSet<>();
     private final Set<JsonNode> batch = new LinkedHashSet<>();
     private boolean isArmed;
 
     BroadcastNode() {
-        on(Topology.class, m -> new TopologyOk());
-        on(Read.class, m -> new ReadOk(seen));
         on(Broadcast.class, m -> {
             seen.add(m.message());
             batch.add(m.message()); // blamed

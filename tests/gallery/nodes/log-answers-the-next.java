@@ -2,36 +2,26 @@
 //JAVA 25+
 //DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../../shared/node/*.java
-//SOURCES messages/LogMessages.java
+//SOURCES parts/MemoryLogNode.java
 //MAIN LogNode
 
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.TreeMap;
-import node.Node;
 
 /** A send is answered with the offset after its own. */
-final class LogNode extends Node implements LogMessages {
-    private final Map<String, List<Entry>> logs = new HashMap<>();
-
+final class LogNode extends MemoryLogNode {
     LogNode() {
         on(Send.class, m -> {
-            var log = logs.computeIfAbsent(m.key(), key -> new ArrayList<>());
+            var log = logOf(m.key());
             log.add(new Entry(log.size(), m.msg()));
             return new SendOk(log.size()); // blamed
         });
         on(Poll.class, m -> {
             var msgs = new TreeMap<String, List<Entry>>();
-            m.offsets().forEach((key, offset) -> {
-                var log = logs.getOrDefault(key, List.of());
-                msgs.put(key, log.subList(Math.min(offset, log.size()), log.size()));
-            });
+            m.offsets().forEach((key, offset) -> msgs.put(key, from(key, offset)));
             return new PollOk(msgs); // blamed
         });
-        on(CommitOffsets.class, m -> new CommitOffsetsOk());
-        on(ListCommittedOffsets.class, m -> new ListCommittedOffsetsOk(Map.of()));
+        ignoreCommits();
     }
 
     void main() {

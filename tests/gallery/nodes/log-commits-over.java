@@ -3,29 +3,21 @@
 //DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../../shared/node/*.java
 //SOURCES ../../../shared/kv/*.java
-//SOURCES messages/LogMessages.java
+//SOURCES parts/MemoryLogNode.java
 //MAIN LogNode
 
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.TreeMap;
 import kv.Kv;
-import node.Node;
 
 /** Writes the offset that was committed last over a later one in a store, where it counts all commits too. */
-final class LogNode extends Node implements LogMessages {
-    private final Map<String, List<Entry>> logs = new HashMap<>();
+final class LogNode extends MemoryLogNode {
     private final Kv<Long> kv = new Kv<>(this, Kv.LIN, Long.class);
     private long commits;
 
     LogNode() {
-        on(Send.class, m -> {
-            var log = logs.computeIfAbsent(m.key(), key -> new ArrayList<>());
-            log.add(new Entry(log.size(), m.msg()));
-            return new SendOk(log.size() - 1);
-        });
+        on(Send.class, m -> append(m.key(), m.msg()));
         on(Poll.class, m -> {
             var msgs = new TreeMap<String, List<Entry>>();
             m.offsets().forEach((key, offset) -> msgs.put(key, page(logs.getOrDefault(key, List.of()), offset)));

@@ -2,17 +2,15 @@
 //JAVA 25+
 //DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../../shared/node/*.java
-//SOURCES messages/LogMessages.java
+//SOURCES parts/BaseLogNode.java
 //MAIN LogNode
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.TreeMap;
-import node.Node;
 
 /** All keys share one log. A poll looks at ten lines of it, of whatever key, for the next messages of its own. */
-final class LogNode extends Node implements LogMessages {
+final class LogNode extends BaseLogNode {
     record Line(String key, Entry entry) {}
 
     private final List<Line> lines = new ArrayList<>();
@@ -24,14 +22,14 @@ final class LogNode extends Node implements LogMessages {
         });
         on(Poll.class, m -> {
             var msgs = new TreeMap<String, List<Entry>>();
-            m.offsets().forEach((key, offset) -> msgs.put(key, page(key, offset)));
+            m.offsets().forEach((key, offset) -> msgs.put(key, from(key, offset)));
             return new PollOk(msgs); // blamed
         });
-        on(CommitOffsets.class, m -> new CommitOffsetsOk());
-        on(ListCommittedOffsets.class, m -> new ListCommittedOffsetsOk(Map.of()));
+        ignoreCommits();
     }
 
-    private List<Entry> page(String key, int offset) {
+    @Override
+    List<Entry> from(String key, int offset) {
         return lines.stream()
                 .skip(offset)
                 .limit(10)

@@ -2,29 +2,21 @@
 //JAVA 25+
 //DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../../shared/node/*.java
-//SOURCES messages/LogMessages.java
+//SOURCES parts/MemoryLogNode.java
 //MAIN LogNode
 
-import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
-import node.Node;
 import node.Request;
 
 /** The first node has the logs. It looks up a message's offset when the others have a copy, and the log may be longer then. */
-final class LogNode extends Node implements LogMessages {
+final class LogNode extends MemoryLogNode {
     record Copy(String key, Entry entry) implements Request<CopyOk> {}
 
     record CopyOk() {}
 
-    private final Map<String, List<Entry>> logs = new HashMap<>();
-
     LogNode() {
         on(Send.class, m -> {
             if (!leads()) return rpc(nodes().getFirst(), m);
-            var log = logs.computeIfAbsent(m.key(), key -> new ArrayList<>());
+            var log = logOf(m.key());
             var entry = new Entry(log.size(), m.msg());
             log.add(entry); // blamed
             for (var peer : peers()) rpc(peer, new Copy(m.key(), entry)); // blamed
@@ -33,20 +25,13 @@ final class LogNode extends Node implements LogMessages {
         on(Copy.class, m -> new CopyOk()); // to paper
         on(Poll.class, m -> {
             if (!leads()) return rpc(nodes().getFirst(), m);
-            var msgs = new TreeMap<String, List<Entry>>();
-            m.offsets().forEach((key, offset) -> msgs.put(key, page(key, offset)));
-            return new PollOk(msgs);
+            return poll(m.offsets());
         });
-        on(CommitOffsets.class, m -> new CommitOffsetsOk());
-        on(ListCommittedOffsets.class, m -> new ListCommittedOffsetsOk(Map.of()));
+        ignoreCommits();
     }
 
     private boolean leads() {
         return nodes().getFirst().equals(id());
-    }
-
-    private List<Entry> page(String key, int offset) {
-        return logs.getOrDefault(key, List.of()).stream().skip(offset).toList();
     }
 
     void main() {

@@ -2,7 +2,7 @@
 //JAVA 25+
 //DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../../shared/node/*.java
-//SOURCES messages/LogMessages.java
+//SOURCES parts/BaseLogNode.java
 //MAIN LogNode
 
 import java.time.Duration;
@@ -11,12 +11,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import node.Node;
 import node.Request;
 import tools.jackson.databind.JsonNode;
 
 /** Each node promises the others to give no offset up to some number, which may be the next that it gives. */
-final class LogNode extends Node implements LogMessages {
+final class LogNode extends BaseLogNode {
     record Fetch(long after, long clock) implements Request<News> {}
 
     record News(Map<String, Map<Long, JsonNode>> logs, long promise) {}
@@ -41,13 +40,8 @@ final class LogNode extends Node implements LogMessages {
             logs.forEach((key, log) -> news.put(key, log.tailMap(m.after(), false)));
             return new News(news, clock + nodes().size());
         });
-        on(Poll.class, m -> {
-            var msgs = new TreeMap<String, List<Entry>>();
-            m.offsets().forEach((key, offset) -> msgs.put(key, page(key, offset)));
-            return new PollOk(msgs);
-        });
-        on(CommitOffsets.class, m -> new CommitOffsetsOk());
-        on(ListCommittedOffsets.class, m -> new ListCommittedOffsetsOk(Map.of()));
+        on(Poll.class, m -> poll(m.offsets()));
+        ignoreCommits();
     }
 
     private void fetch(String peer) {
@@ -60,9 +54,10 @@ final class LogNode extends Node implements LogMessages {
         return logs.computeIfAbsent(key, k -> new TreeMap<>());
     }
 
-    private List<Entry> page(String key, long from) {
+    @Override
+    List<Entry> from(String key, int offset) {
         long stable = Collections.min(promises.values());
-        return messages(key).tailMap(from).entrySet().stream()
+        return messages(key).tailMap((long) offset).entrySet().stream()
                 .filter(entry -> entry.getKey() <= stable)
                 .map(entry -> new Entry(entry.getKey(), entry.getValue()))
                 .toList();

@@ -3,20 +3,18 @@
 //DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../../shared/node/*.java
 //SOURCES ../../../shared/kv/*.java
-//SOURCES messages/LogMessages.java
+//SOURCES parts/BaseLogNode.java
 //MAIN LogNode
 
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import kv.Kv;
-import node.Node;
 import tools.jackson.databind.JsonNode;
 
 /** Each message stands in lin-kv by itself, and a poll reads them one after the other. */
-final class LogNode extends Node implements LogMessages {
+final class LogNode extends BaseLogNode {
     private final Kv<JsonNode> kv = new Kv<>(this, Kv.LIN, JsonNode.class);
     private final Map<String, Integer> sizes = new HashMap<>();
 
@@ -26,19 +24,15 @@ final class LogNode extends Node implements LogMessages {
             kv.write(m.key() + " " + offset, m.msg());
             return new SendOk(offset);
         });
-        on(Poll.class, m -> {
-            var msgs = new TreeMap<String, List<Entry>>();
-            m.offsets().forEach((key, offset) -> msgs.put(key, page(key, offset)));
-            return new PollOk(msgs);
-        });
-        on(CommitOffsets.class, m -> new CommitOffsetsOk());
-        on(ListCommittedOffsets.class, m -> new ListCommittedOffsetsOk(Map.of()));
+        on(Poll.class, m -> poll(m.offsets()));
+        ignoreCommits();
     }
 
-    private List<Entry> page(String key, int from) {
+    @Override
+    List<Entry> from(String key, int offset) {
         var page = new ArrayList<Entry>();
-        for (var msg = kv.read(key + " " + from); msg.isPresent(); msg = kv.read(key + " " + (from + page.size())))
-            page.add(new Entry(from + page.size(), msg.get()));
+        for (var msg = kv.read(key + " " + offset); msg.isPresent(); msg = kv.read(key + " " + (offset + page.size())))
+            page.add(new Entry(offset + page.size(), msg.get()));
         return page;
     }
 

@@ -2,21 +2,13 @@
 //JAVA 25+
 //DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../../shared/node/*.java
-//SOURCES messages/LogMessages.java
+//SOURCES parts/MemoryLogNode.java
 //MAIN LogNode
 
-import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
-import node.Node;
 import node.RpcError;
 
 /** The first node has the logs. What does not come there is kept by the one that was asked, and nobody looks for it there. */
-final class LogNode extends Node implements LogMessages {
-    private final Map<String, List<Entry>> logs = new HashMap<>();
-
+final class LogNode extends MemoryLogNode {
     LogNode() {
         on(Send.class, m -> {
             if (leads()) return append(m);
@@ -28,12 +20,9 @@ final class LogNode extends Node implements LogMessages {
         });
         on(Poll.class, m -> {
             if (!leads()) return rpc(nodes().getFirst(), m); // blamed
-            var msgs = new TreeMap<String, List<Entry>>();
-            m.offsets().forEach((key, offset) -> msgs.put(key, page(key, offset)));
-            return new PollOk(msgs);
+            return poll(m.offsets());
         });
-        on(CommitOffsets.class, m -> new CommitOffsetsOk());
-        on(ListCommittedOffsets.class, m -> new ListCommittedOffsetsOk(Map.of()));
+        ignoreCommits();
     }
 
     private boolean leads() {
@@ -41,13 +30,9 @@ final class LogNode extends Node implements LogMessages {
     }
 
     private SendOk append(Send message) {
-        var log = logs.computeIfAbsent(message.key(), key -> new ArrayList<>());
+        var log = logOf(message.key());
         log.add(new Entry(log.size(), message.msg())); // blamed
         return new SendOk(log.size() - 1);
-    }
-
-    private List<Entry> page(String key, int offset) {
-        return logs.getOrDefault(key, List.of()).stream().skip(offset).toList();
     }
 
     void main() {
