@@ -3,12 +3,16 @@ package exercises;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
+import bench.run.Stage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -21,6 +25,7 @@ import workshop.judge.Judgement;
 
 /** Judges every exercise in a new workspace, exactly as {@code watch} does. */
 @Tag("long")
+@Execution(ExecutionMode.CONCURRENT)
 final class ExercisesTest {
     private static final Path ROOT = Path.of("");
     private static final Catalog CATALOG = Catalog.read(ROOT);
@@ -51,9 +56,18 @@ final class ExercisesTest {
 
     /** The tasks of these exercises say that the previous stage's solution already passes. */
     @ParameterizedTest(name = "{0} passes {1}")
-    @CsvSource({"3b, 3c", "3c, 3d", "3d, 3e", "5b, 5c", "6b, 6c"})
+    @CsvSource({"3b, 3c", "3c, 3d", "3d, 3e", "6b, 6c"})
     void previousSolutionPassesWhereTheTaskSaysSo(String previous, String id) throws IOException {
         assertPasses(exercise(previous), exercise(id));
+    }
+
+    /** So the solution of 5b passes 5c too, as the task says. */
+    @Test
+    void stage5cHasTheRunsOf5b() {
+        assertEquals(
+                Stage.find("5b").orElseThrow().runs(),
+                Stage.find("5c").orElseThrow().runs());
+        assertEquals(exercise("5b").options(), exercise("5c").options());
     }
 
     private void assertPasses(Exercise solved, Exercise judgedAs) throws IOException {

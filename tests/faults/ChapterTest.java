@@ -7,15 +7,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import bench.run.Arguments;
 import bench.run.Limits;
 import bench.run.Outcome;
-import bench.run.Simulation;
 import bench.run.Stage;
 import bench.run.Trial;
 import bench.run.Verdict;
-import bench.source.SourceProblem;
-import bench.workload.Workloads;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -24,6 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import sim.event.Event;
 import sim.event.Trace;
 import sim.fault.Fault;
+import testing.Runs;
 
 /** What the answers survive, and that the faults they survive did strike. */
 class ChapterTest {
@@ -36,19 +35,18 @@ class ChapterTest {
         return Stage.find(solution.split("-")[0]).orElseThrow();
     }
 
-    private static Outcome run(String stage, String faults, long seed, String... more) throws SourceProblem {
+    private static Outcome run(String stage, String faults, long seed, String... more) {
         return run(stage, faults, seed, true, more);
     }
 
-    private static Outcome run(String stage, String faults, long seed, boolean strict, String... more)
-            throws SourceProblem {
+    private static Outcome run(String stage, String faults, long seed, boolean strict, String... more) {
         var official = stageOf(stage).runs().getLast().arguments();
         var words =
                 Stream.concat(Stream.of("--faults", faults), Stream.of(more)).toList();
         var options = Arguments.parse(official, words);
-        var nodes = Solutions.load(stage);
+        var nodes = Runs.solution(stage);
         var trial = new Trial(options, Limits.NONE);
-        return Simulation.run(nodes, Workloads.named(options.workload()), strict ? trial.strict() : trial, seed);
+        return Runs.simulate(nodes, strict ? trial.strict() : trial, seed);
     }
 
     private static String chapter(String stage) {
@@ -56,9 +54,10 @@ class ChapterTest {
         return faults.stream().map(Fault::word).collect(Collectors.joining(","));
     }
 
+    @Tag("long")
     @ParameterizedTest
     @MethodSource("stages")
-    void theAnswerSurvivesItsChapter(String stage) throws SourceProblem {
+    void theAnswerSurvivesItsChapter(String stage) {
         for (long seed = 1; seed <= 3; seed++) {
             var outcome = run(stage, chapter(stage), seed, "--time-limit", "10");
             assertEquals(
@@ -71,7 +70,7 @@ class ChapterTest {
     /** A client is answered when its value is on its way to a second node. Not strict: who begins anew knows nothing at first. */
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3})
-    void aCrashAloneLosesNothingOf3d(int seed) throws SourceProblem {
+    void aCrashAloneLosesNothingOf3d(int seed) {
         var outcome = run("3d-hardened", "crash", seed, false, "--nemesis", "");
         assertEquals(Verdict.PASS, outcome.verdict(), outcome.anomalies().toString());
     }
@@ -79,11 +78,11 @@ class ChapterTest {
     /** To ask a peer, and to be answered: that is repair, and in a sound network there is hardly a reason for it. */
     @ParameterizedTest
     @ValueSource(strings = {"3d-hardened", "3e-hardened"})
-    void repairIsATenthOfTheMessagesAtMost(String stage) throws SourceProblem {
-        var nodes = Solutions.load(stage);
+    void repairIsATenthOfTheMessagesAtMost(String stage) {
+        var nodes = Runs.solution(stage);
         var official = stageOf(stage).runs().getFirst().with(List.of());
         var trace = Trace.withoutStates();
-        Simulation.run(nodes, Workloads.named("broadcast"), official, 1, trace);
+        Runs.simulate(nodes, official, 1, trace);
         var news = trace.events().stream()
                 .flatMap(event -> event instanceof Event.Sent sent ? Stream.of(sent.content()) : Stream.of())
                 .filter(message -> message.type().equals("gossip"))
@@ -97,7 +96,7 @@ class ChapterTest {
     /** Compares 3c-hardened with the plain 3c, which acknowledges each value, on a network without faults. */
     @ParameterizedTest
     @ValueSource(strings = {"", "partition"})
-    void antiEntropyIsATenthDearerThanAcknowledgementsAtMost(String nemesis) throws SourceProblem {
+    void antiEntropyIsATenthDearerThanAcknowledgementsAtMost(String nemesis) {
         long sound = 0, repairing = 0;
         for (long seed = 1; seed <= 10; seed++) {
             sound += serverMessages("3c", "", seed);
@@ -106,16 +105,16 @@ class ChapterTest {
         assertTrue(repairing * 10 <= sound * 11, repairing + " against " + sound);
     }
 
-    private static long serverMessages(String stage, String nemesis, long seed) throws SourceProblem {
-        var nodes = Solutions.load(stage);
+    private static long serverMessages(String stage, String nemesis, long seed) {
+        var nodes = Runs.solution(stage);
         var trial = stageOf(stage).runs().getFirst().with(List.of("--nemesis", nemesis));
-        var outcome = Simulation.run(nodes, Workloads.named("broadcast"), trial, seed);
+        var outcome = Runs.simulate(nodes, trial, seed);
         return outcome.stats().serverMessages();
     }
 
     @ParameterizedTest
     @EnumSource
-    void eachFaultStrikesOnItsOwnAndTheSameTwice(Fault fault) throws SourceProblem {
+    void eachFaultStrikesOnItsOwnAndTheSameTwice(Fault fault) {
         var stage = switch (fault) {
             case SERVICE_TIMEOUT, CRASH, POWER_LOSS -> "4-hardened";
             default -> "3c-hardened";
@@ -134,14 +133,14 @@ class ChapterTest {
     }
 
     @Test
-    void aFaultThatStruckNothingShowsNothing() throws SourceProblem {
+    void aFaultThatStruckNothingShowsNothing() {
         var outcome = run("1", "loss", 1);
         assertEquals(Verdict.VACUOUS, outcome.verdict());
         assertEquals("these faults affected nothing: loss", outcome.opinion().vacuous());
     }
 
     @Test
-    void severalFaultsOfWhichNoneStruckShowNothing() throws SourceProblem {
+    void severalFaultsOfWhichNoneStruckShowNothing() {
         var outcome = run("1", "loss,duplication", 1);
         assertEquals(Verdict.VACUOUS, outcome.verdict());
         assertEquals(

@@ -2,16 +2,12 @@ package faults;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import bench.source.SourceProblem;
 import java.time.Duration;
 import java.util.Random;
 import java.util.Set;
-import node.Node;
-import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import sim.Cluster;
 import sim.SentMessage;
 import sim.Simulator;
 import sim.engine.Latency;
@@ -24,16 +20,11 @@ import sim.fault.Fault;
  * A node tells the others what a client told it, and ends. Its next life asks them what there is, and some hear of it only then.
  * What one node has in the end, all have.
  */
-final class LateNewsTest {
-    @AutoClose
-    private Simulator simulator = new Simulator(1);
-
+final class LateNewsTest extends ScriptedCluster {
     @ParameterizedTest
     @CsvSource({"3c-hardened, 10", "3d-hardened, 10", "3e-hardened, 1210", "6b-hardened, 210", "6c-hardened, 210"})
-    void arrivesWhenTheNextLifeHasAsked(String stage, int toldAfterMillis) throws SourceProblem {
-        var cluster = simulator.latency(Duration.ofMillis(10)).cluster(3, Solutions.load(stage));
-        var client = StageClient.connect(cluster, stage);
-        cluster.execute(() -> {
+    void arrivesWhenTheNextLifeHasAsked(String stage, int toldAfterMillis) {
+        play(stage, 3, Duration.ofMillis(10), () -> {
             cluster.runFor(Duration.ofSeconds(5));
             var spike = cluster.network().delay(SentMessage::isBetweenServers, Duration.ofMillis(900));
             client.store("n1", 7);
@@ -50,16 +41,14 @@ final class LateNewsTest {
     /** What an ended life had is no sign of what the next one has, also where it is an answer that comes so late. */
     @ParameterizedTest
     @ValueSource(strings = {"3c-hardened", "3d-hardened", "3e-hardened"})
-    void mayBeAnAnswer(String stage) throws SourceProblem {
-        var cluster = simulator.latency(Duration.ofMillis(10)).cluster(3, Solutions.load(stage));
-        var client = StageClient.connect(cluster, stage);
-        cluster.execute(() -> {
+    void mayBeAnAnswer(String stage) {
+        play(stage, 3, Duration.ofMillis(10), () -> {
             cluster.runFor(Duration.ofSeconds(5));
             client.store("n1", 6);
-            lateFor(cluster, 5, 10); // the others' answers: n1 waits for them, and keeps the next value to itself
+            lateFor(5, 10); // the others' answers: n1 waits for them, and keeps the next value to itself
             client.store("n1", 7);
             client.store("n0", 8);
-            lateFor(cluster, 5, 10); // n1's answer to that, which brings it
+            lateFor(5, 10); // n1's answer to that, which brings it
             cluster.crash("n1");
             cluster.runFor(Duration.ofMillis(100));
             cluster.restart("n1");
@@ -70,7 +59,7 @@ final class LateNewsTest {
     }
 
     /** After so long, messages that set out are half a second late for a while. */
-    private static void lateFor(Cluster<Node> cluster, int afterMillis, int millis) {
+    private void lateFor(int afterMillis, int millis) {
         cluster.runFor(Duration.ofMillis(afterMillis));
         var spike = cluster.network().delay(SentMessage::isBetweenServers, Duration.ofMillis(500));
         cluster.runFor(Duration.ofMillis(millis));
@@ -91,12 +80,10 @@ final class LateNewsTest {
         "6c-hardened, 1",
         "6c-hardened, 2"
     })
-    void leavesAllWithTheSame(String stage, int seed) throws SourceProblem {
+    void leavesAllWithTheSame(String stage, int seed) {
         var random = new Random(seed);
         simulator = new Simulator(seed).latency(new Latency(30, Latency.Distribution.EXPONENTIAL));
-        var cluster = simulator.cluster(4, Solutions.load(stage));
-        var client = StageClient.connect(cluster, stage);
-        cluster.execute(() -> {
+        play(stage, 4, () -> {
             int last = 0;
             for (int round = 0; round < 40; round++) {
                 var act = random.nextBoolean()

@@ -11,10 +11,8 @@ import bench.run.Limits;
 import bench.run.Liveness;
 import bench.run.Outcome;
 import bench.run.Refusals;
-import bench.run.Simulation;
 import bench.run.Trial;
 import bench.run.Verdict;
-import bench.workload.Workloads;
 import cli.Check;
 import java.time.Duration;
 import java.time.Instant;
@@ -28,6 +26,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import testing.Runs;
 
 /** A node that leaves clients waiting is reported, unless a fault or the network's latency can explain that. */
 class LivenessTest {
@@ -73,7 +72,7 @@ class LivenessTest {
     private static Outcome run(Supplier<Node> nodes, String arguments) {
         String line = "-w echo --node-count 2 --rate 20 --time-limit 30 " + arguments;
         var trial = new Trial(Arguments.parse(line.strip(), List.of()), Limits.NONE);
-        return Simulation.run(nodes, Workloads.named("echo"), trial, 1);
+        return Runs.simulate(nodes, trial, 1);
     }
 
     private static Optional<Anomaly> unresponsive(Outcome outcome) {

@@ -3,7 +3,6 @@ package faults;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import bench.source.SourceProblem;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -26,6 +25,7 @@ import sim.fault.Act;
 import sim.fault.Cut;
 import sim.fault.Effect;
 import sim.fault.Fault;
+import testing.Runs;
 
 /**
  * Nodes of 5c and 5c-majority that end and begin anew while messages are late, cut off and overtaken, several at a time. Messages
@@ -48,11 +48,11 @@ final class LogRestartsTest {
         private final List<List<List<Long>>> polls = new ArrayList<>();
         private boolean isOver;
 
-        Run(Simulator simulator, String answer) throws SourceProblem {
+        Run(Simulator simulator, String answer) {
             random = new Random(simulator.seed());
             int latencyMillis = 30 * random.nextInt(4);
             simulator.latency(new Latency(latencyMillis, Latency.Distribution.EXPONENTIAL));
-            cluster = simulator.cluster(2 + random.nextInt(3), Solutions.load(answer));
+            cluster = simulator.cluster(2 + random.nextInt(3), Runs.solution(answer));
             client = StageClient.connect(cluster, answer);
         }
 
@@ -114,7 +114,7 @@ final class LogRestartsTest {
 
     @ParameterizedTest
     @MethodSource("runs")
-    void leaveOneLogInOneOrder(String answer, int seed) throws SourceProblem {
+    void leaveOneLogInOneOrder(String answer, int seed) {
         simulator = new Simulator(seed);
         var run = new Run(simulator, answer);
         run.cluster.execute(() -> {

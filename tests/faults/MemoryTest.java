@@ -3,7 +3,6 @@ package faults;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import bench.source.SourceProblem;
 import java.lang.reflect.Modifier;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -14,40 +13,32 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import node.Node;
-import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import sim.Cluster;
-import sim.Simulator;
 
 /** A log takes room for what was sent to it, and none for what was read. */
-final class MemoryTest {
+final class MemoryTest extends ScriptedCluster {
     private static final int MESSAGES = 200;
-
-    @AutoClose
-    private final Simulator simulator = new Simulator(1);
 
     @ParameterizedTest
     @ValueSource(strings = {"5b", "5c-hardened", "5c-majority"})
-    void toReadAndCommitEachMessageLeavesNothingBehind(String answer) throws SourceProblem {
-        var cluster = simulator.cluster(3, Solutions.load(answer));
-        var client = StageClient.connect(cluster, answer);
-        cluster.execute(() -> {
+    void toReadAndCommitEachMessageLeavesNothingBehind(String answer) {
+        play(answer, 3, () -> {
             var offsets = new ArrayList<Long>();
             for (int i = 0; i < MESSAGES; i++)
                 offsets.add(client.append(cluster.nodeIds().get(i % 3), i));
             client.commit("n1", offsets.stream().min(Long::compare).orElseThrow());
-            long unread = entriesAtRest(cluster);
+            long unread = entriesAtRest();
             assertTrue(unread >= MESSAGES, "the messages themselves are not counted: " + unread);
             for (long offset : offsets.stream().sorted().toList()) {
                 assertEquals(offset, client.poll("n1", offset).getFirst().getFirst());
                 client.commit("n1", offset);
             }
-            assertEquals(unread, entriesAtRest(cluster));
+            assertEquals(unread, entriesAtRest());
         });
     }
 
-    private static long entriesAtRest(Cluster<Node> cluster) {
+    private long entriesAtRest() {
         cluster.runFor(Duration.ofSeconds(10));
         return cluster.nodes().stream()
                 .mapToLong(node -> entries(node, node, Collections.newSetFromMap(new IdentityHashMap<>())))

@@ -3,21 +3,15 @@ package faults;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import bench.source.SourceProblem;
 import java.time.Duration;
 import java.util.ArrayDeque;
-import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import sim.Simulator;
 
 /** Stage 6 saves messages by waiting where there is little to tell. This is how long. (What it saves: score.TargetsTest.) */
-final class PaceTest {
+final class PaceTest extends ScriptedCluster {
     private record Written(int key, double atMillis) {}
-
-    @AutoClose
-    private final Simulator simulator = new Simulator(1);
 
     @ParameterizedTest(name = "{0}: {1} writes, and {2} ms of rest")
     @CsvSource(delimiter = '|', textBlock = """
@@ -30,10 +24,8 @@ final class PaceTest {
         6c-hardened | 1      | 200  | 1700  | 2010
         """)
     void theOldestWriteThatAPeerLacksFollowsTheLoad(
-            String answer, int writes, int restMillis, int leastMillis, int mostMillis) throws SourceProblem {
-        var cluster = simulator.cluster(2, Solutions.load(answer));
-        var client = StageClient.connect(cluster, answer);
-        cluster.execute(() -> {
+            String answer, int writes, int restMillis, int leastMillis, int mostMillis) {
+        play(answer, 2, () -> {
             cluster.runFor(Duration.ofSeconds(1));
             var unseen = new ArrayDeque<Written>();
             double oldestMillis = 0;
@@ -53,10 +45,8 @@ final class PaceTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"6b-hardened", "6c-hardened"})
-    void aWriteAfterASilenceWaitsAPeriodForEachPeer(String answer) throws SourceProblem {
-        var cluster = simulator.cluster(5, Solutions.load(answer));
-        var client = StageClient.connect(cluster, answer);
-        cluster.execute(() -> {
+    void aWriteAfterASilenceWaitsAPeriodForEachPeer(String answer) {
+        play(answer, 5, () -> {
             for (int key = 1; key <= 5; key++) {
                 cluster.runFor(Duration.ofMillis(5_030));
                 client.write("n0", key, 1);
@@ -69,15 +59,13 @@ final class PaceTest {
     /** As processes on two cores, forty-nine nodes that all told each other at once answered their clients no more. */
     @ParameterizedTest
     @ValueSource(strings = {"6b-hardened", "6c-hardened"})
-    void manyNodesThatHaveJustBegunDoNotAllTellEachOtherAtOnce(String answer) throws SourceProblem {
-        var cluster = simulator.cluster(21, Solutions.load(answer));
-        var client = StageClient.connect(cluster, answer);
-        cluster.execute(() -> {
+    void manyNodesThatHaveJustBegunDoNotAllTellEachOtherAtOnce(String answer) {
+        play(answer, 21, () -> {
             cluster.runFor(Duration.ofMillis(200));
-            long before = cluster.engine().network().traffic().servers();
+            long before = serverMessages();
             client.write("n0", 1, 1);
             cluster.runFor(Duration.ofSeconds(1));
-            long sent = cluster.engine().network().traffic().servers() - before;
+            long sent = serverMessages() - before;
             assertTrue(sent <= 2 * 10 * 21, sent + " messages: more than one a period and node, and its answer");
         });
     }

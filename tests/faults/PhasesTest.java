@@ -6,9 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import bench.run.Arguments;
 import bench.run.Limits;
 import bench.run.Outcome;
-import bench.run.Simulation;
 import bench.run.Trial;
-import bench.workload.Workloads;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -18,6 +16,7 @@ import node.Request;
 import org.junit.jupiter.api.Test;
 import sim.event.Event;
 import sim.event.Trace;
+import testing.Runs;
 import tools.jackson.databind.JsonNode;
 
 /** What goes wrong does so while operations are begun, and what it has left behind is cleared away. */
@@ -37,7 +36,7 @@ class PhasesTest {
 
     private static Outcome run(Supplier<Node> nodes, String arguments, Trace trace) {
         var options = Arguments.parse("-w echo " + arguments, List.of());
-        return Simulation.run(nodes, Workloads.named("echo"), new Trial(options, Limits.NONE), 1, trace);
+        return Runs.simulate(nodes, new Trial(options, Limits.NONE), 1, trace);
     }
 
     @Test

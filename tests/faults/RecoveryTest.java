@@ -3,20 +3,16 @@ package faults;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import bench.source.SourceProblem;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
-import node.Node;
 import node.Request;
-import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import sim.Cluster;
 import sim.Simulator;
 import sim.fault.Act;
 import sim.fault.Effect;
@@ -24,31 +20,27 @@ import sim.fault.Fault;
 import sim.fault.RandomFaults;
 
 /** What the broadcasting nodes of 3c to 3e do when faults are over. */
-class RecoveryTest {
+class RecoveryTest extends ScriptedCluster {
     private static final int VALUES = 20;
     private static final Set<Integer> ALL =
             new TreeSet<>(IntStream.rangeClosed(1, VALUES).boxed().toList());
 
-    @AutoClose
-    private Simulator simulator = new Simulator(1);
-
     /** Each node is told some of the values, one every 50 ms. */
-    private static void broadcastAll(Cluster<Node> cluster, StageClient client) {
+    private void broadcastAll() {
         for (int value = 1; value <= VALUES; value++) {
             client.store(cluster.nodeIds().get(value % cluster.nodeIds().size()), value);
             cluster.runFor(Duration.ofMillis(50));
         }
     }
 
-    private static void everybodyHas(Set<Integer> values, Cluster<Node> cluster, StageClient client) {
+    private void everybodyHas(Set<Integer> values) {
         for (var id : cluster.nodeIds()) assertEquals(values, client.stored(id, VALUES), id);
     }
 
-    private static void isSilentForAMinute(Cluster<Node> cluster) {
-        var network = cluster.engine().network();
-        long messages = network.traffic().servers();
+    private void isSilentForAMinute() {
+        long messages = serverMessages();
         cluster.runFor(Duration.ofMinutes(1));
-        assertEquals(messages, network.traffic().servers());
+        assertEquals(messages, serverMessages());
     }
 
     @ParameterizedTest
@@ -60,28 +52,24 @@ class RecoveryTest {
         "3e-hardened, n0",
         "3e-hardened, n3"
     })
-    void aNodeThatBeginsAnewLearnsAllAgain(String stage, String victim) throws SourceProblem {
-        var cluster = simulator.latency(Duration.ofMillis(100)).cluster(5, Solutions.load(stage));
-        var client = StageClient.connect(cluster, stage);
-        cluster.execute(() -> {
-            broadcastAll(cluster, client);
+    void aNodeThatBeginsAnewLearnsAllAgain(String stage, String victim) {
+        play(stage, 5, Duration.ofMillis(100), () -> {
+            broadcastAll();
             cluster.runFor(Duration.ofSeconds(5));
             cluster.crash(victim);
             cluster.runFor(Duration.ofSeconds(1));
             cluster.restart(victim);
             assertEquals(Set.of(), client.stored(victim, VALUES), "it has forgotten all");
             cluster.runFor(Duration.ofSeconds(10));
-            everybodyHas(ALL, cluster, client);
+            everybodyHas(ALL);
         });
     }
 
     /** One that ended when one other had been told and the rest had not. */
     @ParameterizedTest
     @ValueSource(strings = {"3c-hardened"})
-    void aNodeThatBeginsAnewTellsWhatItHadNotToldAll(String stage) throws SourceProblem {
-        var cluster = simulator.latency(Duration.ofMillis(100)).cluster(5, Solutions.load(stage));
-        var client = StageClient.connect(cluster, stage);
-        cluster.execute(() -> {
+    void aNodeThatBeginsAnewTellsWhatItHadNotToldAll(String stage) {
+        play(stage, 5, Duration.ofMillis(100), () -> {
             cluster.runFor(Duration.ofSeconds(1));
             for (var id : List.of("n2", "n3", "n4")) cluster.network().cut("n0", id);
             client.store("n0", 7);
@@ -91,17 +79,15 @@ class RecoveryTest {
             assertEquals(Set.of(), client.stored("n4", VALUES));
             cluster.restart("n0");
             cluster.runFor(Duration.ofSeconds(10));
-            everybodyHas(Set.of(7), cluster, client);
+            everybodyHas(Set.of(7));
         });
     }
 
     /** It still speaks, but what others tell it is lost. */
     @ParameterizedTest
     @ValueSource(strings = {"3d-hardened", "3e-hardened"})
-    void aHubThatHearsNothingIsReplaced(String stage) throws SourceProblem {
-        var cluster = simulator.latency(Duration.ofMillis(100)).cluster(5, Solutions.load(stage));
-        var client = StageClient.connect(cluster, stage);
-        cluster.execute(() -> {
+    void aHubThatHearsNothingIsReplaced(String stage) {
+        play(stage, 5, Duration.ofMillis(100), () -> {
             cluster.runFor(Duration.ofSeconds(10));
             var others = Set.copyOf(cluster.nodeIds().subList(1, 5));
             for (var other : others) cluster.network().cut(other, "n0");
@@ -122,16 +108,14 @@ class RecoveryTest {
     /** All values together are more than a message may have. */
     @ParameterizedTest
     @ValueSource(strings = {"3d-hardened", "3e-hardened"})
-    void leavesThatAgreeSendEachOtherNoValues(String stage) throws SourceProblem {
-        var cluster = simulator.cluster(4, Solutions.load(stage));
-        var client = StageClient.connect(cluster, stage);
-        cluster.execute(() -> {
+    void leavesThatAgreeSendEachOtherNoValues(String stage) {
+        play(stage, 4, () -> {
             for (int i = 0; i < 170; i++) {
                 client.rpc("n" + i % 4, new Broadcast(i + "x".repeat(100_000)));
                 cluster.runFor(Duration.ofMillis(200));
             }
             cluster.runFor(Duration.ofSeconds(25));
-            isSilentForAMinute(cluster);
+            isSilentForAMinute();
         });
         assertEquals(Set.of(), Set.copyOf(cluster.engine().incidents().failures()));
     }
@@ -139,11 +123,9 @@ class RecoveryTest {
     /** It has told one other node, and no client asks for anything any more. */
     @ParameterizedTest
     @CsvSource({"3c-hardened, n1", "3d-hardened, n1", "3d-hardened, n4", "3e-hardened, n1", "3e-hardened, n3"})
-    void whatADeadNodeHasToldSomeComesToAll(String stage, String told) throws SourceProblem {
-        var cluster = simulator.latency(Duration.ofMillis(100)).cluster(5, Solutions.load(stage));
-        var client = StageClient.connect(cluster, stage);
-        var leaves = cluster.nodeIds().subList(1, 5);
-        cluster.execute(() -> {
+    void whatADeadNodeHasToldSomeComesToAll(String stage, String told) {
+        play(stage, 5, Duration.ofMillis(100), () -> {
+            var leaves = cluster.nodeIds().subList(1, 5);
             cluster.runFor(Duration.ofMinutes(1));
             for (var id : leaves) if (!id.equals(told)) cluster.network().cut("n0", id);
             client.store("n0", 7);
@@ -159,10 +141,8 @@ class RecoveryTest {
     /** It answers, but ever later: more comes than it can handle. Relieved of that it is quick again, and must not come back. */
     @ParameterizedTest
     @CsvSource({"3d-hardened, 20, 600", "3d-hardened, 50, 600", "3e-hardened, 100, 2000"})
-    void aSlowHubIsReplacedForGood(String stage, long paceMillis, int limitMillis) throws SourceProblem {
-        var cluster = simulator.latency(Duration.ofMillis(100)).cluster(25, Solutions.load(stage));
-        var client = StageClient.connect(cluster, stage);
-        cluster.execute(() -> {
+    void aSlowHubIsReplacedForGood(String stage, long paceMillis, int limitMillis) {
+        play(stage, 25, Duration.ofMillis(100), () -> {
             cluster.runFor(Duration.ofSeconds(10));
             cluster.engine().faults().begin(new Act(Fault.SLOW, 0, new Effect.Slow("n0", paceMillis * 1_000_000)));
             for (int i = 1; i <= 2_000; i++) {
@@ -178,7 +158,7 @@ class RecoveryTest {
     }
 
     /** All nodes are told values, ten a second; each that n20 is told must be at n21 in time. */
-    private static void staysInTime(Cluster<Node> cluster, StageClient client, int fromSeconds, int limitMillis) {
+    private void staysInTime(int fromSeconds, int limitMillis) {
         for (int i = 0; i < 600; i++) {
             int value = i;
             client.go(() -> client.store("n" + value % 25, value));
@@ -191,51 +171,43 @@ class RecoveryTest {
 
     @ParameterizedTest
     @CsvSource({"3d-hardened, 600", "3e-hardened, 2000"})
-    void aLeafThatHearsNothingDeposesNoHub(String stage, int limitMillis) throws SourceProblem {
-        var cluster = simulator.latency(Duration.ofMillis(100)).cluster(25, Solutions.load(stage));
-        var client = StageClient.connect(cluster, stage);
-        cluster.execute(() -> {
+    void aLeafThatHearsNothingDeposesNoHub(String stage, int limitMillis) {
+        play(stage, 25, Duration.ofMillis(100), () -> {
             for (var id : cluster.nodeIds()) cluster.network().cut(id, "n3");
-            staysInTime(cluster, client, 0, limitMillis);
+            staysInTime(0, limitMillis);
         });
     }
 
     @ParameterizedTest
     @CsvSource({"3d-hardened, 600", "3e-hardened, 2000"})
-    void theNextHubIsFoundWithoutTryingAllWhoAreAway(String stage, int limitMillis) throws SourceProblem {
-        var cluster = simulator.latency(Duration.ofMillis(100)).cluster(25, Solutions.load(stage));
-        var client = StageClient.connect(cluster, stage);
-        cluster.execute(() -> {
+    void theNextHubIsFoundWithoutTryingAllWhoAreAway(String stage, int limitMillis) {
+        play(stage, 25, Duration.ofMillis(100), () -> {
             cluster.nodeIds().subList(0, 12).forEach(id -> cluster.network().isolate(id));
-            staysInTime(cluster, client, 15, limitMillis);
+            staysInTime(15, limitMillis);
         });
     }
 
     /** To a leaf that has nothing to tell, and so does not notice; and from it. */
     @ParameterizedTest
     @ValueSource(strings = {"3d-hardened", "3e-hardened"})
-    void newsGoesRoundACutLinkToTheHub(String stage) throws SourceProblem {
-        var cluster = simulator.latency(Duration.ofMillis(100)).cluster(5, Solutions.load(stage));
-        var client = StageClient.connect(cluster, stage);
-        cluster.execute(() -> {
+    void newsGoesRoundACutLinkToTheHub(String stage) {
+        play(stage, 5, Duration.ofMillis(100), () -> {
             cluster.runFor(Duration.ofSeconds(20));
             cluster.network().partition(List.of("n0"), List.of("n3"));
             client.store("n1", 7);
             cluster.runFor(Duration.ofSeconds(15));
-            everybodyHas(Set.of(7), cluster, client);
+            everybodyHas(Set.of(7));
             client.store("n3", 8);
             cluster.runFor(Duration.ofSeconds(15));
-            everybodyHas(Set.of(7, 8), cluster, client);
+            everybodyHas(Set.of(7, 8));
         });
     }
 
     /** The hub does not reach n2, and does not hear n1, which it asks for help. Its clients never rest. */
     @ParameterizedTest
     @ValueSource(strings = {"3d-hardened", "3e-hardened"})
-    void whoIsAskedForHelpGivesItThoughTheAskerDoesNotHearIt(String stage) throws SourceProblem {
-        var cluster = simulator.latency(Duration.ofMillis(100)).cluster(3, Solutions.load(stage));
-        var client = StageClient.connect(cluster, stage);
-        cluster.execute(() -> {
+    void whoIsAskedForHelpGivesItThoughTheAskerDoesNotHearIt(String stage) {
+        play(stage, 3, Duration.ofMillis(100), () -> {
             cluster.runFor(Duration.ofSeconds(25));
             cluster.network().cut("n0", "n2");
             cluster.network().cut("n1", "n0");
@@ -248,17 +220,14 @@ class RecoveryTest {
     }
 
     /** What nine nodes send each other in each of two half minutes, while they are told twenty values a second. */
-    private List<Long> messagesByHalfMinutes(String stage, int latencyMillis) throws SourceProblem {
-        var cluster = simulator.latency(Duration.ofMillis(latencyMillis)).cluster(9, Solutions.load(stage));
-        var client = StageClient.connect(cluster, stage);
+    private List<Long> messagesByHalfMinutes(String stage, int latencyMillis) {
         var messages = new ArrayList<Long>();
-        cluster.execute(() -> {
+        play(stage, 9, Duration.ofMillis(latencyMillis), () -> {
             for (int i = 1; i <= 1_200; i++) {
                 int value = i;
                 client.go(() -> client.store("n" + value % 9, value));
                 cluster.runFor(Duration.ofMillis(50));
-                if (i % 600 == 0)
-                    messages.add(cluster.engine().network().traffic().servers());
+                if (i % 600 == 0) messages.add(serverMessages());
             }
         });
         return List.of(messages.getFirst(), messages.getLast() - messages.getFirst());
@@ -273,7 +242,7 @@ class RecoveryTest {
         "3e-hardened, 1800, 1.7, 0.05, 2" // with most seeds, the second half minute still costs 10 to 35% more
     })
     void aSlowNetworkCostsMoreOnlyUntilItIsMeasured(
-            String stage, int latencyMillis, double timesAtFirst, double partLater, int seed) throws SourceProblem {
+            String stage, int latencyMillis, double timesAtFirst, double partLater, int seed) {
         simulator = new Simulator(seed);
         long usual = messagesByHalfMinutes(stage, 100).getLast();
         var slow = messagesByHalfMinutes(stage, latencyMillis);
@@ -284,10 +253,8 @@ class RecoveryTest {
     /** Whenever in the round of checks it is lost, and however long the nodes have learned to wait for an answer. */
     @ParameterizedTest
     @CsvSource({"3d-hardened, n0", "3d-hardened, n1", "3e-hardened, n0", "3e-hardened, n1"})
-    void onASlowNetworkWhatWasLostIsSentAgainWithinTenSeconds(String stage, String origin) throws SourceProblem {
-        var cluster = simulator.latency(Duration.ofMillis(2400)).cluster(2, Solutions.load(stage));
-        var client = StageClient.connect(cluster, stage);
-        cluster.execute(() -> {
+    void onASlowNetworkWhatWasLostIsSentAgainWithinTenSeconds(String stage, String origin) {
+        play(stage, 2, Duration.ofMillis(2400), () -> {
             for (int value = 1; value <= 16; value++) {
                 cluster.runFor(Duration.ofMillis(30_000 + 500 * value));
                 cluster.network().isolate("n0");
@@ -312,34 +279,30 @@ class RecoveryTest {
         "3d-hardened, 3",
         "3e-hardened, 3"
     })
-    void aSlowNetworkFallsSilentToo(String stage, int nodes) throws SourceProblem {
-        var cluster = simulator.latency(Duration.ofMillis(2500)).cluster(nodes, Solutions.load(stage));
-        var client = StageClient.connect(cluster, stage);
-        cluster.execute(() -> {
-            broadcastAll(cluster, client);
+    void aSlowNetworkFallsSilentToo(String stage, int nodes) {
+        play(stage, nodes, Duration.ofMillis(2500), () -> {
+            broadcastAll();
             cluster.runFor(Duration.ofMinutes(3));
-            everybodyHas(ALL, cluster, client);
+            everybodyHas(ALL);
             for (var id : cluster.nodeIds()) { // whoever has the last word
-                isSilentForAMinute(cluster);
+                isSilentForAMinute();
                 client.store(id, 100 + cluster.nodeIds().indexOf(id));
                 cluster.runFor(Duration.ofMinutes(3));
             }
-            isSilentForAMinute(cluster);
+            isSilentForAMinute();
         });
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"3c-hardened", "3d-hardened", "3e-hardened"})
-    void anIdleNetworkIsSilentWhateverHappenedBefore(String stage) throws SourceProblem {
-        var cluster = simulator.latency(Duration.ofMillis(100)).cluster(5, Solutions.load(stage));
-        var client = StageClient.connect(cluster, stage);
+    void anIdleNetworkIsSilentWhateverHappenedBefore(String stage) {
         var faults = RandomFaults.of(Fault.LOSS, Fault.DUPLICATION, Fault.REORDERING);
-        cluster.execute(() -> {
+        play(stage, 5, Duration.ofMillis(100), () -> {
             cluster.inject(faults, Duration.ofSeconds(1));
-            broadcastAll(cluster, client);
+            broadcastAll();
             cluster.runFor(Duration.ofSeconds(30));
-            everybodyHas(ALL, cluster, client);
-            isSilentForAMinute(cluster);
+            everybodyHas(ALL);
+            isSilentForAMinute();
             for (var fault : faults.kinds())
                 assertTrue(cluster.engine().faults().log().strikes(fault) > 0, fault.word());
         });

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import bench.source.SourceProblem;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -12,36 +11,24 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import kv.Kv;
-import node.Node;
 import node.RpcError;
-import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import sim.Cluster;
 import sim.SentMessage;
-import sim.Simulator;
 import tools.jackson.databind.JsonNode;
 
 /** A node that begins anew, with nothing in its memory, among others that go on. */
-final class RestartTest {
+final class RestartTest extends ScriptedCluster {
     private static final Duration SECOND = Duration.ofSeconds(1);
+    private static final Duration LATENCY = Duration.ofMillis(10);
     private static final String MAJORITY = "5c-majority";
-
-    @AutoClose
-    private final Simulator simulator = new Simulator(1);
-
-    private Cluster<Node> cluster(String stage) throws SourceProblem {
-        return simulator.latency(Duration.ofMillis(10)).cluster(3, Solutions.load(stage));
-    }
 
     @ParameterizedTest
     @ValueSource(strings = {"6b-hardened", "6c-hardened"})
-    void ofTransactionsReadsWhatWasWrittenAndWritesWhatCounts(String stage) throws SourceProblem {
-        var cluster = cluster(stage);
-        var client = StageClient.connect(cluster, stage);
-        cluster.execute(() -> {
+    void ofTransactionsReadsWhatWasWrittenAndWritesWhatCounts(String stage) {
+        play(stage, 3, LATENCY, () -> {
             for (int value = 1; value <= 5; value++) client.write("n0", 1, value);
             client.write("n1", 2, 7);
             cluster.runFor(SECOND);
@@ -56,10 +43,8 @@ final class RestartTest {
     /** An earlier life may have written more often than a clock's milliseconds pass. */
     @ParameterizedTest
     @ValueSource(strings = {"6b-hardened", "6c-hardened"})
-    void ofTransactionsWritesWhatCountsAfterAnyNumberOfWrites(String stage) throws SourceProblem {
-        var cluster = cluster(stage);
-        var client = StageClient.connect(cluster, stage);
-        cluster.execute(() -> {
+    void ofTransactionsWritesWhatCountsAfterAnyNumberOfWrites(String stage) {
+        play(stage, 3, LATENCY, () -> {
             for (int value = 1; value <= 5_000; value++) {
                 int written = value;
                 client.go(() -> client.write("n0", 1, written));
@@ -73,10 +58,8 @@ final class RestartTest {
     }
 
     @Test
-    void ofLogsGoesOnBehindWhatItToldInItsEarlierLife() throws SourceProblem {
-        var cluster = cluster("5c-hardened");
-        var client = StageClient.connect(cluster, "5c-hardened");
-        cluster.execute(() -> {
+    void ofLogsGoesOnBehindWhatItToldInItsEarlierLife() {
+        play("5c-hardened", 3, LATENCY, () -> {
             cluster.runFor(Duration.ofSeconds(3)); // the first could not ask those that did not run yet
             var log = new ArrayList<List<Long>>();
             for (int msg = 1; msg <= 5; msg++) log.add(List.of(client.append("n0", msg), (long) msg));
@@ -93,10 +76,8 @@ final class RestartTest {
     /** What an earlier life told arrives when the new one has asked what is known of it, and promises more than that knows. */
     @ParameterizedTest
     @ValueSource(ints = {400, 500, 600, 700, 800, 900, 1000, 1100})
-    void ofLogsIsHeardThoughAnAnswerOfItsEarlierLifeIsLate(int lifeMillis) throws SourceProblem {
-        var cluster = cluster("5c-hardened");
-        var client = StageClient.connect(cluster, "5c-hardened");
-        cluster.execute(() -> {
+    void ofLogsIsHeardThoughAnAnswerOfItsEarlierLifeIsLate(int lifeMillis) {
+        play("5c-hardened", 3, LATENCY, () -> {
             cluster.runFor(Duration.ofSeconds(3));
             var spike = cluster.network().delay(SentMessage::isBetweenServers, Duration.ofMillis(300));
             for (int millis = 0; millis < lifeMillis; millis += 5) {
@@ -124,10 +105,8 @@ final class RestartTest {
     /** Whoever serves clients again has all that the next one to go has. */
     @ParameterizedTest
     @ValueSource(strings = {"5c-hardened", MAJORITY})
-    void ofLogsLosesNothingWhenAllDoSoOneAfterTheOther(String answer) throws SourceProblem {
-        var cluster = cluster(answer);
-        var client = StageClient.connect(cluster, answer);
-        cluster.execute(() -> {
+    void ofLogsLosesNothingWhenAllDoSoOneAfterTheOther(String answer) {
+        play(answer, 3, LATENCY, () -> {
             cluster.runFor(Duration.ofSeconds(3));
             var sent = new ArrayList<List<Long>>();
             for (int msg = 0; msg < 100; msg++) sent.add(List.of(client.append("n2", msg), (long) msg));
@@ -142,10 +121,8 @@ final class RestartTest {
     /** One is down, and what was acknowledged without it is nowhere but in the memories of those that now end. */
     @ParameterizedTest
     @CsvSource({"n0, n1, n2", "n0, n2, n1", "n1, n0, n2", "n1, n2, n0", "n2, n0, n1", "n2, n1, n0"})
-    void ofLogsLosesNothingThatAMajorityHad(String down, String first, String second) throws SourceProblem {
-        var cluster = cluster(MAJORITY);
-        var client = StageClient.connect(cluster, MAJORITY);
-        cluster.execute(() -> {
+    void ofLogsLosesNothingThatAMajorityHad(String down, String first, String second) {
+        play(MAJORITY, 3, LATENCY, () -> {
             cluster.runFor(SECOND);
             cluster.crash(down);
             var sent = new ArrayList<List<Long>>();
@@ -164,10 +141,8 @@ final class RestartTest {
     }
 
     @Test
-    void ofLogsLosesNoCommitThatAMajorityHad() throws SourceProblem {
-        var cluster = cluster(MAJORITY);
-        var client = StageClient.connect(cluster, MAJORITY);
-        cluster.execute(() -> {
+    void ofLogsLosesNoCommitThatAMajorityHad() {
+        play(MAJORITY, 3, LATENCY, () -> {
             long offset = client.append("n0", 1);
             client.commit("n0", offset);
             cluster.restart("n0");
@@ -177,10 +152,8 @@ final class RestartTest {
     }
 
     @Test
-    void ofLogsHasShownNoCommitThatItAloneHad() throws SourceProblem {
-        var cluster = cluster(MAJORITY);
-        var client = StageClient.connect(cluster, MAJORITY);
-        cluster.execute(() -> {
+    void ofLogsHasShownNoCommitThatItAloneHad() {
+        play(MAJORITY, 3, LATENCY, () -> {
             long first = client.append("n1", 1);
             long second = client.append("n1", 2);
             client.commit("n1", first);
@@ -191,10 +164,8 @@ final class RestartTest {
     }
 
     @Test
-    void ofLogsLeavesInTheStoreWhatAnEarlierLifeWrote() throws SourceProblem {
-        var cluster = cluster("5c-leader-batches");
-        var client = StageClient.connect(cluster, "5c-leader-batches");
-        cluster.execute(() -> {
+    void ofLogsLeavesInTheStoreWhatAnEarlierLifeWrote() {
+        play("5c-leader-batches", 3, LATENCY, () -> {
             var store = new Kv<>(client, Kv.LIN, JsonNode.class);
             for (int life = 0; life < 2; life++) {
                 client.append("n0", life);
@@ -210,10 +181,8 @@ final class RestartTest {
     /** Nobody has the time to fetch what a life takes that ends at once; the first of all may be lost so. */
     @ParameterizedTest
     @ValueSource(ints = {1, 2_000})
-    void ofLogsGivesNoOffsetAgainThatAnyLifeGave(int messages) throws SourceProblem {
-        var cluster = cluster("5c-hardened");
-        var client = StageClient.connect(cluster, "5c-hardened");
-        cluster.execute(() -> {
+    void ofLogsGivesNoOffsetAgainThatAnyLifeGave(int messages) {
+        play("5c-hardened", 3, LATENCY, () -> {
             cluster.runFor(Duration.ofSeconds(3));
             long last = 0;
             for (int life = 0; life < 3; life++) {
@@ -230,10 +199,8 @@ final class RestartTest {
     /** Not every node has had as many lives, and one that is cut off soon hears little of the others'. */
     @ParameterizedTest
     @ValueSource(ints = {580, 600, 620, 640})
-    void ofLogsGivesNoOffsetAgainWhenAllMemoriesAreLost(int cutAfterMillis) throws SourceProblem {
-        var cluster = cluster("5c-hardened");
-        var client = StageClient.connect(cluster, "5c-hardened");
-        cluster.execute(() -> {
+    void ofLogsGivesNoOffsetAgainWhenAllMemoriesAreLost(int cutAfterMillis) {
+        play("5c-hardened", 3, LATENCY, () -> {
             cluster.runFor(SECOND);
             cluster.restart("n2");
             cluster.runFor(SECOND);
@@ -251,10 +218,8 @@ final class RestartTest {
     /** One that begins asks another, whose answer is slow; that one ends, and its next life has less to tell. */
     @ParameterizedTest
     @ValueSource(ints = {150, 160, 170, 180, 190, 200, 210, 220})
-    void ofLogsBelievesNoEndedLifeWhenItBeginsEither(int afterMillis) throws SourceProblem {
-        var cluster = cluster("5c-hardened");
-        var client = StageClient.connect(cluster, "5c-hardened");
-        cluster.execute(() -> {
+    void ofLogsBelievesNoEndedLifeWhenItBeginsEither(int afterMillis) {
+        play("5c-hardened", 3, LATENCY, () -> {
             cluster.runFor(SECOND);
             for (int msg = 0; msg < 5; msg++) client.append("n0", msg);
             cluster.runFor(SECOND);
@@ -273,10 +238,8 @@ final class RestartTest {
 
     /** A question that is asked again, since its answer was slow, is not another life. */
     @Test
-    void ofLogsCountsNoLifeTwice() throws SourceProblem {
-        var cluster = cluster("5c-hardened");
-        var client = StageClient.connect(cluster, "5c-hardened");
-        cluster.execute(() -> {
+    void ofLogsCountsNoLifeTwice() {
+        play("5c-hardened", 3, LATENCY, () -> {
             var spike = cluster.network().delay(SentMessage::isBetweenServers, Duration.ofMillis(3_000));
             cluster.runFor(Duration.ofSeconds(30));
             spike.cancel();
@@ -293,10 +256,8 @@ final class RestartTest {
     }
 
     @Test
-    void ofLogsTellsWhatFillsAMessageToTheLast() throws SourceProblem {
-        var cluster = cluster("5c-hardened");
-        var client = StageClient.connect(cluster, "5c-hardened");
-        cluster.execute(() -> {
+    void ofLogsTellsWhatFillsAMessageToTheLast() {
+        play("5c-hardened", 3, LATENCY, () -> {
             cluster.runFor(Duration.ofSeconds(3));
             for (int msg = 0; msg < 10_000; msg++) { // as many as a node tells at once, all between two questions
                 int sent = msg;

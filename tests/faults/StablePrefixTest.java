@@ -2,29 +2,21 @@ package faults;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import bench.source.SourceProblem;
 import java.time.Duration;
 import java.util.ArrayList;
-import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import sim.Simulator;
 
 /** How soon 5c shows a message, where all of nine nodes are busy. */
-final class StablePrefixTest {
+final class StablePrefixTest extends ScriptedCluster {
     private static final int MESSAGES = 900;
-
-    @AutoClose
-    private final Simulator simulator = new Simulator(1);
 
     /** Two exchanges: of a period each, or of a round trip where that is longer, and the way of the last one's word. */
     @ParameterizedTest
     @CsvSource({"1, 145", "50, 255"})
-    void nineOfTenMessagesAreShownAfterTwoExchanges(int latencyMillis, int afterMillis) throws SourceProblem {
-        var cluster = simulator.latency(Duration.ofMillis(latencyMillis)).cluster(9, Solutions.load("5c-hardened"));
-        var client = StageClient.connect(cluster, "5c-hardened");
+    void nineOfTenMessagesAreShownAfterTwoExchanges(int latencyMillis, int afterMillis) {
         var shown = new ArrayList<Long>();
-        cluster.execute(() -> {
+        play("5c-hardened", 9, Duration.ofMillis(latencyMillis), () -> {
             cluster.runFor(Duration.ofSeconds(1));
             for (int i = 0; i < MESSAGES; i++) {
                 int msg = i;

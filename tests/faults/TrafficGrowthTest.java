@@ -6,10 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import bench.run.Arguments;
 import bench.run.Limits;
 import bench.run.Outcome;
-import bench.run.Simulation;
 import bench.run.Trial;
 import bench.run.Verdict;
-import bench.workload.Workloads;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,6 +17,7 @@ import node.Node;
 import node.Notice;
 import node.Request;
 import org.junit.jupiter.api.Test;
+import testing.Runs;
 
 /** Traffic that grows while clients are quiet gets a remark, and steady gossip does not. */
 class TrafficGrowthTest {
@@ -73,7 +72,7 @@ class TrafficGrowthTest {
     private static List<String> remarks(Gossip gossip) {
         var options = Arguments.parse("-w g-set --node-count 2 --rate 10 --time-limit 2", List.of());
         var trial = new Trial(options, Limits.NONE).strict();
-        Outcome outcome = Simulation.run(() -> new SetNode(gossip), Workloads.named("g-set"), trial, 1);
+        Outcome outcome = Runs.simulate(() -> new SetNode(gossip), trial, 1);
         assertEquals(Verdict.PASS, outcome.verdict(), () -> outcome.anomalies().toString());
         return outcome.opinion().remarks();
     }

@@ -9,12 +9,10 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** From stage 8b on, a connected majority must serve, whichever nodes are missing. */
-@Isolated
 class FailoverTest {
     private static final String FIXED_LEADER = "tests/raft/nodes/8b-fixed-leader.java";
 
@@ -25,6 +23,7 @@ class FailoverTest {
         assertTrue(check.exit() == 1 && check.out().contains(text), check::toString);
     }
 
+    @Tag("long")
     @Test
     void aStoreWithoutReplicationFailsAndIsExplainedByItsPartition() {
         Check check = Check.run("check", FIXED_LEADER, "--seed", "4");
@@ -87,6 +86,7 @@ class FailoverTest {
         assertEquals(0, check.exit(), check::toString);
     }
 
+    @Tag("long")
     @ParameterizedTest
     @ValueSource(strings = {"4", "28"})
     void aFailoverLeavesTimeToGoBackByOneEntryPerHeartbeat(String seed) throws IOException {

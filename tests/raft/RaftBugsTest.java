@@ -11,21 +11,21 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import tools.jackson.dataformat.toml.TomlMapper;
 import workshop.ExerciseSource;
 import workshop.Setup;
+import workshop.Workspace;
 import workshop.exercise.Catalog;
 import workshop.exercise.Exercise;
 
 /** A plain {@code check} catches the bugs in {@code bugs.toml}. The test prints the run that caught each. */
-@Isolated
 class RaftBugsTest {
     private static final Catalog CATALOG = Catalog.read(Path.of(""));
     private static final String TIMEOUT_LINE = "static final Duration ELECTION_TIMEOUT = Duration.ofMillis(%d);";
@@ -35,8 +35,12 @@ class RaftBugsTest {
     /** Only a run that failed has a replay command, so a bug that does not compile is not taken for caught. */
     private static final Pattern FAILED_RUN = Pattern.compile("(?m)^ +(.*)\\R +replay: .*\\.java (.*)");
 
-    @TempDir
-    private static Path workspace;
+    private static Workspace workspace;
+
+    @BeforeAll
+    static void createWorkspace(@TempDir Path folder) {
+        workspace = Setup.run(Path.of(""), folder).workspace();
+    }
 
     record BugsFile(List<Bug> bug) {}
 
@@ -85,7 +89,7 @@ class RaftBugsTest {
     @ParameterizedTest(name = "{0}, {1} ms")
     @MethodSource("cases")
     void aPlainCheckCatches(Bug bug, int timeoutMillis) throws IOException {
-        Path file = Setup.run(Path.of(""), workspace).workspace().file(bug.exercise());
+        Path file = workspace.file(bug.exercise());
         Files.writeString(file, bug.source(timeoutMillis));
 
         Check check = Check.run("check", file.toString(), "--no-story");

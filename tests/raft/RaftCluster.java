@@ -2,15 +2,13 @@ package raft;
 
 import static java.time.Duration.ofSeconds;
 
-import bench.source.NodeSource;
-import bench.source.SourceProblem;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import node.Node;
 import node.Request;
 import sim.Cluster;
 import sim.Simulator;
+import testing.Runs;
 
 /** Three nodes of a solution of stage 8, as their clients see them. */
 record RaftCluster(Cluster<Node> cluster) {
@@ -26,9 +24,8 @@ record RaftCluster(Cluster<Node> cluster) {
 
     record WriteOk() {}
 
-    static RaftCluster start(Simulator simulator, String stage) throws SourceProblem {
-        var nodes = NodeSource.read(Path.of("challenges", stage + ".java")).load();
-        var raft = new RaftCluster(simulator.cluster(3, nodes));
+    static RaftCluster start(Simulator simulator, String stage) {
+        var raft = new RaftCluster(simulator.cluster(3, Runs.solution(stage)));
         raft.settle();
         return raft;
     }

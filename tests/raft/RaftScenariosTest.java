@@ -7,10 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import bench.source.SourceProblem;
 import java.util.function.UnaryOperator;
 import node.Disk;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -23,16 +22,13 @@ import sim.Simulator;
 class RaftScenariosTest {
     private static final String FILE = "raft.wal";
 
+    @AutoClose
     private final Simulator simulator = new Simulator(1);
+
     private RaftCluster raft;
     private Cluster<?> cluster;
 
-    @AfterEach
-    void close() {
-        simulator.close();
-    }
-
-    private void start(String stage) throws SourceProblem {
+    private void start(String stage) {
         raft = RaftCluster.start(simulator, stage);
         cluster = raft.cluster();
     }
@@ -62,7 +58,7 @@ class RaftScenariosTest {
     }
 
     @Test
-    void aLateCopyOfAForwardedWriteIsNotAppliedAgain() throws SourceProblem {
+    void aLateCopyOfAForwardedWriteIsNotAppliedAgain() {
         start("8b");
         HeldMessages copy = writeWithLateCopy(raft.followers().getFirst(), 1, 10);
         raft.write(raft.leader(), 1, 20);
@@ -74,7 +70,7 @@ class RaftScenariosTest {
     }
 
     @Test
-    void recoveryRemovesATornRecordAndKeepsLaterOnes() throws SourceProblem {
+    void recoveryRemovesATornRecordAndKeepsLaterOnes() {
         start("8c");
         raft.write("n0", 1, 10);
         cluster.nodeIds().forEach(node -> editFile(node, text -> text + "0badc0de log_entry {\"ind"));
@@ -89,7 +85,7 @@ class RaftScenariosTest {
 
     @ParameterizedTest
     @CsvSource({"format 1, format 2, it does not begin with", "voted_for, voted_fox, the checksum is wrong"})
-    void aNodeDoesNotStartFromAFileThatItCannotTrust(String from, String to, String reason) throws SourceProblem {
+    void aNodeDoesNotStartFromAFileThatItCannotTrust(String from, String to, String reason) {
         start("8c");
         editFile("n0", text -> text.replace(from, to));
 
@@ -99,7 +95,7 @@ class RaftScenariosTest {
     }
 
     @Test
-    void aFollowerBehindTheSnapshotGetsTheStoreAndTheSessions() throws SourceProblem {
+    void aFollowerBehindTheSnapshotGetsTheStoreAndTheSessions() {
         start("8d");
         String leader = raft.leader();
         String forwarder = raft.followers().getFirst();

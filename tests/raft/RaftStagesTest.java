@@ -10,10 +10,9 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Isolated;
+import testing.RealTime;
 
 /** Each solution of stage 8 passes its stage, and fails what the next stage adds. */
-@Isolated
 class RaftStagesTest {
     private static final List<String> STAGES = List.of("8a", "8b", "8c", "8d");
 
@@ -29,6 +28,7 @@ class RaftStagesTest {
         assertTrue(check.exit() == 1 && check.out().contains(text), check::toString);
     }
 
+    @Tag("long")
     @Test
     void check8RunsAllFour() {
         Check check = check("8 --strict --seeds 3");
@@ -63,6 +63,7 @@ class RaftStagesTest {
         assertFailsWith("nonlinearizable", check("challenges/variants/8b-lease.java --no-story"));
     }
 
+    @Tag("long")
     @Test
     void aNodeThatIsCutOffForMinutesStaysWithinItsQuota() {
         assertPasses(check("8d --nemesis partition --nemesis-interval 400 --time-limit 900 --rate 0.5 --seed 1"));
@@ -98,7 +99,7 @@ class RaftStagesTest {
 
     /** A power loss kills all processes at once, so no peer can make up for a write that the disks have lost. */
     @Test
-    @Tag("long")
+    @RealTime
     void processesKeepAcknowledgedWritesAcrossSigkill() {
         assertPasses(check("8c --processes --seed 1 --nemesis kill,power-loss --nemesis-interval 4 --time-limit 30"));
     }

@@ -5,25 +5,21 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import bench.source.SourceProblem;
 import node.RpcError;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import sim.Cluster;
 import sim.Simulator;
 
 /** The situations in which the chapters of stage 8 compare two designs. */
 class RaftVariantsTest {
+    @AutoClose
     private final Simulator simulator = new Simulator(1);
+
     private RaftCluster raft;
     private Cluster<?> cluster;
 
-    @AfterEach
-    void close() {
-        simulator.close();
-    }
-
-    private void start(String file) throws SourceProblem {
+    private void start(String file) {
         raft = RaftCluster.start(simulator, file);
         cluster = raft.cluster();
     }
@@ -40,7 +36,7 @@ class RaftVariantsTest {
     }
 
     @Test
-    void aFollowerThatComesBackCausesAnElection() throws SourceProblem {
+    void aFollowerThatComesBackCausesAnElection() {
         start("8a");
         String leader = raft.leader();
         long term = status(leader).term();
@@ -51,8 +47,8 @@ class RaftVariantsTest {
     }
 
     @Test
-    void withPreVoteTheLeaderAndTheTermStay() throws SourceProblem {
-        start("variants/8a-pre-vote");
+    void withPreVoteTheLeaderAndTheTermStay() {
+        start("8a-pre-vote");
         RaftCluster.StatusOk before = status(raft.leader());
 
         isolateAFollowerForAWhile();
@@ -79,20 +75,20 @@ class RaftVariantsTest {
     }
 
     @Test
-    void aLeaseEndsInTimeWithAGoodClock() throws SourceProblem {
-        start("variants/8b-lease");
+    void aLeaseEndsInTimeWithAGoodClock() {
+        start("8b-lease");
         assertRefusesToRead(deposeTheLeader(0));
     }
 
     @Test
-    void aLeaseServesAStaleReadIfTheClockIsSetBack() throws SourceProblem {
-        start("variants/8b-lease");
+    void aLeaseServesAStaleReadIfTheClockIsSetBack() {
+        start("8b-lease");
         assertEquals(10, raft.read(deposeTheLeader(60), 1));
     }
 
     @Test
-    void readIndexDoesNotDependOnTheClock() throws SourceProblem {
-        start("variants/8b-read-index");
+    void readIndexDoesNotDependOnTheClock() {
+        start("8b-read-index");
         assertRefusesToRead(deposeTheLeader(60));
     }
 }

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import bench.run.Outcome;
-import bench.run.Simulation;
 import bench.run.Stage;
 import bench.run.Trial;
 import bench.run.Verdict;
@@ -13,7 +12,6 @@ import bench.source.NodeSource;
 import bench.source.Nodes;
 import bench.source.SourceProblem;
 import bench.workload.Options;
-import bench.workload.Workloads;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
@@ -26,6 +24,7 @@ import sim.event.Event;
 import sim.event.Trace;
 import sim.fault.Fault;
 import sim.service.Services;
+import testing.Runs;
 import tools.gallery.Variant;
 
 /**
@@ -116,7 +115,7 @@ final class SurvivalTest {
 
     private static Outcome runWithoutFailure(Nodes nodes, Trial trial, long seed, Trace trace) {
         Options options = trial.options();
-        Outcome outcome = Simulation.run(nodes, Workloads.named(options.workload()), trial, seed, trace);
+        Outcome outcome = Runs.simulate(nodes, trial, seed, trace);
         assertNotEquals(
                 Verdict.FAIL,
                 outcome.verdict(),

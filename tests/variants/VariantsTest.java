@@ -9,16 +9,14 @@ import bench.explain.Investigation;
 import bench.run.Arguments;
 import bench.run.Failure;
 import bench.run.Limits;
-import bench.run.Outcome;
-import bench.run.Simulation;
 import bench.run.Stage;
 import bench.run.Trial;
 import bench.run.Verdict;
 import bench.source.NodeSource;
 import bench.source.SourceProblem;
-import bench.workload.Workloads;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import node.Node;
@@ -27,6 +25,7 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import testing.Runs;
 import tools.gallery.Exhibit;
 import tools.gallery.Gallery;
 import tools.gallery.Gallery.LookAlike;
@@ -38,6 +37,22 @@ final class VariantsTest {
     private static final Path ROOT = Path.of("");
     private static final List<String> SHORT = List.of("--time-limit", "10", "--nemesis-interval", "2");
     private static final int SEEDS_TO_SHOW_SOMETHING = 8; // in some no partition cuts anybody
+
+    /** Shrinking is slow, so these variants are only caught here. */
+    private static final Set<String> EXPLAINED_ELSEWHERE = Set.of(
+            // BlameTest explains the same anomaly, and checks the cited lines.
+            "2-snowflake.java",
+            "3c-deadline.java",
+            "5b-entry-a-message.java",
+            "5c-one-leader.java",
+            "5c-unstable.java",
+            "6c-lin-kv-root.java",
+            // These fail just as 3c-deadline, 3d-line, 3d-tree3 and 5c-cached-offsets do.
+            "3c-longer-pauses.java",
+            "3c-more-attempts.java",
+            "3d-ring.java",
+            "3d-tree2.java",
+            "5c-uncached-offsets.java");
 
     static List<Variant> variants() throws SourceProblem {
         return Variant.all(ROOT);
@@ -71,7 +86,7 @@ final class VariantsTest {
 
     private static String firstAlarm(Supplier<Node> nodes, Trial trial) {
         for (long seed = 1; seed <= SEEDS_TO_SHOW_SOMETHING; seed++) {
-            var outcome = run(nodes, trial, seed);
+            var outcome = Runs.simulate(nodes, trial, seed);
             if (!outcome.anomalies().isEmpty()) return "seed " + seed + ": " + outcome.anomalies();
             if (outcome.verdict() == Verdict.PASS) return "";
         }
@@ -84,12 +99,15 @@ final class VariantsTest {
     void isCaughtAndExplained(Exhibit exhibit) throws SourceProblem {
         var catches = Gallery.show(exhibit);
         for (var each : catches) assertTrue(each.isCaught(), () -> "not " + each.claim() + ", but " + each.text());
+        if (EXPLAINED_ELSEWHERE.contains(exhibit.file().getFileName().toString())) {
+            return;
+        }
         var source = NodeSource.read(exhibit.file());
         var nodes = source.load();
         var failure = Exhibit.trials(exhibit.run()).stream()
                 .map(trial -> new Failure(
                         trial.strict(),
-                        run(nodes, trial.strict(), catches.getFirst().seed())))
+                        Runs.simulate(nodes, trial.strict(), catches.getFirst().seed())))
                 .filter(each -> each.outcome().verdict() == Verdict.FAIL)
                 .findFirst()
                 .orElseThrow();
@@ -98,10 +116,6 @@ final class VariantsTest {
         var text = String.join("\n", ExplanationText.of(story));
         assertFalse(story.lines().isEmpty(), text);
         assertFalse(story.why().contains("could not trace"), text);
-    }
-
-    private static Outcome run(Supplier<Node> nodes, Trial trial, long seed) {
-        return Simulation.run(nodes, Workloads.named(trial.options().workload()), trial, seed);
     }
 
     @ParameterizedTest(name = "{0}")

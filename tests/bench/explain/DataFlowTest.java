@@ -11,12 +11,10 @@ import bench.explain.finding.Finding;
 import bench.explain.flow.DataFlow;
 import bench.run.Outcome;
 import bench.run.Script;
-import bench.run.Simulation;
 import bench.run.Trial;
 import bench.source.NodeSource;
 import bench.source.SourceProblem;
 import bench.workload.Workload;
-import bench.workload.Workloads;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import sim.event.Trace;
+import testing.Runs;
 import tools.gallery.Exhibit;
 
 /** Each test breaks the path of a value at one point. The statements of its node start at line 2. */
@@ -306,7 +305,7 @@ class DataFlowTest {
         Supplier<Node> nodes = NodeSource.read(file).loadProbed();
         for (long seed = 1; seed <= 20; seed++) {
             Trace trace = new Trace();
-            Outcome outcome = Simulation.run(nodes, Workloads.named(workload), trial, seed, trace);
+            Outcome outcome = Runs.simulate(nodes, trial, seed, trace);
             if (outcome.failsFor(anomalyType) && outcome.gravest().type().equals(anomalyType)) {
                 return new TracedFailure(outcome.gravest(), outcome, trace, DataFlow::analyse);
             }

@@ -11,11 +11,9 @@ import bench.explain.graph.EventGraph;
 import bench.explain.graph.TracedMessage;
 import bench.explain.waits.FailedRequests;
 import bench.run.Outcome;
-import bench.run.Simulation;
 import bench.run.Trial;
 import bench.source.NodeSource;
 import bench.source.SourceProblem;
-import bench.workload.Workloads;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,6 +24,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sim.event.Trace;
+import testing.Runs;
 import tools.gallery.Exhibit;
 
 /** Each test breaks the handler of an echo node in one way. Its statements start at line 13. */
@@ -223,7 +222,7 @@ class FailedRequestsTest {
         Path file = Files.writeString(directory.resolve("echo.java"), NODE.formatted(statements));
         Trial trial = Exhibit.trials(RUN).getFirst();
         var trace = new Trace();
-        Outcome outcome = Simulation.run(NodeSource.read(file).loadProbed(), Workloads.named("echo"), trial, 1, trace);
+        Outcome outcome = Runs.simulate(NodeSource.read(file).loadProbed(), trial, 1, trace);
         Anomaly anomaly = outcome.anomalies().stream()
                 .filter(found -> found.type().equals(anomalyType))
                 .findFirst()

@@ -7,22 +7,19 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import bench.run.Failure;
 import bench.run.Limits;
-import bench.run.Simulation;
 import bench.run.Trial;
-import bench.run.Verdict;
 import bench.source.NodeSource;
 import bench.source.Nodes;
 import bench.source.SourceProblem;
-import bench.workload.Workloads;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.stream.LongStream;
 import node.Node;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import testing.Runs;
 import tools.gallery.Exhibit;
 
 /** An investigation shrinks to the same failure, tests its claims, and can be stopped at any time. */
@@ -40,14 +37,7 @@ class InvestigationTest {
         static Subject of(String file, Trial trial) throws SourceProblem {
             NodeSource source = NodeSource.read(Path.of(file));
             Nodes nodes = source.load();
-            Failure failure = LongStream.rangeClosed(1, 20)
-                    .mapToObj(seed -> Simulation.run(
-                            nodes, Workloads.named(trial.options().workload()), trial, seed))
-                    .filter(outcome -> outcome.verdict() == Verdict.FAIL)
-                    .map(outcome -> new Failure(trial, outcome))
-                    .findFirst()
-                    .orElseThrow();
-            return new Subject(source, nodes, failure);
+            return new Subject(source, nodes, Runs.firstFailure(nodes, trial));
         }
 
         Explanation explain() throws SourceProblem {

@@ -10,11 +10,9 @@ import bench.explain.graph.EventGraph;
 import bench.explain.limits.MissedLimit;
 import bench.run.Failure;
 import bench.run.Limits;
-import bench.run.Simulation;
 import bench.run.Trial;
 import bench.source.NodeSource;
 import bench.source.SourceProblem;
-import bench.workload.Workloads;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -24,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import sim.event.Trace;
+import testing.Runs;
 import tools.gallery.Exhibit;
 
 /** Each node is correct, but sends too many messages or is too slow for one reason. */
@@ -140,7 +139,7 @@ class MissedLimitTest {
         NodeSource source = NodeSource.read(Path.of(file));
         Trial trial = trial(options, limits);
         Trace trace = Trace.withoutStates();
-        var outcome = Simulation.run(source.loadProbed(), Workloads.named("broadcast"), trial, 1, trace);
+        var outcome = Runs.simulate(source.loadProbed(), trial, 1, trace);
         return new Run(source, new Failure(trial, outcome), trace);
     }
 }

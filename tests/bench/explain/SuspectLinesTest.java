@@ -14,25 +14,22 @@ import bench.run.Arguments;
 import bench.run.Failure;
 import bench.run.Limits;
 import bench.run.Outcome;
-import bench.run.Simulation;
 import bench.run.Trial;
 import bench.shrink.Shrinker;
 import bench.source.NodeSource;
 import bench.source.Nodes;
 import bench.source.SourceProblem;
-import bench.workload.Workloads;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
-import node.Node;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import sim.event.Place;
 import sim.event.Trace;
+import testing.Runs;
 
 /** Each test puts one slip into a solution, and checks what the judge says about that line. */
 class SuspectLinesTest {
@@ -69,12 +66,13 @@ class SuspectLinesTest {
         /** Returns the lines that are cited if the analysis names the lines with these fragments. */
         List<Place> citedFor(String... fragments) throws SourceProblem {
             Nodes nodes = source.load();
-            Failure original = new Failure(trial, run(nodes, trial, SEED, null));
+            Failure original = new Failure(trial, Runs.simulate(nodes, trial, SEED, null));
             String anomaly = original.outcome().gravest().type();
-            Shrinker shrinker = new Shrinker((small, seed, trace) -> run(nodes, small, seed, trace), anomaly, original);
+            Shrinker shrinker =
+                    new Shrinker((small, seed, trace) -> Runs.simulate(nodes, small, seed, trace), anomaly, original);
             Failure shrunk = MissedLimit.isLimit(anomaly) ? original : shrinker.shrink();
             Trace trace = new Trace();
-            Outcome traced = run(source.loadProbed(), shrunk.trial(), shrunk.seed(), trace);
+            Outcome traced = Runs.simulate(source.loadProbed(), shrunk.trial(), shrunk.seed(), trace);
             FailedRun run = new FailedRun(traced.gravest(), EventGraph.of(traced.history(), trace), Optional.empty());
             List<Place> named = Stream.of(fragments).map(this::lineWith).toList();
             Finding finding = new Finding(Optional.empty(), "", List.of(), List.of(), named);
@@ -82,10 +80,6 @@ class SuspectLinesTest {
                     .map(Quote::place)
                     .toList();
         }
-    }
-
-    private static Outcome run(Supplier<Node> nodes, Trial trial, long seed, Trace trace) {
-        return Simulation.run(nodes, Workloads.named(trial.options().workload()), trial, seed, trace);
     }
 
     @Test

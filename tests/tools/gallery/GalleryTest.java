@@ -51,8 +51,11 @@ final class GalleryTest {
         return Gallery.exhibits(ROOT);
     }
 
+    /** Leaves out a solution in its own stage's official runs, which ExercisesTest judges strictly. */
     static Collection<LookAlike> lookAlikes() throws SourceProblem {
-        return Gallery.lookAlikes(exhibits());
+        return Gallery.lookAlikes(exhibits()).stream()
+                .filter(each -> !each.file().equals(Path.of("challenges", each.run() + ".java")))
+                .toList();
     }
 
     @Tag("long")

@@ -3,20 +3,19 @@ package tools.gallery;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import bench.run.Outcome;
-import bench.run.Simulation;
 import bench.run.Stage;
 import bench.run.Trial;
 import bench.run.Verdict;
 import bench.source.NodeSource;
 import bench.source.Nodes;
 import bench.source.SourceProblem;
-import bench.workload.Workloads;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import testing.Runs;
 
 /** For each stage up to 6c, the official runs fail the laziest nodes that miss the stage's idea. */
 @Tag("long")
@@ -58,8 +57,7 @@ final class LazyNodesTest {
         for (long seed = 1; seed <= MAX_SEEDS && !found.contains(anomaly); seed++) {
             for (Stage.Official official : Stage.find(stage).orElseThrow().runs()) {
                 Trial trial = official.with(List.of()).strict();
-                Outcome outcome =
-                        Simulation.run(nodes, Workloads.named(trial.options().workload()), trial, seed);
+                Outcome outcome = Runs.simulate(nodes, trial, seed);
                 if (outcome.verdict() == Verdict.FAIL) {
                     outcome.anomalies().forEach(each -> found.add(each.type()));
                 }

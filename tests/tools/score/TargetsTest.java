@@ -4,28 +4,18 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import bench.run.Durability;
-import bench.run.Simulation;
 import bench.run.Stage;
 import bench.run.Trial;
 import bench.run.Verdict;
-import bench.source.NodeSource;
-import bench.source.Nodes;
-import bench.source.SourceProblem;
-import bench.workload.Workloads;
-import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import testing.Runs;
 
 /** What we ask of our answers, which is far more than the course does. */
 final class TargetsTest {
-    private static Nodes nodes(String answer) throws SourceProblem {
-        return NodeSource.read(Path.of("challenges", answer.contains("-") ? "variants" : "", answer + ".java"))
-                .load();
-    }
-
     private static Trial trial(String answer, String options) {
         var official = Stage.find(answer.split("-")[0]).orElseThrow().runs().getFirst();
         return official.with(options == null ? List.of() : List.of(options.split(" ")))
@@ -54,11 +44,9 @@ final class TargetsTest {
         6c-hardened    | --node-count 9           | 0.1     |        |      |
         """)
     void costsNoMoreThan(
-            String answer, String options, double servers, Double medianMillis, Double maxMillis, Double lagMillis)
-            throws SourceProblem {
+            String answer, String options, double servers, Double medianMillis, Double maxMillis, Double lagMillis) {
         var trial = trial(answer, options);
-        var outcome =
-                Simulation.run(nodes(answer), Workloads.named(trial.options().workload()), trial, 1);
+        var outcome = Runs.simulate(Runs.solution(answer), trial, 1);
         var findings = outcome.opinion().findings();
         assertEquals(Verdict.PASS, outcome.verdict(), outcome.opinion()::toString);
         assertAtMost(
@@ -74,13 +62,13 @@ final class TargetsTest {
     /** With two nodes no answer can come before its question, so there are three. variants/6c-first-hand.java fails this. */
     @ParameterizedTest
     @ValueSource(strings = {"6b-hardened", "6c-hardened"})
-    void isStrongerThanAskedUnderPartitions(String answer) throws SourceProblem {
+    void isStrongerThanAskedUnderPartitions(String answer) {
         var trial = trial(
                 answer,
                 "--node-count 3 --rate 50 --time-limit 8 --nemesis partition --nemesis-interval 2 --consistency-models"
                         + " monotonic-atomic-view,strong-session-causal");
         for (long seed = 10; seed <= 15; seed++) {
-            var outcome = Simulation.run(nodes(answer), Workloads.named("txn-rw-register"), trial, seed);
+            var outcome = Runs.simulate(Runs.solution(answer), trial, seed);
             assertEquals(Verdict.PASS, outcome.verdict(), outcome.opinion()::toString);
         }
     }
@@ -105,7 +93,8 @@ final class TargetsTest {
         "6c-hardened, NONE",
         "6c-lin-kv-root, ALL_CRASH"
     })
-    void anAcknowledgedWriteOutlives(String answer, Durability crash) throws SourceProblem {
-        assertEquals(crash, Durability.of(nodes(answer), trial(answer, null)).orElse(null));
+    void anAcknowledgedWriteOutlives(String answer, Durability crash) {
+        assertEquals(
+                crash, Durability.of(Runs.solution(answer), trial(answer, null)).orElse(null));
     }
 }

@@ -15,10 +15,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Isolated;
 
 /** The code that a starter gives to learners neither fails a correct solution nor hides a bug. */
-@Isolated
 class CompletedStartersTest {
     @TempDir
     private static Path workspace;
@@ -72,6 +70,7 @@ class CompletedStartersTest {
     }
 
     /** In this run, late replies stretch the timeout of an rpc beyond ten seconds, and then its request is lost. */
+    @Tag("long")
     @Test
     void aRetryHasTimeToRepairALossAfterLongDelays() {
         Check check =
@@ -80,6 +79,7 @@ class CompletedStartersTest {
         assertEquals(0, check.exit(), check::toString);
     }
 
+    @Tag("long")
     @Test
     void aCandidateThatDoesNotSaveItsOwnVoteFails() throws IOException {
         String correct = Files.readString(fileOf("8c"));

@@ -4,17 +4,16 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import bench.history.Op;
-import bench.run.Simulation;
 import bench.run.Trial;
 import bench.source.NodeSource;
 import bench.source.SourceProblem;
-import bench.workload.Workloads;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import sim.event.Event;
 import sim.event.Trace;
+import testing.Runs;
 import tools.gallery.Exhibit;
 
 /** The checker's sentences and the timeline use the same name for the same client. */
@@ -27,10 +26,8 @@ class ClientNamesTest {
         Trial trial = Exhibit.trials(stage + " --faults crash --rate 50 --node-count 2 --concurrency 8")
                 .getFirst();
         Trace trace = Trace.withoutStates();
-        List<? extends Op<?>> ops = Simulation.run(
-                        source.load(), Workloads.named(trial.options().workload()), trial, 1, trace)
-                .history()
-                .ops();
+        List<? extends Op<?>> ops =
+                Runs.simulate(source.load(), trial, 1, trace).history().ops();
 
         assertTrue(ops.stream().anyMatch(op -> op.process() >= trial.options().concurrency()), "none was retired");
         for (Event event : trace.events()) {

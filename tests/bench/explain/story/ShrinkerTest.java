@@ -10,39 +10,33 @@ import bench.run.Failure;
 import bench.run.Limits;
 import bench.run.Outcome;
 import bench.run.Schedule;
-import bench.run.Simulation;
 import bench.run.Stage;
 import bench.run.Trial;
 import bench.run.Verdict;
 import bench.shrink.Shrinker;
 import bench.source.NodeSource;
 import bench.source.SourceProblem;
-import bench.workload.Workloads;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.function.Supplier;
-import java.util.stream.LongStream;
 import node.Node;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import sim.event.Trace;
+import testing.Runs;
 
 /** A failure becomes small, stays what it was, and always becomes the same. */
 class ShrinkerTest {
     private record Subject(Supplier<Node> nodes, Trial trial) {
         Outcome run(Trial trial, long seed, Trace trace) {
-            return Simulation.run(nodes, Workloads.named(trial.options().workload()), trial, seed, trace);
+            return Runs.simulate(nodes, trial, seed, trace);
         }
 
         Failure firstFailure() {
-            return LongStream.rangeClosed(1, 20)
-                    .mapToObj(seed -> new Failure(trial, run(trial, seed, null)))
-                    .filter(failure -> failure.outcome().verdict() == Verdict.FAIL)
-                    .findFirst()
-                    .orElseThrow();
+            return Runs.firstFailure(nodes, trial);
         }
     }
 

@@ -8,12 +8,10 @@ import bench.run.Arguments;
 import bench.run.Limits;
 import bench.run.Outcome;
 import bench.run.Script;
-import bench.run.Simulation;
 import bench.run.Trial;
 import bench.source.NodeSource;
 import bench.source.SourceProblem;
 import bench.workload.Options;
-import bench.workload.Workloads;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -30,6 +28,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import sim.event.Event;
 import sim.event.Trace;
+import testing.Runs;
 
 /** A run that is seen, and one whose clients follow a script, are the same run. */
 class TraceTest {
@@ -40,7 +39,7 @@ class TraceTest {
     }
 
     private static Outcome run(Supplier<Node> nodes, Trial trial, Trace trace) {
-        return Simulation.run(nodes, Workloads.named(trial.options().workload()), trial, 5, trace);
+        return Runs.simulate(nodes, trial, 5, trace);
     }
 
     private static Trial trial(String arguments, Optional<Script> script) {

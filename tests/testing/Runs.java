@@ -1,0 +1,48 @@
+package testing;
+
+import bench.run.Failure;
+import bench.run.Outcome;
+import bench.run.Simulation;
+import bench.run.Trial;
+import bench.run.Verdict;
+import bench.source.NodeSource;
+import bench.source.Nodes;
+import bench.source.SourceProblem;
+import java.nio.file.Path;
+import java.util.function.Supplier;
+import java.util.stream.LongStream;
+import node.Node;
+import sim.event.Trace;
+
+/** Single simulated runs, for tests that look at an outcome instead of a whole check. */
+public final class Runs {
+    private static final int MAX_SEEDS = 20;
+
+    private Runs() {}
+
+    /** Loads a stage's solution, such as {@code 3d}, or a variant, such as {@code 3d-hardened}. */
+    public static Nodes solution(String name) {
+        Path file = Path.of("challenges", name.contains("-") ? "variants" : "", name + ".java");
+        try {
+            return NodeSource.read(file).load();
+        } catch (SourceProblem e) {
+            throw new AssertionError(e);
+        }
+    }
+
+    public static Outcome simulate(Supplier<Node> nodes, Trial trial, long seed) {
+        return Simulation.run(nodes, trial.workload(), trial, seed);
+    }
+
+    public static Outcome simulate(Supplier<Node> nodes, Trial trial, long seed, Trace trace) {
+        return Simulation.run(nodes, trial.workload(), trial, seed, trace);
+    }
+
+    public static Failure firstFailure(Supplier<Node> nodes, Trial trial) {
+        return LongStream.rangeClosed(1, MAX_SEEDS)
+                .mapToObj(seed -> new Failure(trial, simulate(nodes, trial, seed)))
+                .filter(failure -> failure.outcome().verdict() == Verdict.FAIL)
+                .findFirst()
+                .orElseThrow();
+    }
+}
