@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 import node.Node;
 import node.RpcError;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -112,6 +113,7 @@ final class LogRestartsTest {
                 .flatMap(answer -> Stream.of(1, 2, 3, 14, 16, 17, 24).map(seed -> Arguments.of(answer, seed)));
     }
 
+    @Tag("long")
     @ParameterizedTest
     @MethodSource("runs")
     void leaveOneLogInOneOrder(String answer, int seed) {

@@ -18,7 +18,8 @@ import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 import sim.fault.Fault;
 import tools.gallery.Exhibit;
 
@@ -33,9 +34,29 @@ final class FirstFailureTest {
     private static final int SOON = 1_500;
     private static final long WRITES_AND_READS = 230; // two of each, one after the other
 
+    private static NodeSource source(String name) throws SourceProblem {
+        return NodeSource.read(Path.of("tests", "bench", "search", "nodes", name + ".java"));
+    }
+
     private static Nodes nodes(String name) throws SourceProblem {
-        return NodeSource.read(Path.of("tests", "bench", "search", "nodes", name + ".java"))
-                .load();
+        return source(name).load();
+    }
+
+    private static Nodes fixed(String name, String bug, String fix) throws SourceProblem {
+        NodeSource wrong = source(name);
+        assertTrue(wrong.text().contains(bug), () -> name + " no longer contains " + bug);
+        return new NodeSource(wrong.file(), wrong.text().replace(bug, fix)).load();
+    }
+
+    static List<Arguments> wrongAndRightNodes() throws SourceProblem {
+        String stepDown = "send(from, new StepDown());";
+        Nodes oneOwner = fixed("two-owners", stepDown, "{" + stepDown + " throw unavailable(\"deposed\"); }");
+        String cas = "states.casOrCreate(\"state\", before, after)";
+        Nodes casTriedOnce = fixed("cas-tried-twice", "retry(() -> " + cas + ")", cas);
+        return List.of(
+                Arguments.of("two-owners", oneOwner, "2x3/cut-n0", 611, REGISTERS),
+                Arguments.of("late-answer", nodes("numbered-answer"), "2x2/late-n1-n0-0", 3, TRANSACTIONS),
+                Arguments.of("cas-tried-twice", casTriedOnce, "2x2/late-n0-lin-kv-2", 1, TRANSACTIONS));
     }
 
     private static Trial trial(String options) {
@@ -68,18 +89,14 @@ final class FirstFailureTest {
     }
 
     /** In the case in which a search finds the wrong one out. */
-    @ParameterizedTest
-    @CsvSource({
-        "two-owners, one-owner, 2x3/cut-n0, 611, " + REGISTERS,
-        "late-answer, numbered-answer, 2x2/late-n1-n0-0, 3, " + TRANSACTIONS,
-        "cas-tried-twice, cas-tried-once, 2x2/late-n0-lin-kv-2, 1, " + TRANSACTIONS
-    })
-    void isNoneWhereTheRightNodeHasAsManyRuns(String wrong, String right, String schedule, long seed, String options)
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("wrongAndRightNodes")
+    void isNoneWhereTheRightNodeHasAsManyRuns(String wrong, Nodes right, String schedule, long seed, String options)
             throws SourceProblem {
         var trial = trial(options).with(Schedule.parse(schedule));
         var caught = explored(new Case(nodes(wrong), trial, seed));
         assertTrue(caught.failure().isPresent(), "the wrong one fails here");
-        var clean = explored(new Case(nodes(right), trial, seed));
+        var clean = explored(new Case(right, trial, seed));
         assertTrue(clean.failure().isEmpty(), () -> clean.failure().toString());
         assertTrue(clean.seen().runs() >= caught.seen().runs(), () -> clean.seen() + " after " + caught.seen());
     }

@@ -2,7 +2,6 @@
 //JAVA 25+
 //DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../../shared/node/*.java
-//SOURCES messages/LogMessages.java
 //SOURCES parts/OwnLogsNode.java
 //MAIN LogNode
 

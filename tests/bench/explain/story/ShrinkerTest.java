@@ -22,6 +22,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.function.Supplier;
 import node.Node;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -50,6 +51,7 @@ class ShrinkerTest {
         return failure.outcome().anomalies().getFirst().type();
     }
 
+    @Tag("long")
     @ParameterizedTest
     @CsvSource({
         // file, run, nodes, operations besides those of the final phase, whether a fault is needed
