@@ -43,6 +43,8 @@ interface Codec {
 
     /** Leaves a type or a value to the mapper. */
     final class Unsupported extends RuntimeException {
+        private static final long serialVersionUID = 1;
+
         Unsupported() {
             super(null, null, false, false);
         }

@@ -21,7 +21,8 @@ class OneOrderTest {
             Map<String, Integer> map = Map.copyOf(lengths);
             static Object change(Runnable change) { change.run(); return null; }
             static String show(Supplier<Object> value) {
-                try { return value.get() + ";"; } catch (RuntimeException e) { return e.getClass().getSimpleName() + ";"; }
+                try { return value.get() + ";"; }
+                catch (RuntimeException e) { return e.getClass().getSimpleName() + ";"; }
             }
             public String toString() { return "" %s; }
             """.formatted(expressions.replaceAll(".+", "+ show(() -> $0)"));
