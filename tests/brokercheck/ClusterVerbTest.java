@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import bench.process.Children;
-import bench.support.Repository;
 import cli.Bench;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -90,7 +89,6 @@ final class ClusterVerbTest {
 
     private Session start(int port) throws IOException {
         var builder = new ProcessBuilder(Jvm.command(
-                List.of("-Dbench.root=" + Repository.root().toAbsolutePath()),
                 Bench.class,
                 "cluster",
                 "--port=" + port,

@@ -71,7 +71,6 @@ final class WatchProcess implements AutoCloseable {
         List<String> options = List.of(
                 "-XX:+UseParallelGC",
                 "--enable-native-access=ALL-UNNAMED",
-                "-Dbench.root=" + Path.of("").toAbsolutePath(),
                 "-Dstdout.encoding=UTF-8",
                 "-Dstdin.encoding=UTF-8");
         return Jvm.command(options, Bench.class, arguments);
