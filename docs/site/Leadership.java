@@ -8,7 +8,6 @@ import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import site.RecordedRun.Change;
 import site.RecordedRun.Fault;
 import site.RecordedRun.Message;
 
@@ -32,17 +31,16 @@ public final class Leadership {
     private Leadership(RecordedRun run) {
         this.run = run;
         for (Message message : run.messages()) {
-            if (!RecordedRun.isClient(message.to())) {
-                terms.computeIfAbsent(message.to(), _ -> new TreeMap<>(Map.of(Double.NEGATIVE_INFINITY, 0L)));
+            if (RecordedRun.isClient(message.from()) || RecordedRun.isClient(message.to())) {
+                continue;
+            }
+            long term = message.body().get("term").longValue();
+            observe(message.from(), message.departure(), term);
+            if (message.wasDeliveredTo(message.to())) {
+                observe(message.to(), message.end(), term);
             }
             if (message.body().get("type").stringValue().equals("heartbeat")) {
-                firstHeartbeats.putIfAbsent(message.body().get("term").longValue(), message);
-            }
-        }
-        for (Change change : run.changes()) {
-            if (change.field().equals("currentTerm")) {
-                terms.get(change.node())
-                        .put(change.time(), Long.valueOf(change.value().orElseThrow()));
+                firstHeartbeats.putIfAbsent(term, message);
             }
         }
         for (Fault fault : run.faults()) {
@@ -50,6 +48,15 @@ public final class Leadership {
                 throw new BrokenBook(List.of("cannot measure the time without a leader under \"" + fault.description()
                         + "\": give the knob no faults but partitions"));
             }
+        }
+    }
+
+    /** A node is in the highest term that it has sent or received. The report of a long run omits state changes. */
+    private void observe(String node, double time, long term) {
+        var byTime = terms.computeIfAbsent(node, _ -> new TreeMap<>(Map.of(Double.NEGATIVE_INFINITY, 0L)));
+        if (term > termOf(node, time)) {
+            byTime.tailMap(time).values().removeIf(later -> later <= term); // Messages overtake each other.
+            byTime.put(time, term);
         }
     }
 

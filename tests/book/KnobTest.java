@@ -12,7 +12,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import node.Json;
 import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Tag;
@@ -29,7 +28,6 @@ import site.Knob;
 import site.KnobCommand;
 import site.Leadership;
 import site.RecordedRun;
-import site.RecordedRun.Change;
 import site.RecordedRun.Fault;
 import site.RecordedRun.Message;
 import site.TunedNode;
@@ -133,16 +131,13 @@ class KnobTest {
     void aLeaderCountsUntilItIsCutOffOrDeposed(String cuts) {
         var run = new RecordedRun(
                 List.of(
-                        sent(120, "n0", "n1", "heartbeat", 1),
+                        sent(100, "n0", "n1", "request_vote", 1),
+                        sent(120, "n0", "n2", "heartbeat", 1),
+                        sent(700, "n1", "n2", "request_vote", 2),
                         sent(720, "n1", "n2", "heartbeat", 2),
-                        sent(905, "n1", "n0", "request_vote", 7)),
-                List.of(
-                        term(100, "n0", 1),
-                        term(110, "n1", 1),
-                        term(110, "n2", 1),
-                        term(700, "n1", 2),
-                        term(710, "n2", 2),
-                        term(900, "n1", 7)),
+                        sent(890, "n0", "n1", "request_vote", 7),
+                        sent(905, "n1", "n0", "request_vote_reply", 7)),
+                List.of(),
                 List.of(new Fault("", "partition", Json.MAPPER.readTree(cuts.replace('\'', '"')), 500, 800)));
         Leadership leadership = Leadership.in(run).orElseThrow();
         assertEquals(120 + (720 - 500) + (905 - 900), leadership.leaderlessMillis());
@@ -151,10 +146,6 @@ class KnobTest {
 
     private static Message sent(double time, String from, String to, String type, int term) {
         ObjectNode body = Json.MAPPER.valueToTree(Map.of("type", type, "term", term));
-        return new Message(0, from, to, body, -1, time, time, RecordedRun.Fate.IN_FLIGHT);
-    }
-
-    private static Change term(double time, String node, int term) {
-        return new Change(0, time, node, "currentTerm", Optional.of(String.valueOf(term)));
+        return new Message(0, from, to, body, -1, time, time + 10, RecordedRun.Fate.DELIVERED);
     }
 }
