@@ -107,7 +107,7 @@ public final class BrokerCheck {
         Trial official = target.trials(workloadOptions).getFirst();
         var built = program.get().withJvmOptions(FAST_COMPILER_ONLY);
         Clients.Factory clients = usesKafka ? new KafkaClientLoader() : Clients::http;
-        Runner runner = (trial, seed, _) -> new BrokerRun(built, clients, faults, trial.workload(), trial, seed).run();
+        Runner runner = (trial, seed, _) -> new BrokerRun(built, clients, faults, trial, seed).run();
         return CheckRequest.of(new Subject(target, runner), List.of(official), given);
     }
 

@@ -2,6 +2,7 @@ package brokercheck;
 
 import bench.checker.kafka.KafkaAction;
 import bench.edn.EdnHistory;
+import bench.explain.graph.Phrases;
 import bench.history.Op;
 import bench.process.Children;
 import bench.run.ExternalRun;
@@ -10,7 +11,6 @@ import bench.run.Outcome;
 import bench.run.Trial;
 import bench.run.Verdict;
 import bench.support.UserError;
-import bench.workload.Workload;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,23 +24,15 @@ final class BrokerRun {
 
     private final BrokerProgram program;
     private final Clients.Factory clientFactory;
-    private final Workload<?> workload;
     private final Trial trial;
     private final long seed;
     private final Set<BrokerFault> faults;
     private final FaultLog faultLog = new FaultLog();
 
     /** @param faults those of {@code --faults}, and empty without that option */
-    BrokerRun(
-            BrokerProgram program,
-            Clients.Factory clientFactory,
-            Set<BrokerFault> faults,
-            Workload<?> workload,
-            Trial trial,
-            long seed) {
+    BrokerRun(BrokerProgram program, Clients.Factory clientFactory, Set<BrokerFault> faults, Trial trial, long seed) {
         this.program = program;
         this.clientFactory = clientFactory;
-        this.workload = workload;
         this.trial = trial;
         this.seed = seed;
         this.faults = faults;
@@ -76,7 +68,7 @@ final class BrokerRun {
                 cluster.awaitFullReplication();
             }
             try {
-                var ofHistory = withFaults(ExternalRun.run(brokers, workload, trial, seed));
+                var ofHistory = withFaults(ExternalRun.run(brokers, trial.workload(), trial, seed));
                 var outcome = nemesis.lostWrites().map(ofHistory::with).orElse(ofHistory);
                 return replies.unexpectedErrors()
                         .map(warning -> outcome.with(trial.isStrict() ? warning.strict() : warning))
@@ -85,7 +77,7 @@ final class BrokerRun {
                 brokers.stopFaults();
             }
         } catch (ClusterException e) {
-            return ExternalRun.failedToStart(e.getMessage(), workload, trial, seed);
+            return ExternalRun.failedToStart(e.getMessage(), trial.workload(), trial, seed);
         }
     }
 
@@ -98,34 +90,25 @@ final class BrokerRun {
     private Outcome withFaults(Outcome outcome) {
         var opinion = outcome.opinion();
         var fired = faultLog.counts().entrySet().stream()
-                .map(entry -> count(entry.getValue(), entry.getKey().noun()))
+                .map(entry -> Phrases.count(entry.getValue(), entry.getKey().noun()))
                 .toList();
         if (!fired.isEmpty()) {
             long appends = outcome.history().ops().stream()
                     .filter(op -> op.type() == Op.Type.OK && op.action() instanceof KafkaAction.Send)
                     .count();
             opinion = opinion.remarking(
-                    "the brokers acknowledged " + count(appends, "append") + " during " + enumerate(fired));
+                    "the brokers acknowledged " + Phrases.count(appends, "append") + " during " + Phrases.list(fired));
             if (!faults.isEmpty()) {
                 var scenarios = faultLog.scenarios().stream()
                         .distinct()
                         .map(Scenario::toString)
                         .toList();
-                opinion = opinion.remarking("the nemesis played " + enumerate(scenarios));
+                opinion = opinion.remarking("the nemesis played " + Phrases.list(scenarios));
             }
         } else if (opinion.vacuous() == null) {
             opinion = new Opinion(opinion.findings(), opinion.anomalies(), NO_FAULT, opinion.remarks());
         }
         return new Outcome(seed, outcome.history(), opinion, outcome.stats(), outcome.log());
-    }
-
-    private static String enumerate(List<String> items) {
-        var allButLast = String.join(", ", items.subList(0, items.size() - 1));
-        return allButLast.isEmpty() ? items.getLast() : allButLast + " and " + items.getLast();
-    }
-
-    private static String count(long number, String noun) {
-        return number + " " + noun + (number == 1 ? "" : "s");
     }
 
     /**
@@ -135,7 +118,7 @@ final class BrokerRun {
      */
     private String saveEvidence(Outcome outcome, Path folder) {
         try (var history = Files.newBufferedWriter(folder.resolve("history.edn"))) {
-            EdnHistory.write(outcome.history(), workload.notation(), history);
+            EdnHistory.write(outcome.history(), trial.workload().notation(), history);
             Files.write(folder.resolve("nemesis.log"), faultLog.lines());
             return "";
         } catch (IOException e) {

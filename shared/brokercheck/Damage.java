@@ -2,6 +2,7 @@ package brokercheck;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import bench.support.Folders;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -49,7 +50,7 @@ enum Damage {
                 Files.write(log, bytes);
             }
             case DELETE_LOG -> Files.delete(log);
-            case DELETE_GROUP -> RunFolder.delete(log.getParent().getParent());
+            case DELETE_GROUP -> Folders.delete(log.getParent().getParent());
             case FLIP_BYTE -> {
                 bytes[position] = (byte) ~bytes[position];
                 Files.write(log, bytes);

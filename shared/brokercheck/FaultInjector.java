@@ -1,5 +1,6 @@
 package brokercheck;
 
+import bench.support.Folders;
 import bench.support.UserError;
 import java.io.IOException;
 
@@ -91,7 +92,7 @@ final class FaultInjector {
 
     private static void deleteData(BrokerProcess broker) {
         try {
-            RunFolder.delete(broker.dataDirectory());
+            Folders.delete(broker.dataDirectory());
         } catch (IOException e) {
             throw new ClusterException("cannot delete " + broker.dataDirectory() + ": " + UserError.reason(e), e);
         }

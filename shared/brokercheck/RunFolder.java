@@ -1,12 +1,12 @@
 package brokercheck;
 
 import bench.support.ExitCodes;
+import bench.support.Folders;
 import bench.support.Repository;
 import bench.support.UserError;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 
 /**
  * The folder for the data and logs of one run, which is deleted unless the run fails. It is in {@code build}, because
@@ -39,17 +39,9 @@ final class RunFolder implements AutoCloseable {
             return;
         }
         try {
-            delete(path);
+            Folders.delete(path);
         } catch (IOException e) {
             System.err.println("could not delete " + path + ": " + UserError.reason(e));
-        }
-    }
-
-    static void delete(Path folder) throws IOException {
-        try (var files = Files.walk(folder)) {
-            for (var file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(file);
-            }
         }
     }
 }

@@ -1,6 +1,7 @@
 package cli;
 
 import bench.process.TrialStart;
+import bench.run.JvmDefaults;
 import bench.run.OutOfMemory;
 import bench.source.Guard;
 import bench.source.SourceProblem;
@@ -15,8 +16,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;
 import java.nio.file.Files;
-import java.util.Locale;
-import java.util.TimeZone;
 import picocli.AutoComplete;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -24,7 +23,6 @@ import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.TypeConversionException;
 import sim.runtime.NodeEnded;
-import sim.runtime.NodeOutput;
 
 /** The verbs. */
 @Command(
@@ -59,31 +57,17 @@ import sim.runtime.NodeOutput;
         mixinStandardHelpOptions = true,
         synopsisSubcommandLabel = "VERB")
 public final class Bench {
-    static final int PASS = ExitCodes.PASS;
-    static final int FAIL = ExitCodes.FAIL;
-    static final int VACUOUS = ExitCodes.VACUOUS;
-    static final int USAGE = ExitCodes.USAGE;
-    static final int NO_INPUT = ExitCodes.NO_INPUT;
-    static final int UNAVAILABLE = ExitCodes.UNAVAILABLE;
-    static final int SOFTWARE = ExitCodes.SOFTWARE;
-    static final int IO_ERROR = ExitCodes.IO_ERROR;
-
-    /** What help says of them, in picocli's form. */
-    static final String EXIT_CODES = "%nExit codes:%n";
-
+    // Entries for a verb's list of exit codes.
     static final String USAGE_TEXT = "64:bad command line: an unknown stage, file or option, or a value out of range";
     static final String IO_ERROR_TEXT = "74:an output could not be written, for example because the disk is full";
 
     private Bench() {}
 
     public static void main(String[] arguments) {
-        Locale.setDefault(Locale.ROOT); // a simulated node sees these, and must do the same everywhere
-        TimeZone.setDefault(TimeZone.getTimeZone("UTC"));
         var sink = new Stdout(new FileOutputStream(FileDescriptor.out));
         var stdout = new PrintWriter(sink, true, System.out.charset());
         var stderr = new PrintWriter(System.err, true);
-        System.setOut(NodeOutput.stdoutOver(System.err));
-        System.setErr(NodeOutput.stderrOver(System.err));
+        JvmDefaults.install(System.err);
         System.setIn(InputStream.nullInputStream()); // a node must not wait for what is not for it
         var exit = new Exit();
         exit.refuseOthers(stderr);
@@ -92,7 +76,7 @@ public final class Bench {
             int exitCode = commandLine().setOut(stdout).setErr(stderr).execute(arguments);
             stdout.flush();
             sink.problem().ifPresent(problem -> stderr.println("stdout cannot be written: " + problem));
-            exit.with(sink.problem().isPresent() && exitCode == PASS ? IO_ERROR : exitCode);
+            exit.with(sink.problem().isPresent() && exitCode == ExitCodes.PASS ? ExitCodes.IO_ERROR : exitCode);
         } catch (Error e) { // for which picocli has no handler
             exit.with(tellDefect(e, stderr));
         }
@@ -113,7 +97,7 @@ public final class Bench {
             err.println("Out of memory (" + (Runtime.getRuntime().maxMemory() >> 20)
                     + " MB). Check whether a node's state grows without bound, or allow more with"
                     + " JAVA_TOOL_OPTIONS=-Xmx8g.");
-            return VACUOUS;
+            return ExitCodes.VACUOUS;
         }
         try {
             var file = Files.createTempFile("bench-defect-", ".txt");
@@ -125,7 +109,7 @@ public final class Bench {
         } catch (IOException e) {
             problem.printStackTrace(err);
         }
-        return SOFTWARE;
+        return ExitCodes.SOFTWARE;
     }
 
     static CommandLine commandLine() {
@@ -149,12 +133,12 @@ public final class Bench {
 
     private static int tell(Exception problem, PrintWriter err) {
         int exitCode = switch (problem) {
-            case SourceProblem atFault -> FAIL;
+            case SourceProblem atFault -> ExitCodes.FAIL;
             case UserError mistake -> mistake.exitCode();
-            case TrialStart.Failure _ -> UNAVAILABLE;
-            default -> SOFTWARE;
+            case TrialStart.Failure _ -> ExitCodes.UNAVAILABLE;
+            default -> ExitCodes.SOFTWARE;
         };
-        if (exitCode == SOFTWARE) return tellDefect(problem, err);
+        if (exitCode == ExitCodes.SOFTWARE) return tellDefect(problem, err);
         err.println(problem.getMessage());
         return exitCode;
     }
@@ -186,7 +170,7 @@ public final class Bench {
             err.println(problem.getMessage());
             CommandLine.UnmatchedArgumentException.printSuggestions(problem, err);
             err.println("See ./jbang " + command.getCommandName() + " --help");
-            return USAGE;
+            return ExitCodes.USAGE;
         }
         var known = Repository.verbsAndStages();
         err.println(
@@ -194,6 +178,6 @@ public final class Bench {
                         ? "a verb is missing."
                         : "there is no verb or stage \"" + arguments[0] + "\"." + Spelling.hint(arguments[0], known));
         err.println("Choose one of " + String.join(", ", known) + ". Run ./jbang --all to see what each does.");
-        return USAGE;
+        return ExitCodes.USAGE;
     }
 }

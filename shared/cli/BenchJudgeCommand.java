@@ -2,6 +2,7 @@ package cli;
 
 import bench.process.Children;
 import bench.source.SourceProblem;
+import bench.support.ExitCodes;
 import bench.support.Repository;
 import bench.support.UserError;
 import java.io.IOException;
@@ -78,7 +79,7 @@ final class BenchJudgeCommand implements Callable<Integer> {
         if (baseline != null) {
             UserError.unlessBetween("--runs", runs, 1, 99);
             CheckComparison.print(baseline, runs, spec.commandLine().getOut());
-            return Bench.PASS;
+            return ExitCodes.PASS;
         }
         for (var part : parts)
             if (!PARTS.contains(part))
@@ -89,7 +90,7 @@ final class BenchJudgeCommand implements Callable<Integer> {
             throw new UserError("--seconds is " + seconds + "; it must be between 0 and 3600");
         if (!here) return inAJvmOfItsOwn();
         measure(new Sheet(spec.commandLine().getOut(), seconds));
-        return Bench.PASS;
+        return ExitCodes.PASS;
     }
 
     private void measure(Sheet sheet) throws IOException, SourceProblem {

@@ -5,6 +5,7 @@ import static tools.measure.kit.Grid.number;
 import bench.launch.Executable;
 import bench.process.Children;
 import bench.source.SourceProblem;
+import bench.support.ExitCodes;
 import bench.support.Repository;
 import bench.support.UserError;
 import java.io.IOException;
@@ -69,7 +70,7 @@ final class BenchNodeCommand implements Callable<Integer> {
         var table = new LiveTable(out, ROW);
         contenders.forEach(contender -> table.print(row(contender, contenders.getFirst())));
         out.println("Medians of " + rounds + " rounds; x is the ratio to the first row. Memory includes shared pages.");
-        return Bench.PASS;
+        return ExitCodes.PASS;
     }
 
     private static void measure(Contender contender) {

@@ -1,12 +1,12 @@
 package cli;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static tools.measure.kit.Grid.number;
 
 import bench.check.Target;
 import bench.report.Excerpt;
 import bench.run.Stage;
 import bench.source.SourceProblem;
+import bench.support.ExitCodes;
 import bench.support.Repository;
 import bench.support.UserError;
 import bench.workload.KafkaWorkload;
@@ -82,8 +82,8 @@ final class BenchStageCommand implements Callable<Integer> {
         var adocOut = new Output("--adoc", adoc);
         var stamp = Stamp.of(spec);
         var table = longLog ? growth(BinCommand.command(Target.named(id).file())) : served(stage);
-        adocOut.write(to -> to.write(stamp.above(table.toAsciiDoc()).getBytes(UTF_8)));
-        return Bench.PASS;
+        adocOut.write(Output.text(stamp.above(table.toAsciiDoc())));
+        return ExitCodes.PASS;
     }
 
     private Grid served(Stage stage) throws SourceProblem {

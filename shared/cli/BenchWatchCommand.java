@@ -1,6 +1,5 @@
 package cli;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static tools.measure.kit.Grid.number;
 
 import bench.process.Children;
@@ -69,12 +68,11 @@ final class BenchWatchCommand implements Callable<Integer> {
         try {
             Grid table = measure(exercises, scratch);
             table.toText().lines().forEach(spec.commandLine().getOut()::println);
-            adocOut.write(
-                    to -> to.write(Stamp.of(spec).above(table.toAsciiDoc()).getBytes(UTF_8)));
+            adocOut.write(Output.text(Stamp.of(spec).above(table.toAsciiDoc())));
         } finally {
             Folders.delete(scratch);
         }
-        return Bench.PASS;
+        return ExitCodes.PASS;
     }
 
     private static Exercise find(Catalog catalog, String id) {

@@ -5,35 +5,27 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import bench.check.Target;
 import bench.launch.Executable;
 import bench.source.SourceProblem;
+import bench.support.ExitCodes;
 import bench.support.UserError;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Makes programs of nodes: what process mode and Maelstrom run. */
 @Command(
         name = "bin",
         description = "Builds an executable, build/bin/STAGE, from a stage's solution or any node file.",
-        exitCodeListHeading = Bench.EXIT_CODES,
         exitCodeList = {
             "0:every executable was built",
             "1:a node does not compile or has no main method",
             Bench.USAGE_TEXT,
             Bench.IO_ERROR_TEXT
-        },
-        mixinStandardHelpOptions = true,
-        usageHelpAutoWidth = true)
-final class BinCommand implements Callable<Integer> {
+        })
+final class BinCommand extends Verb {
     private static final int LONGEST_FIRST_LINE_BYTES = 256;
-
-    @Spec
-    private CommandSpec spec;
 
     @Parameters(
             arity = "1..*",
@@ -46,15 +38,13 @@ final class BinCommand implements Callable<Integer> {
         var targets = words.stream().map(Target::named).toList(); // all mistakes are told before anything is made
         for (var target : targets) {
             var executable = make(target.file());
-            spec.commandLine().getOut().println(executable.script());
+            out().println(executable.script());
             executable
                     .whyNoCache()
-                    .ifPresent(why -> spec.commandLine()
-                            .getErr()
-                            .println(executable.script()
-                                    + " will start slowly, because Java could not create its start-up cache: " + why));
+                    .ifPresent(why -> err().println(executable.script()
+                            + " will start slowly, because Java could not create its start-up cache: " + why));
         }
-        return Bench.PASS;
+        return ExitCodes.PASS;
     }
 
     /**
@@ -87,13 +77,13 @@ final class BinCommand implements Callable<Integer> {
             if (line.endsWith("\r"))
                 throw new UserError(
                         program + " has Windows line endings (CRLF), so it cannot be run. Convert them to LF.",
-                        Bench.FAIL);
+                        ExitCodes.FAIL);
             var interpreter = line.substring(2).strip().split("\\s", 2)[0];
             if (!Files.isExecutable(Path.of(interpreter)))
                 throw new UserError(
                         program + " names the interpreter " + interpreter
                                 + " in its first line, but that program does not exist",
-                        Bench.FAIL);
+                        ExitCodes.FAIL);
         }
     }
 
@@ -105,7 +95,7 @@ final class BinCommand implements Callable<Integer> {
         try {
             return Executable.make(file, script);
         } catch (IOException e) {
-            throw new UserError(script + " cannot be built: " + UserError.reason(e), Bench.IO_ERROR);
+            throw new UserError(script + " cannot be built: " + UserError.reason(e), ExitCodes.IO_ERROR);
         }
     }
 }

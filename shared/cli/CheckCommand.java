@@ -13,6 +13,7 @@ import bench.run.Arguments;
 import bench.run.Simulation;
 import bench.run.Stage;
 import bench.run.Trial;
+import bench.run.Verdict;
 import bench.source.NodeSource;
 import bench.source.OwnThreads;
 import bench.source.SourceProblem;
@@ -25,20 +26,16 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Turns a command line into one {@link CheckRequest} for each stage or file, runs them, and prints the results. */
 @Command(
         name = "check",
         description = "Runs a node in the simulator, with many seeds, and judges every run.",
-        exitCodeListHeading = Bench.EXIT_CODES,
         exitCodeList = {
             "0:every run passed",
             "1:a run failed, or a node does not compile or cannot be constructed",
@@ -47,13 +44,8 @@ import picocli.CommandLine.Spec;
             Bench.USAGE_TEXT,
             Bench.IO_ERROR_TEXT
         },
-        mixinStandardHelpOptions = true,
-        sortOptions = false,
-        usageHelpAutoWidth = true)
-final class CheckCommand implements Callable<Integer> {
-    @Spec
-    private CommandSpec spec;
-
+        sortOptions = false)
+final class CheckCommand extends Verb {
     @Parameters(
             paramLabel = "STAGE|FILE",
             description =
@@ -111,8 +103,7 @@ final class CheckCommand implements Callable<Integer> {
         files.open(targets, Stamp.of(spec));
         onFailure.prepare(targets.size());
 
-        var table = new Table(
-                spec.commandLine().getOut(), targets.stream().map(Target::name).toList());
+        var table = new Table(out(), targets.stream().map(Target::name).toList());
         var printer = new CheckPrinter(table, verbosity, !processes.printsLogs());
         var checked = new ArrayList<CheckPrinter.Checked>();
         try (var _ = new LastWords(printer::interrupt)) {
@@ -130,10 +121,9 @@ final class CheckCommand implements Callable<Integer> {
         if (!printer.isInterrupted()) {
             onFailure.finish(checked.getFirst().result(), table);
         }
-        if (checked.stream().anyMatch(each -> each.summary().failed())) {
-            return Bench.FAIL;
-        }
-        return checked.stream().anyMatch(each -> each.summary().showsNothing()) ? Bench.VACUOUS : Bench.PASS;
+        return exitCode(checked.stream()
+                .map(each -> Verdict.named(each.summary().verdict()))
+                .reduce(Verdict.PASS, Verdict::and));
     }
 
     private CheckPrinter.Checked check(CheckRequest request, CheckPrinter printer) throws SourceProblem {
@@ -178,7 +168,7 @@ final class CheckCommand implements Callable<Integer> {
     }
 
     private List<CheckRequest> requests() throws SourceProblem {
-        var options = new ArrayList<>(Arguments.givenIn(spec.commandLine().getParseResult()));
+        var options = new ArrayList<>(givenOptions());
         if (isBroker()) {
             SeedChoice choice = seedsFor(1);
             if (brokerClient != null) {

@@ -15,36 +15,26 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** Runs three brokers for the user to experiment with. */
 @Command(
         name = "cluster",
         description = "Runs three brokers of stage 7 on 127.0.0.1, until you press Ctrl-C.",
-        exitCodeListHeading = Bench.EXIT_CODES,
         exitCodeList = {
             "1:a broker did not start, or all brokers have exited",
             "64:bad command line",
             "69:a port is in use, or the broker could not be built"
         },
-        mixinStandardHelpOptions = true,
-        sortOptions = false,
-        usageHelpAutoWidth = true)
-final class ClusterCommand implements Callable<Integer> {
+        sortOptions = false)
+final class ClusterCommand extends Verb {
     private static final int BROKERS = 3;
     private static final int MAX_PORT = 65_535;
     private static final int USUAL_KAFKA_PORT = 9092;
     private static final List<String> PROFILES = List.of("chatty", "calm");
     private static final Duration WATCH_INTERVAL = Duration.ofMillis(250);
-
-    @Spec
-    private CommandSpec spec;
 
     @Option(
             names = "--port",
@@ -85,7 +75,7 @@ final class ClusterCommand implements Callable<Integer> {
         }
         var ports = withKafka(ports());
         var program = BrokerProgram.build().withFlags("--profile=" + profile);
-        var out = spec.commandLine().getOut();
+        var out = out();
         out.println("Starting " + BROKERS + " brokers. Their data and logs are in " + directory + ".");
         out.flush();
         try (var cluster = LocalCluster.start(program, directory, ports)) {
@@ -184,7 +174,7 @@ final class ClusterCommand implements Callable<Integer> {
     }
 
     private String restartCommand(LocalCluster cluster, BrokerProcess broker) {
-        var flags = cluster.flagsOf(broker).stream().map(Shell::quoted).collect(Collectors.joining(" "));
+        var flags = Shell.line(cluster.flagsOf(broker));
         return Repository.launcher() + " 7 " + flags + " --profile=" + profile;
     }
 }

@@ -10,7 +10,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;
-import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -31,7 +30,7 @@ final class CompileNodeCommand implements Callable<Integer> {
     public Integer call() throws SourceProblem {
         try {
             List<String> command = NodeJar.build(file, folder.resolve("node.jar"));
-            String line = command.stream().map(Shell::quoted).collect(Collectors.joining(" "));
+            String line = Shell.line(command);
             Files.writeString(folder.resolve("command"), line + "\n");
         } catch (IOException e) {
             throw new UserError("cannot write to " + folder + ": " + UserError.reason(e), ExitCodes.IO_ERROR);

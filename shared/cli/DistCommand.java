@@ -8,31 +8,22 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 import tools.dist.Distribution;
 
 /** The verb that builds the offline archive. */
 @Command(
         name = "dist",
         description = "Builds a zip archive of the course that needs only a JDK 25: no network, JBang or Maven.",
-        exitCodeListHeading = Bench.EXIT_CODES,
         exitCodeList = {
             "0:the archive was written",
             "1:the book does not build, or a library has no licence notice",
             "64:bad command line",
             "69:this folder is not a git clone, or git is missing",
             Bench.IO_ERROR_TEXT
-        },
-        mixinStandardHelpOptions = true,
-        usageHelpAutoWidth = true)
-final class DistCommand implements Callable<Integer> {
-    @Spec
-    private CommandSpec spec;
-
+        })
+final class DistCommand extends Verb {
     @Option(
             names = "--out",
             paramLabel = "FILE",
@@ -41,7 +32,7 @@ final class DistCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws SourceProblem, InterruptedException {
-        PrintWriter stderr = spec.commandLine().getErr();
+        PrintWriter stderr = err();
         Path root = Repository.root();
         try {
             Path build = Files.createDirectories(root.resolve("build"));
@@ -51,7 +42,7 @@ final class DistCommand implements Callable<Integer> {
                 Path archive = distribution.build(stderr::println);
                 output.write(stream -> Files.copy(archive, stream));
             }
-            spec.commandLine().getOut().println(file);
+            out().println(file);
         } catch (IOException e) {
             throw new UserError("the archive cannot be built: " + UserError.reason(e), ExitCodes.IO_ERROR);
         }

@@ -5,30 +5,21 @@ import bench.support.LastWords;
 import bench.support.UserError;
 import brokercheck.BrokerProgram;
 import brokercheck.DurabilityRun;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** The command line of a {@link DurabilityRun}. */
 @Command(
         name = "durability",
         description = "Appends records to three brokers of stage 7, kills each broker in turn, and checks that no"
                 + " acknowledged record is lost or duplicated.",
-        exitCodeListHeading = Bench.EXIT_CODES,
         exitCodeList = {
             "0:every record was read back exactly once",
             "1:a record was lost, duplicated or damaged, or a broker failed",
             "64:bad command line",
             "69:the broker could not be built"
-        },
-        mixinStandardHelpOptions = true,
-        usageHelpAutoWidth = true)
-final class DurabilityCommand implements Callable<Integer> {
-    @Spec
-    private CommandSpec spec;
-
+        })
+final class DurabilityCommand extends Verb {
     @Option(
             names = "--records",
             paramLabel = "N",
@@ -39,12 +30,11 @@ final class DurabilityCommand implements Callable<Integer> {
     public Integer call() {
         UserError.unlessBetween("--records", records, DurabilityRun.MIN_RECORDS, DurabilityRun.MAX_RECORDS);
         var program = BrokerProgram.build();
-        var out = spec.commandLine().getOut();
         // Ctrl-C kills the brokers, which ends the run. The JVM waits until the run has deleted their data.
         try (var _ = new LastWords(() -> {})) {
             boolean passed = DurabilityRun.passes(program, records, line -> {
-                out.println(line);
-                out.flush();
+                out().println(line);
+                out().flush();
             });
             return passed ? ExitCodes.PASS : ExitCodes.FAIL;
         }

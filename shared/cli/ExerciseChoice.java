@@ -2,7 +2,6 @@ package cli;
 
 import bench.report.Excerpt;
 import bench.support.Repository;
-import bench.support.Spelling;
 import bench.support.UserError;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -51,19 +50,13 @@ final class ExerciseChoice {
         var catalog = Catalog.read(Repository.root());
         var workspace = folder != null ? Optional.of(Workspace.open(folder, catalog)) : Workspace.find(catalog);
         if (id != null) {
-            return new Choice(catalog, named(id, catalog), workspace);
+            Exercise named = catalog.find(id.toLowerCase(Locale.ROOT)).orElseThrow(() -> catalog.noSuchExercise(id));
+            return new Choice(catalog, named, workspace);
         }
         var current = workspace
                 .map(Workspace::current)
                 .orElseThrow(() -> new UserError("there is no workspace here, so there is no current exercise. Name"
                         + " one, such as 3c, or create a workspace with: " + Repository.launcher() + " start"));
         return new Choice(catalog, current, workspace);
-    }
-
-    private static Exercise named(String id, Catalog catalog) {
-        return catalog.find(id.toLowerCase(Locale.ROOT))
-                .orElseThrow(() -> new UserError("there is no exercise \"" + Excerpt.line(id) + "\"."
-                        + Spelling.hint(id, catalog.ids())
-                        + " The exercises are " + String.join(", ", catalog.ids()) + "."));
     }
 }

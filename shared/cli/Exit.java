@@ -1,6 +1,7 @@
 package cli;
 
 import bench.process.Children;
+import bench.support.ExitCodes;
 import java.io.PrintWriter;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -18,7 +19,7 @@ final class Exit {
         System.exit(code);
     }
 
-    /** From now on any other end becomes one with {@link Bench#SOFTWARE}. A signal has an exit code of its own. */
+    /** From now on any other end becomes one with {@link ExitCodes#SOFTWARE}. A signal has an exit code of its own. */
     void refuseOthers(PrintWriter err) {
         var endChildren = Children.ending(); // asked for now: it has a hook of its own, and later none can be added
         Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().unstarted(() -> {
@@ -27,7 +28,7 @@ final class Exit {
                     "The JVM exited before the judge reached a verdict. Does a node call System.exit by reflection?");
             err.flush();
             endChildren.run(); // the other hooks are cut short
-            Runtime.getRuntime().halt(Bench.SOFTWARE);
+            Runtime.getRuntime().halt(ExitCodes.SOFTWARE);
         }));
     }
 

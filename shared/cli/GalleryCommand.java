@@ -4,22 +4,19 @@ import bench.check.Monitor;
 import bench.checker.Anomaly.Severity;
 import bench.report.Table;
 import bench.source.SourceProblem;
+import bench.support.ExitCodes;
 import bench.support.Repository;
 import bench.support.UserError;
 import java.io.PrintWriter;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 import tools.gallery.Exhibit;
 import tools.gallery.Gallery;
 import tools.gallery.Gallery.Catch;
@@ -32,21 +29,15 @@ import tools.gallery.Report;
         name = "gallery",
         description = "Tests the judge: each known wrong node must fail with the expected anomaly, and its correct"
                 + " look-alike must pass.",
-        exitCodeListHeading = Bench.EXIT_CODES,
         exitCodeList = {
             "0:every wrong node was caught and every correct node passed",
             "1:a wrong node was missed, a correct node failed, or a node file does not compile or has a bad header",
             Bench.USAGE_TEXT,
             Bench.IO_ERROR_TEXT
         },
-        mixinStandardHelpOptions = true,
-        sortOptions = false,
-        usageHelpAutoWidth = true)
-final class GalleryCommand implements Callable<Integer> {
+        sortOptions = false)
+final class GalleryCommand extends Verb {
     private static final int CORES = Runtime.getRuntime().availableProcessors();
-
-    @Spec
-    private CommandSpec spec;
 
     @Parameters(
             arity = "0..1",
@@ -89,13 +80,15 @@ final class GalleryCommand implements Callable<Integer> {
         var catches = show(exhibits);
         var clearances = clear(List.copyOf(Gallery.lookAlikes(exhibits)));
         var report = Report.of(catches, clearances);
-        results.write(out -> out.write(report.toJson().getBytes(StandardCharsets.UTF_8)));
-        caughtBy.write(out -> out.write(stamp.above(report.toAsciiDoc()).getBytes(StandardCharsets.UTF_8)));
-        line.write(out -> out.write((stamp.prompt(text) + report.summary() + "\n").getBytes(StandardCharsets.UTF_8)));
+        results.write(Output.json(report));
+        caughtBy.write(Output.text(stamp.above(report.toAsciiDoc())));
+        if (text != null) {
+            line.write(Output.text(stamp.prompt(text) + report.summary() + "\n"));
+        }
         boolean good = catches.stream().allMatch(Catch::isCaught)
                 && clearances.stream().allMatch(Clearance::isClean);
-        spec.commandLine().getOut().println(report.summary());
-        return good ? Bench.PASS : Bench.FAIL;
+        out().println(report.summary());
+        return good ? ExitCodes.PASS : ExitCodes.FAIL;
     }
 
     private List<Exhibit> exhibits() throws SourceProblem {
@@ -114,7 +107,7 @@ final class GalleryCommand implements Callable<Integer> {
     }
 
     private List<Catch> show(List<Exhibit> exhibits) {
-        var out = spec.commandLine().getOut();
+        var out = out();
         var catches = new ArrayList<Catch>();
         try (var cores = Executors.newFixedThreadPool(CORES)) {
             var shows = new ArrayList<Future<List<Catch>>>();
@@ -147,7 +140,7 @@ final class GalleryCommand implements Callable<Integer> {
     }
 
     private List<Clearance> clear(List<LookAlike> lookAlikes) {
-        var out = spec.commandLine().getOut();
+        var out = out();
         var bars = new Table(out, List.of());
         var clearances = new ArrayList<Clearance>();
         for (var lookAlike : lookAlikes) {

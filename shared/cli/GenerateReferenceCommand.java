@@ -1,6 +1,5 @@
 package cli;
 
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -22,7 +21,6 @@ final class GenerateReferenceCommand implements Runnable {
 
     @Override
     public void run() {
-        byte[] reference = OptionReference.of(spec.parent()).getBytes(StandardCharsets.UTF_8);
-        new Output("--adoc", adoc).write(out -> out.write(reference));
+        new Output("--adoc", adoc).write(Output.text(OptionReference.of(spec.parent())));
     }
 }

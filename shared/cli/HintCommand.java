@@ -1,33 +1,25 @@
 package cli;
 
 import bench.report.Excerpt;
+import bench.support.ExitCodes;
 import bench.support.UserError;
 import cli.ExerciseChoice.Choice;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** Reveals an exercise's hints one at a time. */
 @Command(
         name = "hint",
         description = "Shows an exercise's next hint, and the hint for the anomaly that it last failed with.",
-        exitCodeListHeading = Bench.EXIT_CODES,
         exitCodeList = {
             "0:the hint was shown",
             "64:bad command line: an unknown exercise or option",
             ExerciseChoice.NO_INPUT_TEXT,
             Bench.IO_ERROR_TEXT
-        },
-        mixinStandardHelpOptions = true,
-        usageHelpAutoWidth = true)
-final class HintCommand implements Callable<Integer> {
-    @Spec
-    private CommandSpec spec;
-
+        })
+final class HintCommand extends Verb {
     @Mixin
     private ExerciseChoice arguments;
 
@@ -43,8 +35,7 @@ final class HintCommand implements Callable<Integer> {
         var hints = choice.exercise().hints();
         int shown = reveal(choice);
 
-        var out = spec.commandLine().getOut();
-        out.println(choice.heading());
+        out().println(choice.heading());
         for (int i = 0; i < shown; i++) {
             printSection("Hint " + (i + 1) + " of " + hints.size(), hints.get(i));
         }
@@ -53,9 +44,9 @@ final class HintCommand implements Callable<Integer> {
                 .ifPresent(anomaly -> choice.catalog()
                         .hintFor(anomaly)
                         .ifPresent(hint -> printSection("Your last run failed with " + Excerpt.line(anomaly), hint)));
-        out.println();
-        out.println(nextStep(choice, shown));
-        return Bench.PASS;
+        out().println();
+        out().println(nextStep(choice, shown));
+        return ExitCodes.PASS;
     }
 
     /** Returns how many hints to show, and records that in the workspace if there is one. */
@@ -64,7 +55,7 @@ final class HintCommand implements Callable<Integer> {
         if (number != null) {
             UserError.unlessBetween("--number", number, 1, exercise.hints().size());
         }
-        choice.repairProgress(spec.commandLine().getErr());
+        choice.repairProgress(err());
         if (number == null) {
             return choice.workspace()
                     .map(workspace -> workspace.revealHint(exercise))
@@ -91,9 +82,8 @@ final class HintCommand implements Callable<Integer> {
     }
 
     private void printSection(String heading, String text) {
-        var out = spec.commandLine().getOut();
-        out.println();
-        out.println(heading + ":");
-        text.lines().forEach(line -> out.println(("    " + line).stripTrailing()));
+        out().println();
+        out().println(heading + ":");
+        text.lines().forEach(line -> out().println(("    " + line).stripTrailing()));
     }
 }

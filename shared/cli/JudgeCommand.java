@@ -11,6 +11,7 @@ import bench.run.Judge;
 import bench.run.Limits;
 import bench.run.Opinions;
 import bench.run.Trial;
+import bench.run.Verdict;
 import bench.support.Spelling;
 import bench.support.UserError;
 import bench.workload.JepsenModel;
@@ -20,20 +21,16 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Judges a history that somebody else recorded. */
 @Command(
         name = "judge",
         description = "Judges a history recorded by Maelstrom, or by a Jepsen test with the same operations.",
-        exitCodeListHeading = Bench.EXIT_CODES,
         exitCodeList = {
             "0:the history passes",
             "1:the history has an anomaly",
@@ -42,13 +39,8 @@ import picocli.CommandLine.Spec;
             "66:the file is unreadable, or is not a history of this workload",
             Bench.IO_ERROR_TEXT
         },
-        mixinStandardHelpOptions = true,
-        sortOptions = false,
-        usageHelpAutoWidth = true)
-final class JudgeCommand implements Callable<Integer> {
-    @Spec
-    private CommandSpec spec;
-
+        sortOptions = false)
+final class JudgeCommand extends Verb {
     @Parameters(
             index = "0",
             paramLabel = "WORKLOAD",
@@ -89,13 +81,9 @@ final class JudgeCommand implements Callable<Integer> {
             var position = e.op() == null ? "" : e.op().position() + ": ";
             throw UserError.ofInput(source.name() + ": " + position + Excerpt.line(e.getMessage()));
         }
-        result.print(spec.commandLine().getOut(), new Details(trial.options().consistencyModels(), verbose));
+        result.print(out(), new Details(trial.options().consistencyModels(), verbose));
         results.write(Output.json(result));
-        return switch (result.verdict()) {
-            case "pass" -> Bench.PASS;
-            case "vacuous" -> Bench.VACUOUS;
-            default -> Bench.FAIL;
-        };
+        return exitCode(Verdict.named(result.verdict()));
     }
 
     /** What one node's clients see says nothing of other nodes: so there is one where nobody says how many. */
@@ -108,7 +96,7 @@ final class JudgeCommand implements Callable<Integer> {
                     + " The workloads are " + String.join(", ", Workloads.names())
                     + ". The models are " + String.join(", ", JepsenModel.names()));
         var name = model.map(found -> found.workload().name()).orElse(workload);
-        var given = Arguments.givenIn(spec.commandLine().getParseResult());
+        var given = givenOptions();
         if (model.isPresent() && given.contains("--availability")) {
             throw new UserError("--availability is not part of the model " + workload + ". To check it, judge the"
                     + " history as the workload " + name + ".");

@@ -1,7 +1,5 @@
 package cli;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import bench.check.CheckRequest;
 import bench.check.Checks;
 import bench.check.ProcessRunner;
@@ -20,35 +18,32 @@ import bench.run.Arguments;
 import bench.run.Limits;
 import bench.run.Strictness;
 import bench.run.Trial;
+import bench.run.Verdict;
 import bench.source.NodeSource;
 import bench.source.OwnThreads;
 import bench.source.SourceProblem;
+import bench.support.ExitCodes;
 import bench.support.Repository;
 import bench.support.UserError;
 import bench.workload.ElectionWorkload;
 import java.io.FileNotFoundException;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.nio.file.FileSystemException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 import tools.measure.kit.Grid;
 
 /** Lets real Maelstrom judge a stage, and shows its verdict beside the bench's own. */
 @Command(
         name = "maelstrom",
         description = "Runs a node under real Maelstrom, and compares its verdict and figures with the judge's.",
-        exitCodeListHeading = Bench.EXIT_CODES,
         exitCodeList = {
             "0:every run passed under Maelstrom",
             "1:a run failed under Maelstrom, or the node does not compile or has no main method",
@@ -57,10 +52,8 @@ import tools.measure.kit.Grid;
             "69:Maelstrom is not installed",
             Bench.IO_ERROR_TEXT
         },
-        mixinStandardHelpOptions = true,
-        sortOptions = false,
-        usageHelpAutoWidth = true)
-final class MaelstromCommand implements Callable<Integer> {
+        sortOptions = false)
+final class MaelstromCommand extends Verb {
     private static final int SIMULATED_SEEDS = 5;
 
     private static final List<String> COLUMNS = List.of(
@@ -68,9 +61,6 @@ final class MaelstromCommand implements Callable<Integer> {
 
     private static final String HEADER = "judge        verdict  operations       ok  msgs/op  server msgs/op"
             + "  latency or lag (ms)                   time (s)";
-
-    @Spec
-    private CommandSpec spec;
 
     @Parameters(
             paramLabel = "STAGE|FILE",
@@ -88,12 +78,10 @@ final class MaelstromCommand implements Callable<Integer> {
     private Arguments arguments;
 
     private final List<List<String>> rows = new ArrayList<>();
-    private PrintWriter out;
 
     @Override
     public Integer call() throws SourceProblem {
-        out = spec.commandLine().getOut();
-        var given = Arguments.givenIn(spec.commandLine().getParseResult());
+        var given = givenOptions();
         var targets = Target.allNamed(words, given);
         var adocOut = new Output(
                 "--adoc",
@@ -103,15 +91,14 @@ final class MaelstromCommand implements Callable<Integer> {
         var stamp = Stamp.of(spec);
         var maelstrom = installed();
 
-        int worst = Bench.PASS;
+        var worst = Verdict.PASS;
         for (var target : targets) {
-            int code = judge(target, given, maelstrom);
-            worst = worst == Bench.FAIL || code == Bench.PASS ? worst : code;
+            worst = worst.and(judge(target, given, maelstrom));
         }
         var title = given.isEmpty() ? "The official runs" : "With " + String.join(" ", given);
         var table = new Grid(title, COLUMNS, rows);
-        adocOut.write(to -> to.write(stamp.above(table.toAsciiDoc()).getBytes(UTF_8)));
-        return worst;
+        adocOut.write(Output.text(stamp.above(table.toAsciiDoc())));
+        return exitCode(worst);
     }
 
     private static void requireRuns(Target target, List<String> given) {
@@ -127,17 +114,17 @@ final class MaelstromCommand implements Callable<Integer> {
         }
     }
 
-    private int judge(Target target, List<String> given, Maelstrom maelstrom) throws SourceProblem {
+    private Verdict judge(Target target, List<String> given, Maelstrom maelstrom) throws SourceProblem {
         var command = BinCommand.command(target.nodeOr(program));
         boolean canBeSimulated =
                 program == null && OwnThreads.in(NodeSource.read(target.file())).isEmpty();
         var trials = target.trials(given);
-        int worst = Bench.PASS;
+        var worst = Verdict.PASS;
         for (int i = 0; i < trials.size(); i++) {
             var arguments = arguments(target, i, given);
-            out.println((rows.isEmpty() ? "" : "\n") + String.join(" ", arguments));
-            out.println(HEADER);
-            out.flush();
+            out().println((rows.isEmpty() ? "" : "\n") + String.join(" ", arguments));
+            out().println(HEADER);
+            out().flush();
             var more = new ArrayList<>(arguments);
             more.removeAll(arguments(target, 0, given));
             more.addFirst(target.name());
@@ -151,8 +138,7 @@ final class MaelstromCommand implements Callable<Integer> {
             show(run, () -> judgement("processes", new Subject(target, ProcessRunner.untraced(command)), trial, 1));
             if (canBeSimulated)
                 show(run, () -> judgement("simulation", Subject.simulated(target.file()), trial, SIMULATED_SEEDS));
-            int code = verdict.equals("pass") ? Bench.PASS : verdict.equals("fail") ? Bench.FAIL : Bench.VACUOUS;
-            worst = worst == Bench.FAIL || code == Bench.PASS ? worst : code;
+            worst = worst.and(verdict.equals("unknown") ? Verdict.VACUOUS : Verdict.named(verdict));
         }
         return worst;
     }
@@ -183,18 +169,18 @@ final class MaelstromCommand implements Callable<Integer> {
         long beganNanos = System.nanoTime();
         var it = judge.judge();
         double wallSeconds = (System.nanoTime() - beganNanos) / 1e9;
-        out.println(String.format(
+        out().println(String.format(
                 Locale.ROOT,
                 "%-12s %-7s %11d %8s %s  %-39s %6.1f",
                 it.judge(),
                 it.verdict(),
                 it.ops(),
-                it.okFraction() == null ? "" : String.format(Locale.ROOT, "%.4f", it.okFraction()),
+                Grid.number("%.4f", it.okFraction()),
                 Table.columns(it.messages()),
                 it.times(),
                 wallSeconds));
-        it.notes().forEach(out::println);
-        out.flush();
+        it.notes().forEach(out()::println);
+        out().flush();
         var messages = it.messages();
         rows.add(List.of(
                 run,
@@ -211,7 +197,7 @@ final class MaelstromCommand implements Callable<Integer> {
         try {
             return Maelstrom.find(System.getenv());
         } catch (FileNotFoundException e) {
-            throw new UserError(e.getMessage(), Bench.UNAVAILABLE);
+            throw new UserError(e.getMessage(), ExitCodes.UNAVAILABLE);
         }
     }
 
@@ -235,9 +221,9 @@ final class MaelstromCommand implements Callable<Integer> {
         try {
             results = maelstrom.run(Path.of(node), arguments, folder, log);
         } catch (FileSystemException e) {
-            throw new UserError("Maelstrom's files cannot be written: " + UserError.reason(e), Bench.IO_ERROR);
+            throw new UserError("Maelstrom's files cannot be written: " + UserError.reason(e), ExitCodes.IO_ERROR);
         } catch (IOException e) {
-            throw new UserError(e.getMessage(), Bench.VACUOUS);
+            throw new UserError(e.getMessage(), ExitCodes.VACUOUS);
         }
         var anomalies = limits.check(results.serversPerOp(), results.stableLatencyMillis());
         var verdict = switch (results.valid()) {

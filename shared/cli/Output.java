@@ -1,5 +1,6 @@
 package cli;
 
+import bench.support.ExitCodes;
 import bench.support.Repository;
 import bench.support.UserError;
 import java.io.BufferedOutputStream;
@@ -7,6 +8,7 @@ import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
@@ -147,7 +149,7 @@ public final class Output {
             else writeTo(path, content);
         } catch (IOException e) {
             throw new UserError(
-                    option + " " + path + " was not written completely: " + UserError.reason(e), Bench.IO_ERROR);
+                    option + " " + path + " was not written completely: " + UserError.reason(e), ExitCodes.IO_ERROR);
         }
     }
 
@@ -160,6 +162,10 @@ public final class Output {
     private boolean canBeReplaced() {
         return !OURS.containsKey(absolute())
                 && (Files.isRegularFile(path) || Files.notExists(path, LinkOption.NOFOLLOW_LINKS));
+    }
+
+    static Content text(String text) {
+        return out -> out.write(text.getBytes(StandardCharsets.UTF_8));
     }
 
     static Content json(Object document) {

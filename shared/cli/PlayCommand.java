@@ -2,18 +2,16 @@ package cli;
 
 import bench.check.Target;
 import bench.support.Browser;
+import bench.support.ExitCodes;
 import bench.support.UserError;
 import java.io.IOException;
 import java.net.BindException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 import play.PlayServer;
 import play.Session;
 
@@ -22,12 +20,9 @@ import play.Session;
         name = "play",
         description = "Opens a simulated cluster in your browser, where you send the requests and cause the faults.",
         footer = {"", "To start from a failure that the judge finds, add --play to a check."},
-        exitCodeListHeading = Bench.EXIT_CODES,
         exitCodeList = {Bench.USAGE_TEXT, "69:the server cannot start"},
-        mixinStandardHelpOptions = true,
-        sortOptions = false,
-        usageHelpAutoWidth = true)
-final class PlayCommand implements Callable<Integer> {
+        sortOptions = false)
+final class PlayCommand extends Verb {
     /** This leaves the user time to act while a message is on its way. */
     private static final int DEFAULT_LATENCY_MILLIS = 10;
 
@@ -36,9 +31,6 @@ final class PlayCommand implements Callable<Integer> {
             List.of("--concurrency", "2n", "--key-count", "1", "--max-writes-per-key", "10000");
 
     private static final int MAX_PORT = 65_535;
-
-    @Spec
-    private CommandSpec spec;
 
     @Parameters(
             arity = "1..2",
@@ -96,8 +88,8 @@ final class PlayCommand implements Callable<Integer> {
                     "--latency", String.valueOf(latencyMillis == null ? DEFAULT_LATENCY_MILLIS : latencyMillis)));
         }
         var session = new Session(target.file(), target.trials(given).getFirst(), seed);
-        serve(session, port, !noOpen, spec.commandLine().getOut()::println);
-        return Bench.PASS;
+        serve(session, port, !noOpen, out()::println);
+        return ExitCodes.PASS;
     }
 
     /** Serves until the process ends or the thread is interrupted. */
@@ -113,9 +105,9 @@ final class PlayCommand implements Callable<Integer> {
             throw new UserError(
                     "cannot listen on port " + port + ": " + e.getMessage()
                             + ". Choose another --port, or leave it out.",
-                    Bench.UNAVAILABLE);
+                    ExitCodes.UNAVAILABLE);
         } catch (IOException e) {
-            throw new UserError("play cannot start: " + UserError.reason(e), Bench.UNAVAILABLE);
+            throw new UserError("play cannot start: " + UserError.reason(e), ExitCodes.UNAVAILABLE);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

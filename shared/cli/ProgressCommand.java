@@ -1,19 +1,17 @@
 package cli;
 
 import bench.report.Excerpt;
+import bench.support.ExitCodes;
 import bench.support.Repository;
 import bench.support.Shell;
 import bench.support.UserError;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import node.Json;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 import workshop.ProgressTable;
 import workshop.Recovery;
 import workshop.Verifier;
@@ -25,23 +23,17 @@ import workshop.exercise.Catalog;
 @Command(
         name = "progress",
         description = "Shows which exercises have passed, in one workspace or in a whole class's.",
-        exitCodeListHeading = Bench.EXIT_CODES,
         exitCodeList = {
             "0:every workspace was read, whatever its verdicts",
             "64:bad command line",
             "66:a workspace cannot be read; the others are still shown",
             Bench.IO_ERROR_TEXT
-        },
-        mixinStandardHelpOptions = true,
-        usageHelpAutoWidth = true)
-final class ProgressCommand implements Callable<Integer> {
+        })
+final class ProgressCommand extends Verb {
     private static final int JSON_VERSION = 1;
 
     /** What {@code --json} prints. */
     record Document(int version, boolean verified, List<WorkspaceReport> workspaces) {}
-
-    @Spec
-    private CommandSpec spec;
 
     @Parameters(
             paramLabel = "DIR",
@@ -62,23 +54,22 @@ final class ProgressCommand implements Callable<Integer> {
         var catalog = Catalog.read(Repository.root());
         var reports = reports(catalog);
 
-        var out = spec.commandLine().getOut();
         if (json) {
             var document = new Document(JSON_VERSION, verify, reports);
-            out.println(Json.MAPPER.writerWithDefaultPrettyPrinter().writeValueAsString(document));
+            out().println(Json.MAPPER.writerWithDefaultPrettyPrinter().writeValueAsString(document));
         } else if (reports.size() > 1) {
-            new ProgressTable(out).printClass(reports, catalog.ids());
+            new ProgressTable(out()).printClass(reports, catalog.ids());
         } else if (reports.getFirst().error().isPresent()) {
             throw UserError.ofInput(Excerpt.line(reports.getFirst().error().get()));
         } else {
-            new ProgressTable(out).printLearner(reports.getFirst());
+            new ProgressTable(out()).printLearner(reports.getFirst());
         }
         boolean hasError = reports.stream().anyMatch(report -> report.error().isPresent());
-        return hasError ? Bench.NO_INPUT : Bench.PASS;
+        return hasError ? ExitCodes.NO_INPUT : ExitCodes.PASS;
     }
 
     private List<WorkspaceReport> reports(Catalog catalog) {
-        try (var judge = new StepwiseVerifier()) {
+        try (var judge = new WarmVerifier()) {
             var chosen = folders.isEmpty() ? List.of(ownWorkspace(catalog, judge)) : folders;
             Optional<Verifier> verifier = verify ? Optional.of(announcing(judge)) : Optional.empty();
             return chosen.stream()
@@ -96,23 +87,20 @@ final class ProgressCommand implements Callable<Integer> {
         }
         var workspace = Workspace.locate(null);
         if (!verify) {
-            Recovery.run(workspace, verifier, spec.commandLine().getErr());
+            Recovery.run(workspace, verifier, err());
         }
         return workspace.folder();
     }
 
     private void mentionJavaWorkspace(Workspace workspace) {
         var command = Repository.launcher() + " progress " + Shell.quoted(workspace.name());
-        spec.commandLine()
-                .getErr()
-                .println(Excerpt.escaped(
-                        "This is the progress of watch --bin. For your Java workspace, run: " + command));
+        err().println(Excerpt.escaped("This is the progress of watch --bin. For your Java workspace, run: " + command));
     }
 
     /** Judging a class takes minutes, so say which file is being judged. */
     private Verifier announcing(Verifier verifier) {
         return (exercise, source) -> {
-            spec.commandLine().getErr().println(Excerpt.line("judging " + source.file()));
+            err().println(Excerpt.line("judging " + source.file()));
             return verifier.judge(exercise, source);
         };
     }

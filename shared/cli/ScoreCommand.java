@@ -1,10 +1,9 @@
 package cli;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import bench.report.Table;
 import bench.run.Stage;
 import bench.source.SourceProblem;
+import bench.support.ExitCodes;
 import bench.support.Repository;
 import bench.support.Spelling;
 import bench.support.UserError;
@@ -13,14 +12,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 import tools.measure.kit.Grid;
 import tools.score.Deltas;
 import tools.score.Entrant;
@@ -36,24 +32,18 @@ import tools.score.Sweeps;
 @Command(
         name = "score",
         description = "Measures each stage's solution and its variants on the same seeds.",
-        exitCodeListHeading = Bench.EXIT_CODES,
         exitCodeList = {
             "0:every solution was measured, whatever its verdict",
             "1:a solution does not compile, or its constructor throws",
             Bench.USAGE_TEXT,
             Bench.IO_ERROR_TEXT
         },
-        mixinStandardHelpOptions = true,
-        sortOptions = false,
-        usageHelpAutoWidth = true)
-final class ScoreCommand implements Callable<Integer> {
+        sortOptions = false)
+final class ScoreCommand extends Verb {
     private static final int SEEDS = 10;
     private static final int FAULT_SEEDS = 10;
     private static final int SWEEP_SEEDS = 3;
     private static final int QUICK_SEEDS = 3;
-
-    @Spec
-    private CommandSpec spec;
 
     @Parameters(paramLabel = "STAGE", description = "A stage, such as 3c (default: all stages).")
     private List<String> words = List.of();
@@ -141,7 +131,7 @@ final class ScoreCommand implements Callable<Integer> {
         markdownOut.requireOtherThan(adocOut);
         if (ranges.isEmpty()) score(stages);
         else sweep(stages, sweepsOf(stages));
-        return Bench.PASS;
+        return ExitCodes.PASS;
     }
 
     private List<Stage> stages() {
@@ -163,7 +153,7 @@ final class ScoreCommand implements Callable<Integer> {
     private void score(List<Stage> stages) throws SourceProblem {
         var done = new ArrayList<Scores.OfStage>();
         var scores = new Scores(seeds, faultSeeds, done);
-        spec.commandLine().getOut().println(scores.legend());
+        out().println(scores.legend());
         for (var stage : stages) {
             var scored = Scores.OfStage.of(stage, rows(stage));
             done.add(scored);
@@ -201,7 +191,7 @@ final class ScoreCommand implements Callable<Integer> {
 
     private void sweep(List<Stage> stages, List<Sweep> sweeps) throws SourceProblem {
         var all = new ArrayList<Sweeps.OfAnswer>();
-        spec.commandLine().getOut().println(new Sweeps(seeds, all).legend());
+        out().println(new Sweeps(seeds, all).legend());
         for (var stage : stages) {
             var ofStage = new ArrayList<Sweeps.OfAnswer>();
             var entrants = compared.isEmpty() ? entrants(stage).subList(0, 1) : entrants(stage);
@@ -225,19 +215,18 @@ final class ScoreCommand implements Callable<Integer> {
     }
 
     private Table.Progress progress(Stage stage, int runs) {
-        return new Table(spec.commandLine().getOut(), List.of()).progress(stage.id(), runs);
+        return new Table(out(), List.of()).progress(stage.id(), runs);
     }
 
     private void print(Stream<Grid> grids) {
-        var out = spec.commandLine().getOut();
-        grids.forEach(grid -> out.print("\n" + grid.toText()));
-        out.flush();
+        grids.forEach(grid -> out().print("\n" + grid.toText()));
+        out().flush();
     }
 
     private void write(Paper paper, BiConsumer<Output, Output.Content> way) {
-        way.accept(jsonOut, to -> to.write(paper.toJson().getBytes(UTF_8)));
-        way.accept(markdownOut, to -> to.write(paper.toMarkdown().getBytes(UTF_8)));
-        way.accept(adocOut, to -> to.write(paper.toAsciiDoc().getBytes(UTF_8)));
+        way.accept(jsonOut, Output.text(paper.toJson()));
+        way.accept(markdownOut, Output.text(paper.toMarkdown()));
+        way.accept(adocOut, Output.text(paper.toAsciiDoc()));
     }
 
     private void keep(String name, Paper paper) {
@@ -248,8 +237,7 @@ final class ScoreCommand implements Callable<Integer> {
             throw new UserError("--keep: " + UserError.reason(e));
         }
         new Output("--keep", folder.resolve(name + ".json")).write(Output.json(new Stamp.Stamped<>(stamp, paper)));
-        new Output("--keep", folder.resolve(name + ".adoc"))
-                .write(to -> to.write(stamp.above(paper.toAsciiDocPart()).getBytes(UTF_8)));
+        new Output("--keep", folder.resolve(name + ".adoc")).write(Output.text(stamp.above(paper.toAsciiDocPart())));
     }
 
     private List<Entrant> entrants(Stage stage) throws SourceProblem {

@@ -8,23 +8,19 @@ import bench.report.Table;
 import bench.run.Verdict;
 import bench.source.NodeSource;
 import bench.source.SourceProblem;
+import bench.support.ExitCodes;
 import bench.support.Repository;
-import bench.support.Spelling;
 import bench.support.UserError;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 import tools.soak.Round;
 import tools.soak.Solution;
 import workshop.exercise.Catalog;
@@ -34,16 +30,10 @@ import workshop.exercise.Catalog;
         name = "soak",
         description = "Judges every solution and every completed starter with --strict, round after round. Each round"
                 + " has new seeds, and runs a hundred times as long as usual with faults that last minutes.",
-        exitCodeListHeading = Bench.EXIT_CODES,
-        exitCodeList = {"0:every run passed", "1:a run failed", Bench.USAGE_TEXT, Bench.IO_ERROR_TEXT},
-        mixinStandardHelpOptions = true,
-        usageHelpAutoWidth = true)
-final class SoakCommand implements Callable<Integer> {
+        exitCodeList = {"0:every run passed", "1:a run failed", Bench.USAGE_TEXT, Bench.IO_ERROR_TEXT})
+final class SoakCommand extends Verb {
     private static final int MAX_MINUTES = 100_000;
     private static final long MAX_ROUND = 1_000_000_000;
-
-    @Spec
-    private CommandSpec spec;
 
     @Parameters(paramLabel = "EXERCISE", description = "An exercise, such as 8d or 3c-bug. Default: all.")
     private List<String> ids = List.of();
@@ -75,9 +65,8 @@ final class SoakCommand implements Callable<Integer> {
                     subject.replayedBy(run -> run.command(solution.target().words() + " --strict")));
         }
         int total = passing.size();
-        PrintWriter out = spec.commandLine().getOut();
         var table = new Table(
-                out,
+                out(),
                 passing.keySet().stream()
                         .map(solution -> solution.target().name())
                         .toList());
@@ -91,12 +80,12 @@ final class SoakCommand implements Callable<Integer> {
                 }
             }
             elapsed = Duration.ofNanos(System.nanoTime() - startNanos);
-            out.printf(
-                    "After round %d: %d runs in %d min, and %d of %d nodes have passed them all.%n",
-                    round, runs, elapsed.toMinutes(), passing.size(), total);
+            out().printf(
+                            "After round %d: %d runs in %d min, and %d of %d nodes have passed them all.%n",
+                            round, runs, elapsed.toMinutes(), passing.size(), total);
             round++;
         } while (elapsed.toMinutes() < minutes && !passing.isEmpty());
-        return passing.size() == total ? Bench.PASS : Bench.FAIL;
+        return passing.size() == total ? ExitCodes.PASS : ExitCodes.FAIL;
     }
 
     /** The completed starters stay in {@code build/soak}, so that a failure can be replayed. */
@@ -105,8 +94,7 @@ final class SoakCommand implements Callable<Integer> {
         Catalog catalog = Catalog.read(root);
         for (String id : ids) {
             if (catalog.find(id).isEmpty()) {
-                throw new UserError("there is no exercise \"" + id + "\"." + Spelling.hint(id, catalog.ids())
-                        + " The exercises are " + String.join(", ", catalog.ids()) + ".");
+                throw catalog.noSuchExercise(id);
             }
         }
         var solutions = new ArrayList<>(Solution.solutions(catalog.exercises()));
@@ -115,7 +103,8 @@ final class SoakCommand implements Callable<Integer> {
             solutions.addAll(Solution.completedStarters(root, folder));
         } catch (IOException e) {
             throw new UserError(
-                    "cannot write the completed starters to " + folder + ": " + UserError.reason(e), Bench.IO_ERROR);
+                    "cannot write the completed starters to " + folder + ": " + UserError.reason(e),
+                    ExitCodes.IO_ERROR);
         }
         solutions.removeIf(
                 solution -> !ids.isEmpty() && !ids.contains(solution.exercise().id()));

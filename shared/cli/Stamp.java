@@ -3,7 +3,6 @@ package cli;
 import bench.support.Shell;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import java.nio.file.Path;
-import java.util.List;
 import picocli.CommandLine.Model.CommandSpec;
 
 /**
@@ -18,10 +17,8 @@ public record Stamp(String command) {
 
     /** Returns the stamp of the verb that is running, with its arguments as they were typed. */
     public static Stamp of(CommandSpec verb) {
-        List<String> words = verb.commandLine().getParseResult().originalArgs().stream()
-                .map(Shell::quoted)
-                .toList();
-        return new Stamp("./jbang " + String.join(" ", words));
+        return new Stamp(
+                "./jbang " + Shell.line(verb.commandLine().getParseResult().originalArgs()));
     }
 
     /**

@@ -1,17 +1,14 @@
 package cli;
 
-import bench.report.Excerpt;
+import bench.support.ExitCodes;
 import bench.support.Repository;
 import bench.support.Shell;
 import bench.support.UserError;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 import workshop.Recovery;
 import workshop.Setup;
 import workshop.Workspace;
@@ -24,20 +21,14 @@ import workshop.exercise.Catalog;
             "Creates your workspace, with a starter for each exercise.",
             "Run it again to restore missing files. It never overwrites your work."
         },
-        exitCodeListHeading = Bench.EXIT_CODES,
         exitCodeList = {
             "0:the workspace is ready",
             "64:bad command line, or the folder is in use for something else",
             ExerciseChoice.NO_INPUT_TEXT,
             Bench.IO_ERROR_TEXT
-        },
-        mixinStandardHelpOptions = true,
-        usageHelpAutoWidth = true)
-final class StartCommand implements Callable<Integer> {
+        })
+final class StartCommand extends Verb {
     private static final int MAX_FILES_LISTED = 5;
-
-    @Spec
-    private CommandSpec spec;
 
     @Parameters(
             arity = "0..1",
@@ -55,11 +46,11 @@ final class StartCommand implements Callable<Integer> {
         } else {
             printChanges(result);
         }
-        try (var verifier = new StepwiseVerifier()) {
-            Recovery.run(workspace, verifier, spec.commandLine().getOut());
+        try (var verifier = new WarmVerifier()) {
+            Recovery.run(workspace, verifier, out());
         }
         printNextSteps(workspace);
-        return Bench.PASS;
+        return ExitCodes.PASS;
     }
 
     private Path chosenFolder() {
@@ -115,9 +106,5 @@ final class StartCommand implements Callable<Integer> {
     private static String listed(List<Path> files) {
         var names = files.stream().limit(MAX_FILES_LISTED).map(Path::toString).collect(Collectors.joining(", "));
         return files.size() > MAX_FILES_LISTED ? names + " and " + (files.size() - MAX_FILES_LISTED) + " more" : names;
-    }
-
-    private void print(String line) {
-        spec.commandLine().getOut().println(Excerpt.escaped(line));
     }
 }

@@ -11,6 +11,7 @@ import bench.run.Trial;
 import bench.source.SourceProblem;
 import bench.store.ResultsFolder;
 import bench.store.Store;
+import bench.support.ExitCodes;
 import bench.support.UserError;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -109,7 +110,7 @@ final class StoreOption {
     private void reportIncomplete(ResultsFolder folder, IOException problem) {
         String message = folder.path() + " was not written completely: " + UserError.reason(problem);
         if (isExplicit()) {
-            failure = Optional.of(new UserError(message, Bench.IO_ERROR));
+            failure = Optional.of(new UserError(message, ExitCodes.IO_ERROR));
         } else {
             note(message);
         }

@@ -1,18 +1,15 @@
 package cli;
 
-import bench.report.Excerpt;
+import bench.support.ExitCodes;
 import bench.support.Repository;
 import bench.support.Shell;
 import bench.support.UserError;
 import cli.ExerciseChoice.Choice;
-import java.util.concurrent.Callable;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import java.util.ArrayList;
+import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 import workshop.CarryForward;
 import workshop.ChapterLink;
 import workshop.Workspace;
@@ -21,19 +18,13 @@ import workshop.Workspace;
 @Command(
         name = "task",
         description = "Shows an exercise's task, and which file to edit.",
-        exitCodeListHeading = Bench.EXIT_CODES,
         exitCodeList = {
             "0:the task was shown",
             "64:bad command line, or there is no code to carry forward",
             ExerciseChoice.NO_INPUT_TEXT,
             Bench.IO_ERROR_TEXT
-        },
-        mixinStandardHelpOptions = true,
-        usageHelpAutoWidth = true)
-final class TaskCommand implements Callable<Integer> {
-    @Spec
-    private CommandSpec spec;
-
+        })
+final class TaskCommand extends Verb {
     @Mixin
     private ExerciseChoice arguments;
 
@@ -57,7 +48,7 @@ final class TaskCommand implements Callable<Integer> {
                 .ifPresentOrElse(
                         workspace -> printFile(choice, workspace),
                         () -> print("Starter:   " + choice.launcher() + " start"));
-        return Bench.PASS;
+        return ExitCodes.PASS;
     }
 
     private void carry(Choice choice) {
@@ -72,19 +63,14 @@ final class TaskCommand implements Callable<Integer> {
     private void printFile(Choice choice, Workspace workspace) {
         var exercise = choice.exercise();
         var file = workspace.file(exercise).toString();
-        var checkArguments = Stream.concat(Stream.of(file, "--strict"), exercise.options().stream())
-                .map(Shell::quoted)
-                .collect(Collectors.joining(" "));
+        var checkArguments = new ArrayList<>(List.of(file, "--strict"));
+        checkArguments.addAll(exercise.options());
         print("Your file: " + file);
-        print("Judge it:  " + choice.launcher() + " check " + checkArguments);
+        print("Judge it:  " + choice.launcher() + " check " + Shell.line(checkArguments));
         new CarryForward(workspace).source(exercise).ifPresent(source -> {
             print("");
             print("To begin with your code from exercise " + source.id() + " instead of the starter:");
             print("    " + choice.launcher() + " task " + exercise.id() + " --carry-forward");
         });
-    }
-
-    private void print(String line) {
-        spec.commandLine().getOut().println(Excerpt.escaped(line));
     }
 }

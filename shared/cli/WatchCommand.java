@@ -2,22 +2,19 @@ package cli;
 
 import bench.check.Program;
 import bench.store.Store;
+import bench.support.ExitCodes;
 import bench.support.UserError;
 import java.io.FileDescriptor;
 import java.io.FileReader;
-import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParseResult;
-import picocli.CommandLine.Spec;
 import workshop.Recovery;
 import workshop.Workspace;
 import workshop.judge.ProgramJudge;
@@ -32,19 +29,13 @@ import workshop.watch.WatchSession;
 @Command(
         name = "watch",
         description = "Shows your current exercise, and judges it every time you save it.",
-        exitCodeListHeading = Bench.EXIT_CODES,
         exitCodeList = {
             "0:you quit",
             "64:bad command line: an unknown option",
             "66:there is no workspace, or its progress file has a newer format",
             Bench.IO_ERROR_TEXT
-        },
-        mixinStandardHelpOptions = true,
-        usageHelpAutoWidth = true)
-final class WatchCommand implements Callable<Integer> {
-    @Spec
-    private CommandSpec spec;
-
+        })
+final class WatchCommand extends Verb {
     @Parameters(
             arity = "0..*",
             paramLabel = "DIR",
@@ -92,18 +83,17 @@ final class WatchCommand implements Callable<Integer> {
         } else {
             watchWorkspace(Workspace.locate(folders.isEmpty() ? null : Path.of(folders.getFirst())));
         }
-        return Bench.PASS;
+        return ExitCodes.PASS;
     }
 
     private void watchWorkspace(Workspace workspace) throws InterruptedException {
-        PrintWriter out = spec.commandLine().getOut();
-        try (var verifier = new StepwiseVerifier()) {
-            Recovery.run(workspace, verifier, out);
+        try (var verifier = new WarmVerifier()) {
+            Recovery.run(workspace, verifier, out());
         }
         try (var judge = new WarmJudge()) {
             runSession(workspace, new JavaSolutions(workspace, judge));
         }
-        out.println("Your progress is saved. To continue, run: " + workspace.launcher() + " watch");
+        out().println("Your progress is saved. To continue, run: " + workspace.launcher() + " watch");
     }
 
     private void watchProgram(Program program) throws InterruptedException {
@@ -112,23 +102,21 @@ final class WatchCommand implements Callable<Integer> {
                 throw new UserError("--sources " + source + " does not exist");
             }
         }
-        PrintWriter out = spec.commandLine().getOut();
         Workspace workspace = Workspace.forProgram();
-        workspace.repairProgress().ifPresent(out::println);
+        workspace.repairProgress().ifPresent(out()::println);
         var project = new Project(program, Optional.ofNullable(buildCommand));
         var store = new Store(workspace.folder().resolve("store"));
         try (var judge = new ProgramJudge(BinCommand::command, store)) {
             runSession(workspace, new ProgramSolutions(project, sources, judge));
         }
-        out.println("Your progress is saved in " + workspace.name() + ". To continue, run the same command here.");
+        out().println("Your progress is saved in " + workspace.name() + ". To continue, run the same command here.");
     }
 
     private void runSession(Workspace workspace, Solutions solutions) throws InterruptedException {
-        PrintWriter out = spec.commandLine().getOut();
         Optional<WatchSession> onTerminal = plain ? Optional.empty() : WatchSession.onTerminal(workspace, solutions);
         // System.in is empty, so that a node cannot read from it.
         onTerminal
-                .orElseGet(() -> WatchSession.plain(workspace, solutions, new FileReader(FileDescriptor.in), out))
+                .orElseGet(() -> WatchSession.plain(workspace, solutions, new FileReader(FileDescriptor.in), out()))
                 .run();
     }
 }

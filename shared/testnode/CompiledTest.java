@@ -3,6 +3,7 @@ package testnode;
 import bench.source.Compilation;
 import bench.source.NodeSource;
 import bench.source.SourceProblem;
+import bench.support.Folders;
 import java.io.IOException;
 import java.lang.classfile.Attributes;
 import java.lang.classfile.ClassFile;
@@ -11,10 +12,8 @@ import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 
 /** A test and its nodes as class files in a temporary folder, which is deleted when this is closed or the JVM ends. */
 final class CompiledTest implements AutoCloseable {
@@ -76,10 +75,8 @@ final class CompiledTest implements AutoCloseable {
     }
 
     private synchronized void delete() {
-        try (Stream<Path> paths = Files.walk(folder)) {
-            for (Path path : paths.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(path);
-            }
+        try {
+            Folders.delete(folder);
         } catch (IOException e) {
             // It is gone already, or the system will clear it with its other temporary files.
         }

@@ -11,6 +11,7 @@
 package testnode;
 
 import bench.regression.TestProject;
+import bench.run.JvmDefaults;
 import bench.source.SourceProblem;
 import bench.support.ExitCodes;
 import bench.support.Repository;
@@ -19,9 +20,7 @@ import bench.support.UserError;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Locale;
 import java.util.Optional;
-import java.util.TimeZone;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -74,9 +73,7 @@ public final class TestNode implements Callable<Integer> {
     private CommandSpec spec;
 
     public static void main(String[] arguments) {
-        // A simulated node can see these, and must behave as it does under `check`.
-        Locale.setDefault(Locale.ROOT);
-        TimeZone.setDefault(TimeZone.getTimeZone("UTC"));
+        JvmDefaults.fixLocaleAndTimeZone();
         System.exit(commandLine().execute(arguments));
     }
 

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import workshop.WorkspaceReport.Row;
-import workshop.WorkspaceReport.State;
 
 /** Prints progress for a terminal. Every cell is escaped, because folder names and reasons come from learners. */
 public final class ProgressTable {
@@ -95,7 +94,7 @@ public final class ProgressTable {
 
     private static String notes(Row row) {
         var notes = new ArrayList<String>();
-        if (row.status() == State.CHANGED) {
+        if (row.status() == Status.CHANGED) {
             notes.add("passed before the last edit");
         }
         row.anomaly().ifPresent(anomaly -> notes.add("last anomaly: " + anomaly));
@@ -113,7 +112,7 @@ public final class ProgressTable {
         report.error().ifPresent(remarks::add);
         report.warning().ifPresent(remarks::add);
         for (var row : report.exercises()) {
-            if (row.status() == State.FAILED) {
+            if (row.status() == Status.FAILED) {
                 var verb = row.recordedAsPassed() ? " is recorded as passed, but fails: " : " fails: ";
                 remarks.add(row.id() + verb + summary(row.reason().orElse("")));
             }

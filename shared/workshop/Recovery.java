@@ -20,7 +20,7 @@ public final class Recovery {
                     workspace.recordPass(exercise, pass);
                     log.println("    " + exercise.id() + " passed");
                 }
-                case Verification.Rejected(var failure) -> {
+                case Verification.Rejected failure -> {
                     workspace.recordFailure(exercise, failure.anomaly());
                     log.println("    " + exercise.id() + " failed");
                 }

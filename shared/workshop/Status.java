@@ -1,5 +1,8 @@
 package workshop;
 
+import com.fasterxml.jackson.annotation.JsonValue;
+import java.util.Locale;
+
 /** How far the learner is with one exercise. */
 public enum Status {
     /** The file is still the starter. */
@@ -10,6 +13,13 @@ public enum Status {
     PASSED,
     /** An earlier version of the file passed. */
     CHANGED,
+    /** The file was judged for a {@link WorkspaceReport}, and failed. */
+    FAILED,
     /** The file does not exist. */
-    MISSING
+    MISSING;
+
+    @JsonValue
+    public String word() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
 }

@@ -2,11 +2,9 @@ package workshop;
 
 import bench.support.UserError;
 import com.fasterxml.jackson.annotation.JsonProperty;
-import com.fasterxml.jackson.annotation.JsonValue;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import workshop.ProgressFile.Damaged;
@@ -28,31 +26,6 @@ public record WorkspaceReport(
         Optional<String> current,
         List<Row> exercises) {
 
-    /** An exercise's {@link Status}, or the verdict of judging its file. */
-    public enum State {
-        NOT_STARTED,
-        STARTED,
-        PASSED,
-        CHANGED,
-        FAILED,
-        MISSING;
-
-        static State of(Status status) {
-            return switch (status) {
-                case NOT_STARTED -> NOT_STARTED;
-                case STARTED -> STARTED;
-                case PASSED -> PASSED;
-                case CHANGED -> CHANGED;
-                case MISSING -> MISSING;
-            };
-        }
-
-        @JsonValue
-        public String word() {
-            return name().toLowerCase(Locale.ROOT).replace('_', '-');
-        }
-    }
-
     /**
      * One exercise.
      *
@@ -64,7 +37,7 @@ public record WorkspaceReport(
     public record Row(
             String id,
             String title,
-            State status,
+            Status status,
             boolean recordedAsPassed,
             int hintsShown,
             boolean solutionSeen,
@@ -75,14 +48,14 @@ public record WorkspaceReport(
         private Row judged(Verification verification) {
             return switch (verification) {
                 case Verification.Accepted(var pass) ->
-                    with(State.PASSED, Optional.empty(), Optional.empty(), pass.figures());
-                case Verification.Rejected(var failure) ->
-                    with(State.FAILED, failure.anomaly(), Optional.of(failure.reason()), Map.of());
+                    with(Status.PASSED, Optional.empty(), Optional.empty(), pass.figures());
+                case Verification.Rejected failure ->
+                    with(Status.FAILED, failure.anomaly(), Optional.of(failure.reason()), Map.of());
             };
         }
 
         private Row with(
-                State state, Optional<String> newAnomaly, Optional<String> newReason, Map<String, Double> newFigures) {
+                Status state, Optional<String> newAnomaly, Optional<String> newReason, Map<String, Double> newFigures) {
             return new Row(
                     id, title, state, recordedAsPassed, hintsShown, solutionSeen, newAnomaly, newReason, newFigures);
         }
@@ -122,12 +95,12 @@ public record WorkspaceReport(
 
     @JsonProperty
     public long passed() {
-        return exercises.stream().filter(row -> row.status() == State.PASSED).count();
+        return exercises.stream().filter(row -> row.status() == Status.PASSED).count();
     }
 
     private static String firstOpen(List<Row> rows) {
         return rows.stream()
-                .filter(row -> row.status() != State.PASSED)
+                .filter(row -> row.status() != Status.PASSED)
                 .findFirst()
                 .orElse(rows.getLast())
                 .id();
@@ -140,7 +113,7 @@ public record WorkspaceReport(
         return new Row(
                 exercise.id(),
                 exercise.title(),
-                State.of(status),
+                status,
                 hasPassed,
                 Math.min(entry.hintsShown(), exercise.hints().size()),
                 entry.solutionSeen(),

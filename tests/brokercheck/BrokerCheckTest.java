@@ -9,6 +9,7 @@ import bench.report.html.ReportPage;
 import bench.run.Outcome;
 import bench.run.Verdict;
 import bench.support.ExitCodes;
+import bench.support.Folders;
 import broker.EarlyAcknowledgement;
 import cli.Check;
 import java.io.IOException;
@@ -88,7 +89,7 @@ final class BrokerCheckTest {
         assertTrue(Files.readString(kept.resolve("n0.log")).contains("n0 is ready"));
         var judged = Check.run("judge", "kafka", kept.resolve("history.edn").toString());
         assertEquals(ExitCodes.FAIL, judged.exit(), judged::toString);
-        RunFolder.delete(kept);
+        Folders.delete(kept);
     }
 
     @Test
@@ -105,7 +106,7 @@ final class BrokerCheckTest {
         assertEquals(Outcome.NODE_FAILURE, outcome.gravest().type());
         assertEquals(
                 "n0 exited with code 1: the disk is full", outcome.gravest().text());
-        RunFolder.delete(keptFolder(outcome));
+        Folders.delete(keptFolder(outcome));
     }
 
     @Test

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import bench.process.Script;
+import bench.support.ExitCodes;
 import bench.support.UserError;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -98,7 +99,7 @@ final class BadCommandLineTest {
                 assertThrows(UserError.class, () -> BinCommand.make(Path.of("challenges/1.java"), file.resolve("1")));
         assertTrue(problem.getMessage().startsWith(file + "/1 cannot be built: "), problem.getMessage());
         assertFalse(problem.getMessage().contains("Exception"), problem.getMessage());
-        assertEquals(Bench.IO_ERROR, problem.exitCode());
+        assertEquals(ExitCodes.IO_ERROR, problem.exitCode());
     }
 
     @Test
@@ -250,7 +251,7 @@ final class BadCommandLineTest {
     void aFullDiskLosesNothingThatWasFound(String option) {
         assumeTrue(Files.exists(Path.of("/dev/full")), "no device that is always full");
         var check = Check.shortly("1", option, "/dev/full");
-        assertEquals(Bench.IO_ERROR, check.exit());
+        assertEquals(ExitCodes.IO_ERROR, check.exit());
         assertTrue(check.out().contains("1      pass"), check.out());
         assertTrue(check.err().startsWith(option + " /dev/full was not written completely: "), check.err());
     }

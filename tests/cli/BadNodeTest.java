@@ -3,6 +3,7 @@ package cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import bench.support.ExitCodes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -196,7 +197,7 @@ final class BadNodeTest {
     @Test
     void printsOnStdout() throws IOException {
         var check = check("System.out.print(\"\"); return new EchoOk(m.echo());");
-        assertEquals(Bench.PASS, check.exit(), check.out());
+        assertEquals(ExitCodes.PASS, check.exit(), check.out());
         assertTrue(
                 check.out().contains("1-test.java:" + Check.HANDLER_LINE + " prints to stdout, which is reserved"),
                 check.out());

@@ -3,6 +3,7 @@ package cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import bench.support.ExitCodes;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -55,17 +56,17 @@ public record Check(int exit, String out, String err) {
 
     /** Nothing was run, and one message says why. */
     void isRefusedWith(String... parts) {
-        isRefused(Bench.USAGE, parts);
+        isRefused(ExitCodes.USAGE, parts);
     }
 
     /** Nothing was run, since a file holds no node that could, and one message says why. */
     void hasNoNodeWith(String... parts) {
-        isRefused(Bench.FAIL, parts);
+        isRefused(ExitCodes.FAIL, parts);
     }
 
     /** Nothing was judged, since a file given cannot be, and one message says why. */
     void isRefusedForItsInputWith(String... parts) {
-        isRefused(Bench.NO_INPUT, parts);
+        isRefused(ExitCodes.NO_INPUT, parts);
         assertEquals(1, err.lines().count(), err);
     }
 
@@ -77,12 +78,12 @@ public record Check(int exit, String out, String err) {
     }
 
     void passes() {
-        assertEquals(Bench.PASS, exit, this::toString);
+        assertEquals(ExitCodes.PASS, exit, this::toString);
         assertEquals("", err);
     }
 
     void failsWith(String... parts) {
-        assertEquals(Bench.FAIL, exit, this::toString);
+        assertEquals(ExitCodes.FAIL, exit, this::toString);
         assertEquals("", err);
         for (var part : parts) assertTrue(out.contains(part), () -> "no \"" + part + "\" in: " + out);
         assertTrue(!out.contains("\tat "), out);

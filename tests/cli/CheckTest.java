@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import bench.support.ExitCodes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -90,7 +91,7 @@ final class CheckTest {
     @Test
     void aRunThatShowsNothingLeavesItsStageUnproved() {
         var check = Check.run("check", "6b", "--seed", "2", "--time-limit", "5", "--rate", "50");
-        assertEquals(Bench.VACUOUS, check.exit());
+        assertEquals(ExitCodes.VACUOUS, check.exit());
         assertTrue(check.out().contains("6b     vacuous"), check.out());
         assertTrue(check.out().contains("had no partition"), check.out());
     }
@@ -100,7 +101,7 @@ final class CheckTest {
     void butItCanCrash() {
         var check = Check.run("check", "4", "--seed", "1", "--node-count", "1", "--faults", "crash");
         assertFalse(check.out().contains("partition"), check.out());
-        assertNotEquals(Bench.VACUOUS, check.exit(), check.out());
+        assertNotEquals(ExitCodes.VACUOUS, check.exit(), check.out());
     }
 
     @Test
@@ -133,14 +134,14 @@ final class CheckTest {
 
     @Test
     void oneFailureAmongPassesIsAFailure() {
-        assertEquals(Bench.FAIL, Check.shortly(WRONG_ECHO, "1").exit());
-        assertEquals(Bench.FAIL, Check.shortly("1", WRONG_ECHO).exit());
+        assertEquals(ExitCodes.FAIL, Check.shortly(WRONG_ECHO, "1").exit());
+        assertEquals(ExitCodes.FAIL, Check.shortly("1", WRONG_ECHO).exit());
     }
 
     @Test
     void whatShowsNothingIsNoPass() {
         var check = Check.shortly("1", "--rate", "0");
-        assertEquals(Bench.VACUOUS, check.exit());
+        assertEquals(ExitCodes.VACUOUS, check.exit());
         assertTrue(check.out().contains("seed 1 was inconclusive: no echo request was sent"), check.out());
         var line = check.out().lines().toList().get(1);
         assertTrue(line.matches("1 +vacuous +1 +0 +\\d+\\.\\d"), line); // seeds, operations, seconds
@@ -176,14 +177,14 @@ final class CheckTest {
     @Test
     void anotherFaultsCutIsNoPartition() {
         var check = Check.run("check", "2", "--seed", "2", "--time-limit", "0.1", "--faults", "one-way");
-        assertEquals(Bench.VACUOUS, check.exit());
+        assertEquals(ExitCodes.VACUOUS, check.exit());
         assertTrue(check.out().contains("had no partition"), check.out());
     }
 
     @Test
     void aPartitionThatCutNobodyShowsNothing() {
         var check = Check.run("check", "2", "--seeds", "3", "--time-limit", "0.1", "--node-count", "1");
-        assertEquals(Bench.VACUOUS, check.exit());
+        assertEquals(ExitCodes.VACUOUS, check.exit());
         assertTrue(check.out().endsWith("    3 of 3 seeds had no partition\n"), check.out());
     }
 

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import bench.process.Children;
+import bench.support.ExitCodes;
 import com.sun.jdi.Bootstrap;
 import com.sun.jdi.ObjectReference;
 import com.sun.jdi.ReferenceType;
@@ -52,7 +53,7 @@ class DebugOptionTest {
         try (var taken = new ServerSocket(0, 1, InetAddress.ofLiteral("127.0.0.1"))) {
             Check check = Check.shortly("1", "--debug", "--debug-port", String.valueOf(taken.getLocalPort()));
 
-            assertEquals(Bench.UNAVAILABLE, check.exit());
+            assertEquals(ExitCodes.UNAVAILABLE, check.exit());
             assertEquals("", check.out());
             assertTrue(check.err().contains("on port " + taken.getLocalPort()), check.err());
         }
@@ -78,7 +79,7 @@ class DebugOptionTest {
             String rest = output.readAllAsString();
             assertTrue(rest.contains("The replay failed with mismatch"), rest);
             assertTrue(rest.contains(requests.getFirst()), rest);
-            assertEquals(Bench.FAIL, check.waitFor());
+            assertEquals(ExitCodes.FAIL, check.waitFor());
         } finally {
             Children.kill(List.of(check));
         }

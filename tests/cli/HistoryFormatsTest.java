@@ -14,6 +14,7 @@ import bench.history.History;
 import bench.history.Installation;
 import bench.history.Op;
 import bench.report.HistoryFile;
+import bench.support.ExitCodes;
 import bench.workload.Workloads;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -221,6 +222,6 @@ final class HistoryFormatsTest {
     void aDashIsStandardInput() throws IOException {
         Path history = Files.writeString(folder.resolve("piped.jsonl"), STALE_READ_AS_JSON_LINES);
         var judge = new ProcessBuilder(Jvm.command(Bench.class, "judge", "cas-register", "-"));
-        CommandResult.of(judge.redirectInput(history.toFile())).assertExitsWith(Bench.FAIL, STALE_READ);
+        CommandResult.of(judge.redirectInput(history.toFile())).assertExitsWith(ExitCodes.FAIL, STALE_READ);
     }
 }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import bench.support.ExitCodes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -91,8 +92,8 @@ final class OtherMachineTest {
         var here = folder.resolve("here");
         var prints = Check.echoNode(folder, "System.out.println(\"stray\"); return new EchoOk(m.echo());")
                 .toString();
-        assertEquals(Bench.FAIL, exitOf(start(ARABIC, wrongNodesInto(there, prints))));
-        assertEquals(Bench.FAIL, Check.run(wrongNodesInto(here, "check")).exit());
+        assertEquals(ExitCodes.FAIL, exitOf(start(ARABIC, wrongNodesInto(there, prints))));
+        assertEquals(ExitCodes.FAIL, Check.run(wrongNodesInto(here, "check")).exit());
         assertEquals(runsOfWrongNodes(here), runsOfWrongNodes(there));
         var out = Files.readString(folder.resolve("stdout"));
         assertTrue(out.matches("(?s).*1-test\\.java +pass .*") && !out.contains("stray"), out);
@@ -106,7 +107,7 @@ final class OtherMachineTest {
     void whoFillsTheMemoryFailsAndTheNextIsJudged() throws IOException, InterruptedException {
         var node = Check.echoNode(folder, "return new EchoOk(\"∞\".repeat(15_000_000));");
         var small = List.of("-Xmx90m", "-XX:+UseSerialGC");
-        assertEquals(Bench.FAIL, exitOf(start(small, node.toString(), "1", "--seeds", "1", "--time-limit", "0.1")));
+        assertEquals(ExitCodes.FAIL, exitOf(start(small, node.toString(), "1", "--seeds", "1", "--time-limit", "0.1")));
         var out = Files.readString(folder.resolve("stdout"));
         assertTrue(out.matches("(?s).*1-test\\.java +fail .*: the memory is full .*\\n1 +pass .*"), out);
     }
@@ -121,7 +122,7 @@ final class OtherMachineTest {
         var node = "tests/gallery/nodes/broadcast-grows-for-ever.java";
         var small = List.of("-Xmx90m", "-XX:+UseParallelGC");
         var run = start(small, node, "3b", "-w", "broadcast", "--rate", rate, "--latency", latency, "--seed", "1");
-        assertEquals(Bench.FAIL, exitOf(run));
+        assertEquals(ExitCodes.FAIL, exitOf(run));
         var out = Files.readString(folder.resolve("stdout"));
         assertTrue(out.matches("(?s).* fail .*: the memory is full .*\\n3b +pass .*"), out);
     }
@@ -131,7 +132,7 @@ final class OtherMachineTest {
     void aHistoryMayFillTheMemoryToo() throws IOException, InterruptedException {
         var history = Files.writeString(folder.resolve("history.edn"), '"' + "x".repeat(30_000_000) + '"');
         var small = List.of("-Xmx24m", "-XX:+UseSerialGC");
-        assertEquals(Bench.VACUOUS, exitOf(start("judge", small, "echo", history.toString())));
+        assertEquals(ExitCodes.VACUOUS, exitOf(start("judge", small, "echo", history.toString())));
         var err = Files.readString(folder.resolve("stderr"));
         assertTrue(err.matches("Out of memory \\(\\d+ MB\\)\\. .* allow more with .*\n"), err);
     }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static testing.Texts.assertContains;
 
 import bench.process.ShellNode;
+import bench.support.ExitCodes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -96,7 +97,7 @@ class PastedCommandLineTest {
     void nodesAreNamedAsInMaelstrom(String options, String ids) throws IOException {
         Check check = check(ShellNode.echo(folder, ":"), (options + " --log-net-send").split(" "));
 
-        assertEquals(Bench.PASS, check.exit(), check::toString);
+        assertEquals(ExitCodes.PASS, check.exit(), check::toString);
         assertContains(check.out(), "\"node_ids\":[" + ids.replace('\'', '"'));
     }
 
@@ -130,7 +131,7 @@ class PastedCommandLineTest {
         Check check = check(
                 ShellNode.echo(folder, ":"), "--nodes=n1", "--seed=1", "--no-ssh", "--password=x7", "--topology=line");
 
-        assertEquals(Bench.PASS, check.exit(), check::toString);
+        assertEquals(ExitCodes.PASS, check.exit(), check::toString);
         assertContains(check.err(), "note: ignoring --no-ssh, --password:", "note: --topology does not apply to echo");
         assertFalse(check.toString().contains("x7"), check::toString);
     }

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import bench.process.ShellNode;
 import bench.store.NodeLogs;
 import bench.store.Store;
+import bench.support.ExitCodes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -49,8 +50,8 @@ class ResultsFolderTest {
         Path latest = store.resolve("latest");
         assertEquals("second\n", Files.readString(latest.resolve("node-logs/n0.log")));
         assertEquals("first\n", Files.readString(latest.resolve("other-runs/seed-1/node-logs/n0.log")));
-        assertEquals(Bench.FAIL, judge(latest.resolve("history.edn")));
-        assertEquals(Bench.PASS, judge(latest.resolve("other-runs/seed-1/history.edn")));
+        assertEquals(ExitCodes.FAIL, judge(latest.resolve("history.edn")));
+        assertEquals(ExitCodes.PASS, judge(latest.resolve("other-runs/seed-1/history.edn")));
         JsonNode result = Json.MAPPER.readTree(latest.resolve("result.json").toFile());
         assertEquals(2, result.get("seed").intValue());
         assertEquals(node.toString(), result.at("/runs/0/file").stringValue());

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import bench.support.ExitCodes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -84,9 +85,9 @@ class SaveTestOptionTest {
 
         Check.run(arguments.toArray(String[]::new)).failsWith("Saved the failure as a test");
 
-        TestNodeRun.of(test).assertExitsWith(Bench.FAIL, ": " + exercise.anomaly() + ": ", "Report: file:");
+        TestNodeRun.of(test).assertExitsWith(ExitCodes.FAIL, ": " + exercise.anomaly() + ": ", "Report: file:");
         Files.writeString(workspace.file(exercise), ExerciseSource.solution(exercise));
-        TestNodeRun.of(test).assertExitsWith(Bench.PASS, "1 passed");
+        TestNodeRun.of(test).assertExitsWith(ExitCodes.PASS, "1 passed");
         assertTrue(Files.readString(test).contains("TestProject.file(\"src/"), Files.readString(test));
         return Files.readString(test);
     }
@@ -97,11 +98,11 @@ class SaveTestOptionTest {
         Exercise exercise = CATALOG.find("3c").orElseThrow();
         Path test = folder.resolve("test/ExampleTest.java");
 
-        TestNodeRun.of(test).assertExitsWith(Bench.PASS, "5 passed, 0 failed, 1 skipped");
+        TestNodeRun.of(test).assertExitsWith(ExitCodes.PASS, "5 passed, 0 failed, 1 skipped");
         Files.writeString(test, Files.readString(test).replaceFirst("@Disabled.*", ""));
-        TestNodeRun.of(test).assertExitsWith(Bench.FAIL, "fail  ExampleTest.aValueCrossesAHealedPartition");
+        TestNodeRun.of(test).assertExitsWith(ExitCodes.FAIL, "fail  ExampleTest.aValueCrossesAHealedPartition");
         Files.writeString(workspace.file(exercise), ExerciseSource.solution(exercise));
-        TestNodeRun.of(test).assertExitsWith(Bench.PASS, "10 passed");
+        TestNodeRun.of(test).assertExitsWith(ExitCodes.PASS, "10 passed");
     }
 
     @Test
@@ -111,12 +112,12 @@ class SaveTestOptionTest {
 
         Check.shortly(node.toString(), "--save-test", test.toString()).failsWith("Saved the failure as a test");
 
-        TestNodeRun.of(test).assertExitsWith(Bench.FAIL, "node failure", "0 passed, 1 failed");
+        TestNodeRun.of(test).assertExitsWith(ExitCodes.FAIL, "node failure", "0 passed, 1 failed");
         assertTrue(Files.readString(test).contains("*/ \\\\u000a }"), Files.readString(test));
         Check.echoNode(folder, "return new EchoOk(\"wrong\");");
-        TestNodeRun.of(test).assertExitsWith(Bench.FAIL, "mismatch");
+        TestNodeRun.of(test).assertExitsWith(ExitCodes.FAIL, "mismatch");
         Check.echoNode(folder, "return new EchoOk(m.echo());");
-        TestNodeRun.of(test).assertExitsWith(Bench.PASS, "1 passed");
+        TestNodeRun.of(test).assertExitsWith(ExitCodes.PASS, "1 passed");
     }
 
     @Test

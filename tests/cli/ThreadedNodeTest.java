@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import bench.support.ExitCodes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -43,7 +44,7 @@ class ThreadedNodeTest {
 
         var check = Check.run("check", file, "--seeds", "1", "--time-limit", "8", "--nemesis-interval", "2");
 
-        assertEquals(Bench.PASS, check.exit(), check::toString);
+        assertEquals(ExitCodes.PASS, check.exit(), check::toString);
         assertOneNote(check, name + ".java:" + line + " starts its own threads", "use go() or every() instead");
     }
 
@@ -54,7 +55,7 @@ class ThreadedNodeTest {
 
         var check = Check.run("check", file, "--seeds", "1", "--time-limit", "8", "--nemesis-interval", "2");
 
-        assertEquals(Bench.FAIL, check.exit(), check::toString);
+        assertEquals(ExitCodes.FAIL, check.exit(), check::toString);
         assertTrue(check.out().contains("lost"), check.out());
     }
 
@@ -66,7 +67,7 @@ class ThreadedNodeTest {
         var check =
                 Check.shortly("2", "--no-story", Check.echoNode(folder, handler).toString());
 
-        assertEquals(Bench.FAIL, check.exit(), check::toString);
+        assertEquals(ExitCodes.FAIL, check.exit(), check::toString);
         assertTrue(check.out().contains("mismatch"), check.out());
         assertEquals(
                 1,

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import bench.support.ExitCodes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -55,7 +56,7 @@ final class UnfitNodesTest {
     }
 
     private static void assertVacuous(Check check, String part) {
-        assertEquals(Bench.VACUOUS, check.exit(), check::toString);
+        assertEquals(ExitCodes.VACUOUS, check.exit(), check::toString);
         assertTrue(check.out().contains(part), check::toString);
     }
 

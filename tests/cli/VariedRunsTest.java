@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import bench.run.Stage;
+import bench.support.ExitCodes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -52,7 +53,7 @@ class VariedRunsTest {
 
     /** Runs the first replay command in the output, and expects the same anomaly with the same text. */
     private static void assertReplays(Check failed, String anomaly) {
-        assertEquals(Bench.FAIL, failed.exit(), failed::toString);
+        assertEquals(ExitCodes.FAIL, failed.exit(), failed::toString);
         String replay = lineWith("replay: ", failed);
         Check again = Check.run((replay.substring(replay.indexOf(" check ") + 1) + " --no-story").split(" "));
         assertEquals(lineWith(anomaly + " (", failed), lineWith(anomaly + " (", again));

@@ -3,6 +3,7 @@ package cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import bench.support.ExitCodes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,7 +22,7 @@ final class WarningsTest {
     void areToldAlsoWhereNoFaultStruck() {
         var check = Check.run(
                 "check tests/gallery/nodes/4-counts-pending-twice.java --node-count 1 --seed 1 --official".split(" "));
-        assertEquals(Bench.VACUOUS, check.exit(), check::toString);
+        assertEquals(ExitCodes.VACUOUS, check.exit(), check::toString);
         assertTrue(check.out().contains("warning: impossible read"), check::toString);
     }
 
@@ -42,6 +43,6 @@ final class WarningsTest {
         Files.move(node, Files.createDirectory(clone.resolve("challenges")).resolve("1.java"));
         CommandResult.of(Jvm.command(
                         List.of("-Dbench.root=" + clone), Bench.class, "check", "1", "--time-limit=2", option))
-                .assertExitsWith(Bench.FAIL, "1.java:" + Check.HANDLER_LINE + " depends on the machine");
+                .assertExitsWith(ExitCodes.FAIL, "1.java:" + Check.HANDLER_LINE + " depends on the machine");
     }
 }

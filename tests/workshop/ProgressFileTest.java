@@ -26,6 +26,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import testing.Jvm;
+import workshop.judge.Judgement;
+import workshop.judge.Step;
 
 class ProgressFileTest {
     private static final int UPDATES_PER_WRITER = 40;
@@ -120,8 +122,13 @@ class ProgressFileTest {
         Verifier verifier = (exercise, source) -> {
             judged.add(exercise.id());
             return exercise.id().equals("1")
-                    ? new Verifier.Passed(Map.of())
-                    : new Verifier.Failed(Optional.of("duplicated"), "twice");
+                    ? new Judgement.Passed(List.of(), Map.of(), List.of())
+                    : new Judgement.Failed(
+                            Step.OFFICIAL_RUN,
+                            "",
+                            List.of(new Judgement.Problem("duplicated", 1, "twice")),
+                            "",
+                            List.of());
         };
         var log = new StringWriter();
 

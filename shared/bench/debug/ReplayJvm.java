@@ -2,6 +2,7 @@ package bench.debug;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import bench.run.JvmDefaults;
 import bench.run.Outcome;
 import bench.run.Simulation;
 import bench.run.Trial;
@@ -14,10 +15,7 @@ import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
-import java.util.Locale;
 import java.util.Map;
-import java.util.TimeZone;
-import sim.runtime.NodeOutput;
 
 /** The JVM that a debugger attaches to. It reads one run from stdin, makes it, and prints how it ended. */
 public final class ReplayJvm {
@@ -31,12 +29,8 @@ public final class ReplayJvm {
     private ReplayJvm() {}
 
     public static void main(String[] arguments) throws IOException, ClassNotFoundException, SourceProblem {
-        // A simulated node can see these, and must behave as it does under `check`.
-        Locale.setDefault(Locale.ROOT);
-        TimeZone.setDefault(TimeZone.getTimeZone("UTC"));
         var out = new PrintStream(new FileOutputStream(FileDescriptor.out), true, UTF_8);
-        System.setOut(NodeOutput.stdoutOver(out));
-        System.setErr(NodeOutput.stderrOver(out));
+        JvmDefaults.install(out);
 
         Request request = RecordStreams.read(Request.class, System.in);
         Nodes nodes = new NodeSource(Path.of(request.file()), request.source()).loadUntried(request.classes());

@@ -1,6 +1,5 @@
 package bench.explain;
 
-import bench.checker.Anomaly;
 import bench.explain.Diagnosis.Heading;
 import bench.explain.Explanation.Shrunk;
 import bench.explain.experiment.Experiment;
@@ -139,7 +138,7 @@ public final class Investigation {
         var type = original.outcome().gravest().type();
         var traced = trace(shrunk.failure(), type);
         var graph = EventGraph.of(traced.outcome().history(), traced.trace());
-        var anomaly = anomaly(traced.outcome(), type);
+        var anomaly = traced.outcome().failure(type).orElseThrow();
         // Nodes can break an invariant without any client, so there the background must not be left out.
         boolean needsIdleRun = traced.trace().looksIntoNodes() && !Symptom.isBrokenInvariant(anomaly);
         var idle = needsIdleRun ? idle(shrunk.failure()) : Optional.<EventGraph>empty();
@@ -160,13 +159,6 @@ public final class Investigation {
 
     private Diagnosis diagnose(FailedRun run, Finding finding, Optional<Experiment> experiment) throws SourceProblem {
         return new Diagnosis(run, finding, experiment, SuspectLines.find(replays.source(), run, finding));
-    }
-
-    private static Anomaly anomaly(Outcome outcome, String type) {
-        return outcome.anomalies().stream()
-                .filter(anomaly -> anomaly.type().equals(type) && anomaly.severity() == Anomaly.Severity.FAILS)
-                .findFirst()
-                .orElseThrow();
     }
 
     /** Probes can slow a busy handler down until it is taken for an endless loop. Then the run does without them. */

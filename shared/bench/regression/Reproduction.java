@@ -78,10 +78,7 @@ record Reproduction(String options, Trial trial, long seed, Anomaly anomaly) {
                 trial.strictness(),
                 trial.stress());
         Outcome outcome = Simulation.run(nodes, written.workload(), written, seed);
-        return outcome.anomalies().stream()
-                .filter(found -> found.type().equals(anomaly) && found.severity() == Anomaly.Severity.FAILS)
-                .findFirst()
-                .map(found -> new Reproduction(line, written, seed, found));
+        return outcome.failure(anomaly).map(found -> new Reproduction(line, written, seed, found));
     }
 
     private static Trial withoutStrictness(Trial trial) {

@@ -105,16 +105,6 @@ public record CheckSummary(
                         .orElse(null));
     }
 
-    @Override
-    public boolean failed() {
-        return verdict.equals(Verdict.FAIL.word());
-    }
-
-    @Override
-    public boolean showsNothing() {
-        return verdict.equals(Verdict.VACUOUS.word());
-    }
-
     /** A seed that fails in one trial has shown something, so it does not count as vacuous in another. */
     private static List<Outcome> vacuous(CheckResult result) {
         Set<Long> failing = result.runs().filter(Run::failed).map(Run::seed).collect(Collectors.toSet());

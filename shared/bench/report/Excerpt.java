@@ -33,6 +33,11 @@ public final class Excerpt {
         return "    " + anomaly.type() + ": " + shown(anomaly.text());
     }
 
+    /** Returns the note for all occurrences of one type of anomaly. */
+    static String note(String type, long count, String text, boolean fails) {
+        return "    " + (fails ? "" : "warning: ") + type + " (" + count + "): " + shown(text);
+    }
+
     /** One line for a terminal. */
     public static String line(String line) {
         return escaped(shortened(line, HEAD_OF_LINE));

@@ -73,7 +73,7 @@ public record JudgedHistory(
         long ops = count(history, Op.Type.INVOKE);
         long ok = count(history, Op.Type.OK);
         long failed = count(history, Op.Type.FAIL);
-        var verdict = opinion.verdict().name().toLowerCase(Locale.ROOT);
+        var verdict = opinion.verdict().word();
         var official = JepsenModel.find(workload).isPresent() ? "elle-cli" : "Maelstrom";
         return new JudgedHistory(
                 workload,
@@ -165,13 +165,7 @@ public record JudgedHistory(
         for (var remark : remarks) out.println("    " + remark);
         details.consistency(consistency, verdict.equals("pass")).forEach(out::println);
         for (var anomaly : anomalies)
-            out.printf(
-                    Locale.ROOT,
-                    "    %s%s (%d): %s%n",
-                    anomaly.fails ? "" : "warning: ",
-                    anomaly.type,
-                    anomaly.count,
-                    Excerpt.shown(anomaly.text));
+            out.println(Excerpt.note(anomaly.type(), anomaly.count(), anomaly.text(), anomaly.fails()));
         strictnessNote.ifPresent(note -> out.println("    " + note));
         if (!story.isEmpty()) {
             out.println();

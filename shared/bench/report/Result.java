@@ -2,7 +2,5 @@ package bench.report;
 
 /** What came of one stage or file. */
 public sealed interface Result permits CheckSummary, SearchResult {
-    boolean failed();
-
-    boolean showsNothing();
+    String verdict();
 }

@@ -103,17 +103,16 @@ public record SearchResult(
                 stage, file, runs, oks, vacuousRuns, endlessRuns, vacuous, coverage, flaws, failure, story, wallS);
     }
 
+    @Override
     @JsonProperty
     public String verdict() {
         return failed() ? "fail" : showsNothing() ? "vacuous" : "pass";
     }
 
-    @Override
     public boolean failed() {
         return failure != null || flaws.stream().anyMatch(Flaw::fails);
     }
 
-    @Override
     public boolean showsNothing() {
         return !failed() && vacuous != null;
     }

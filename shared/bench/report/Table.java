@@ -100,13 +100,7 @@ public final class Table {
         details.seeds(result.seedsRun()).forEach(out::println);
         for (int i = 0; i < result.anomalies().size(); i++) {
             var anomaly = result.anomalies().get(i);
-            out.printf(
-                    Locale.ROOT,
-                    "    %s%s (%d): %s%n",
-                    anomaly.fails() ? "" : "warning: ",
-                    anomaly.type(),
-                    anomaly.count(),
-                    Excerpt.shown(anomaly.text()));
+            out.println(Excerpt.note(anomaly.type(), anomaly.count(), anomaly.text(), anomaly.fails()));
             boolean isToldBelow = result.anomalies().stream()
                     .skip(i + 1)
                     .limit(1)

@@ -8,7 +8,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -170,7 +169,7 @@ public final class Liveness {
     }
 
     private static String describe(Key key, Tally tally) {
-        String since = String.format(Locale.ROOT, "%.3f s", tally.firstTimeout().timeNanos() / 1e9);
+        String since = tally.firstTimeout().when();
         int timeouts = tally.timeouts.size();
         if (tally.hasStopped() && timeouts > 1) {
             return key.node() + " completed no " + key.operation() + " that began at " + since + " or later: "

@@ -94,8 +94,14 @@ public record Outcome(
 
     /** Whether an anomaly of this type fails it. */
     public boolean failsFor(String type) {
+        return failure(type).isPresent();
+    }
+
+    /** Returns the first anomaly of this type that fails the run. */
+    public Optional<Anomaly> failure(String type) {
         return anomalies().stream()
-                .anyMatch(anomaly -> anomaly.type().equals(type) && anomaly.severity() == Anomaly.Severity.FAILS);
+                .filter(anomaly -> anomaly.type().equals(type) && anomaly.severity() == Anomaly.Severity.FAILS)
+                .findFirst();
     }
 
     /** This run without its history and trace, for those who run thousands. */

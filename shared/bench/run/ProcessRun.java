@@ -46,22 +46,16 @@ public final class ProcessRun<A> {
      *     shows, depend on the moment too; and when things happen is up to the machine
      */
     public static <A> Outcome run(List<String> command, Workload<A> workload, Trial trial, long seed) {
-        var outcome = unlessInterrupted(command, workload, trial, seed);
+        var outcome = unlessInterrupted(command, workload, trial, seed, WireListener.NONE);
         Children.requireToLive();
         return outcome.orElseThrow();
     }
 
     /**
-     * As {@link #run}, for who has others to tell of.
+     * As {@link #run}, and reports log lines and messages to {@code listener} as they happen.
      *
      * @return nothing where the bench is ending: it has killed the nodes, and nothing true is left to be said of them
      */
-    public static <A> Optional<Outcome> unlessInterrupted(
-            List<String> command, Workload<A> workload, Trial trial, long seed) {
-        return unlessInterrupted(command, workload, trial, seed, WireListener.NONE);
-    }
-
-    /** As above, and reports log lines and messages to {@code listener} as they happen. */
     public static <A> Optional<Outcome> unlessInterrupted(
             List<String> command, Workload<A> workload, Trial trial, long seed, WireListener listener) {
         long limitBytes = Math.min(MAX_TRACE_BYTES, Runtime.getRuntime().maxMemory() / 8);

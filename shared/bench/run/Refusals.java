@@ -6,7 +6,6 @@ import bench.history.Op;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -142,19 +141,15 @@ public final class Refusals {
         String node = outage.key.node();
         String type = outage.key.requestType();
         String period = outage.hasEnded
-                ? "from " + seconds(outage.first) + " to " + seconds(outage.last)
-                : "from " + seconds(outage.first) + " on";
+                ? "from " + outage.first.when() + " to " + outage.last.when()
+                : "from " + outage.first.when() + " on";
         String what = outage.neverSucceeded() && outage.firstOverdue == outage.first
                 ? "no " + type + " request to " + node + " ever succeeded"
                 : node + " served no " + type + " request " + period;
         String when = outage.firstOverdue == outage.first
                 ? ", although no fault was active. The first got "
-                : ". At " + seconds(outage.firstOverdue) + ", " + RECOVERY.toSeconds()
+                : ". At " + outage.firstOverdue.when() + ", " + RECOVERY.toSeconds()
                         + " s after the last fault had ended, it still replied with ";
         return what + when + outage.overdueError;
-    }
-
-    private static String seconds(Op<?> op) {
-        return String.format(Locale.ROOT, "%.3f s", op.timeNanos() / 1e9);
     }
 }

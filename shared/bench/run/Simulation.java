@@ -139,7 +139,7 @@ public final class Simulation {
         var shown = new ArrayList<>(hazards);
         shown.addFirst("the source does something that is unsafe in a node:");
         var anomaly = Anomaly.warns(HAZARD, hazards.size(), String.join("\n        ", shown));
-        return trial.isStrict() ? anomaly.strict() : anomaly;
+        return trial.strictness().apply(anomaly);
     }
 
     private static String cause(List<String> hazards) {

@@ -6,6 +6,7 @@ import bench.workload.Workloads;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import sim.fault.Act;
 import sim.fault.FaultRates;
 import sim.fault.FaultSchedule;
@@ -66,29 +67,17 @@ public record Trial(
 
     /** Returns this trial with another workload, which need not be a built-in one. */
     public Trial with(Workload<?> workload) {
-        return new Trial(
-                workload, options, limits, script, schedule, faults, spared, areStoresCurrent, strictness, stress);
+        return changed(draft -> draft.workload = workload);
     }
 
     /** This trial on another scale, or of other faults. It keeps its workload. */
     public Trial with(Options options) {
-        return new Trial(
-                workload, options, limits, script, schedule, faults, spared, areStoresCurrent, strictness, stress);
+        return changed(draft -> draft.options = options);
     }
 
     /** This trial, with these operations only. */
     public Trial with(Script script) {
-        return new Trial(
-                workload,
-                options,
-                limits,
-                Optional.of(script),
-                schedule,
-                faults,
-                spared,
-                areStoresCurrent,
-                strictness,
-                stress);
+        return changed(draft -> draft.script = Optional.of(script));
     }
 
     /** This trial, with nothing left to chance and as many nodes as the schedule has; two clients may ask each at once. */
@@ -96,32 +85,19 @@ public record Trial(
         int nodes = schedule.nodes();
         var calm = options.scaledTo(nodes, 2 * nodes, options.rate(), options.timeLimit())
                 .struckBy(false, Set.of());
-        return new Trial(
-                workload,
-                calm,
-                limits,
-                script,
-                Optional.of(schedule),
-                Optional.empty(),
-                spared,
-                areStoresCurrent,
-                strictness,
-                stress);
+        return changed(draft -> {
+            draft.options = calm;
+            draft.schedule = Optional.of(schedule);
+            draft.faults = Optional.empty();
+        });
     }
 
     /** Returns this trial with exactly these faults, whichever its options name. */
     public Trial with(FaultSchedule faults) {
-        return new Trial(
-                workload,
-                options,
-                limits,
-                script,
-                schedule,
-                Optional.of(faults),
-                Set.of(),
-                areStoresCurrent,
-                strictness,
-                stress);
+        return changed(draft -> {
+            draft.faults = Optional.of(faults);
+            draft.spared = Set.of();
+        });
     }
 
     /** Returns what the faults are drawn from if the trial has no schedule of them. */
@@ -148,34 +124,22 @@ public record Trial(
 
     /** Returns this trial with other limits on its cost. */
     public Trial with(Limits limits) {
-        return new Trial(
-                workload, options, limits, script, schedule, faults, spared, areStoresCurrent, strictness, stress);
+        return changed(draft -> draft.limits = limits);
     }
 
     /** Returns this trial as a stress run. */
     public Trial with(Stress settings) {
-        return new Trial(
-                workload,
-                options,
-                limits,
-                script,
-                schedule,
-                faults,
-                spared,
-                areStoresCurrent,
-                strictness,
-                Optional.of(settings));
+        return changed(draft -> draft.stress = Optional.of(settings));
     }
 
     /** This trial, in which all of these do not go wrong. */
     public Trial sparing(Set<Act> acts) {
-        return new Trial(
-                workload, options, limits, script, schedule, faults, acts, areStoresCurrent, strictness, stress);
+        return changed(draft -> draft.spared = acts);
     }
 
     /** This trial, with stores that show no old state. */
     public Trial withCurrentStores() {
-        return new Trial(workload, options, limits, script, schedule, faults, spared, true, strictness, stress);
+        return changed(draft -> draft.areStoresCurrent = true);
     }
 
     /** This trial, in which warnings fail. */
@@ -185,11 +149,35 @@ public record Trial(
 
     /** This trial, judged more or less strictly. */
     public Trial with(Strictness strictness) {
-        return new Trial(
-                workload, options, limits, script, schedule, faults, spared, areStoresCurrent, strictness, stress);
+        return changed(draft -> draft.strictness = strictness);
     }
 
     public boolean isStrict() {
         return strictness == Strictness.STRICT;
+    }
+
+    private Trial changed(Consumer<Draft> change) {
+        var draft = new Draft();
+        change.accept(draft);
+        return draft.build();
+    }
+
+    /** A mutable copy of this trial, so that each method above names only the components that it changes. */
+    private final class Draft {
+        private Workload<?> workload = workload();
+        private Options options = options();
+        private Limits limits = limits();
+        private Optional<Script> script = script();
+        private Optional<Schedule> schedule = schedule();
+        private Optional<FaultSchedule> faults = faults();
+        private Set<Act> spared = spared();
+        private boolean areStoresCurrent = areStoresCurrent();
+        private Strictness strictness = strictness();
+        private Optional<Stress> stress = stress();
+
+        Trial build() {
+            return new Trial(
+                    workload, options, limits, script, schedule, faults, spared, areStoresCurrent, strictness, stress);
+        }
     }
 }

@@ -13,4 +13,14 @@ public enum Verdict {
     public String word() {
         return name().toLowerCase(Locale.ROOT);
     }
+
+    /** The inverse of {@link #word}. */
+    public static Verdict named(String word) {
+        return valueOf(word.toUpperCase(Locale.ROOT));
+    }
+
+    /** Returns the worse of the two verdicts. */
+    public Verdict and(Verdict other) {
+        return compareTo(other) >= 0 ? this : other;
+    }
 }

@@ -3,6 +3,7 @@ package bench.store;
 import bench.edn.EdnHistory;
 import bench.run.Outcome;
 import bench.run.Trial;
+import bench.support.Folders;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -12,11 +13,9 @@ import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.stream.Stream;
 
 /**
  * The files that one check of processes leaves in a {@link Store}. Each run writes its node logs and its history to a
@@ -92,10 +91,8 @@ public final class ResultsFolder {
 
     /** Deletes this folder, as far as possible. Links in it are not followed. */
     public void delete() {
-        try (Stream<Path> paths = Files.walk(folder)) {
-            for (Path path : paths.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(path);
-            }
+        try {
+            Folders.delete(folder);
         } catch (IOException e) {
             recordProblem(e);
         }

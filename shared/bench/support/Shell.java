@@ -1,5 +1,7 @@
 package bench.support;
 
+import java.util.List;
+
 /** How a command is written that somebody is to type again. */
 public final class Shell {
     private Shell() {}
@@ -7,5 +9,10 @@ public final class Shell {
     /** {@code word} as a shell has to be given it. */
     public static String quoted(String word) {
         return word.matches("[\\w./:=,+-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
+    }
+
+    /** Returns the words as a command line, each quoted if necessary. */
+    public static String line(List<String> words) {
+        return String.join(" ", words.stream().map(Shell::quoted).toList());
     }
 }

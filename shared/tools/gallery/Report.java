@@ -3,7 +3,6 @@ package tools.gallery;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
-import node.Json;
 import tools.gallery.Gallery.Catch;
 import tools.gallery.Gallery.Clearance;
 
@@ -62,10 +61,6 @@ public record Report(List<Caught> caught, List<Cleared> cleared) {
 
     private static String name(Exhibit exhibit) {
         return exhibit.file().getFileName().toString();
-    }
-
-    public String toJson() {
-        return Json.MAPPER.writerWithDefaultPrettyPrinter().writeValueAsString(this) + "\n";
     }
 
     /** Who was caught for each anomaly, by checker. */

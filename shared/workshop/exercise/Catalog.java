@@ -1,6 +1,9 @@
 package workshop.exercise;
 
+import bench.report.Excerpt;
 import bench.run.Stage;
+import bench.support.Spelling;
+import bench.support.UserError;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -99,6 +102,12 @@ public final class Catalog {
 
     public Optional<Exercise> find(String id) {
         return exercises.stream().filter(exercise -> exercise.id().equals(id)).findFirst();
+    }
+
+    /** Returns the error for an id that no exercise has. */
+    public UserError noSuchExercise(String id) {
+        return new UserError("there is no exercise \"" + Excerpt.line(id) + "\"." + Spelling.hint(id, ids())
+                + " The exercises are " + String.join(", ", ids()) + ".");
     }
 
     /** What an anomaly such as {@code lost} means and where to look for its cause, as plain wrapped text. */

@@ -2,6 +2,7 @@ package workshop.judge;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import bench.run.JvmDefaults;
 import bench.source.Watchdog;
 import java.io.BufferedReader;
 import java.io.FileDescriptor;
@@ -12,13 +13,10 @@ import java.io.InputStreamReader;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.file.Path;
-import java.util.Locale;
 import java.util.Optional;
-import java.util.TimeZone;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
-import sim.runtime.NodeOutput;
 
 /** The process in which a {@link WarmJudge} runs learners' code. It exits when its stdin is closed. */
 public final class JudgeWorker {
@@ -48,14 +46,10 @@ public final class JudgeWorker {
     }
 
     public static void main(String[] arguments) throws IOException {
-        // A simulated node can see these, and must behave as it does under `check`.
-        Locale.setDefault(Locale.ROOT);
-        TimeZone.setDefault(TimeZone.getTimeZone("UTC"));
         var requests = new BufferedReader(new InputStreamReader(System.in, UTF_8));
         var nowhere = new PrintStream(OutputStream.nullOutputStream(), true, UTF_8);
         System.setIn(InputStream.nullInputStream());
-        System.setOut(NodeOutput.stdoutOver(nowhere));
-        System.setErr(NodeOutput.stderrOver(nowhere));
+        JvmDefaults.install(nowhere);
         try {
             new JudgeWorker(new PrintStream(new FileOutputStream(FileDescriptor.out), true, UTF_8)).serve(requests);
         } finally {

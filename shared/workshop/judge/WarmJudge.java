@@ -1,7 +1,6 @@
 package workshop.judge;
 
 import bench.source.NodeSource;
-import bench.source.SourceProblem;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -119,18 +118,14 @@ public final class WarmJudge implements AutoCloseable {
         inspector.scheduleWithFixedDelay(this::inspect, 0, INSPECTION_INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
     }
 
-    /** Judges {@code file} and waits for the verdict. Do not submit anything else meanwhile. */
-    public Judgement judge(Exercise exercise, Path file) {
+    /** Judges {@code source} and waits for the verdict. Do not submit anything else meanwhile. */
+    public Judgement judge(Exercise exercise, NodeSource source) {
         var verdict = new CompletableFuture<Judgement>();
-        try {
-            submit(Submission.of(exercise, NodeSource.read(file)), false, event -> {
-                if (event instanceof JudgeEvent.Judged(Judgement judgement)) {
-                    verdict.complete(judgement);
-                }
-            });
-        } catch (SourceProblem e) {
-            return new Judgement.NotRunnable(e.getMessage());
-        }
+        submit(Submission.of(exercise, source), false, event -> {
+            if (event instanceof JudgeEvent.Judged(Judgement judgement)) {
+                verdict.complete(judgement);
+            }
+        });
         return verdict.join();
     }
 

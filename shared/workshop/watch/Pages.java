@@ -106,8 +106,7 @@ final class Pages {
     static Screen.Choice choice(Exercise exercise, Status status) {
         String state = switch (status) {
             case NOT_STARTED -> "";
-            case STARTED -> "started";
-            case PASSED -> "passed";
+            case STARTED, PASSED, FAILED -> status.word();
             case CHANGED -> "edited since it passed";
             case MISSING -> "file is missing";
         };

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import workshop.CarryForward;
 import workshop.Status;
 import workshop.Workspace;
@@ -151,15 +152,21 @@ public final class WatchSession {
         livePage = LivePage.NONE;
         showChecklist(Checklist.START);
         screen.beginResult(introduction);
-        var submitted = new Attempt(exercise);
-        attempt = submitted;
-        submitted.setFingerprint(solutions.submit(exercise, event -> tasks.add(() -> onEvent(submitted, event))));
+        attempt = new Attempt(exercise);
+        attempt.setFingerprint(solutions.submit(exercise, untilNextSave(this::onEvent)));
     }
 
-    private void onEvent(Attempt subject, JudgeEvent event) {
-        if (subject != attempt) {
-            return; // The event was queued before a newer save.
-        }
+    /** Returns a listener that queues events for {@code handler}, and drops those that a newer save has outdated. */
+    private Consumer<JudgeEvent> untilNextSave(Consumer<JudgeEvent> handler) {
+        Attempt subject = attempt;
+        return event -> tasks.add(() -> {
+            if (subject == attempt) {
+                handler.accept(event);
+            }
+        });
+    }
+
+    private void onEvent(JudgeEvent event) {
         switch (event) {
             case JudgeEvent.Progressed progress -> showChecklist(checklist.after(progress));
             case JudgeEvent.RunsAsProcesses(String note) -> {
@@ -240,14 +247,10 @@ public final class WatchSession {
 
     private void writeReport() {
         showNotice("The judge is writing the report of this run. Its address will appear here.");
-        Attempt subject = attempt;
-        solutions.writeReport(exercise, event -> tasks.add(() -> onReportEvent(subject, event)));
+        solutions.writeReport(exercise, untilNextSave(this::onReportEvent));
     }
 
-    private void onReportEvent(Attempt subject, JudgeEvent event) {
-        if (subject != attempt) {
-            return;
-        }
+    private void onReportEvent(JudgeEvent event) {
         if (event instanceof JudgeEvent.ReportWritten(String file)) {
             screen.showPage(Pages.report(Path.of(file)), 0);
         } else if (event instanceof JudgeEvent.NotWritten(String reason)) {
@@ -261,15 +264,11 @@ public final class WatchSession {
             return;
         }
         showNotice("The judge is writing the failure as a test. Its file will appear here.");
-        Attempt subject = attempt;
         Path file = workspace.newTestFile(exercise);
-        solutions.saveTest(file, event -> tasks.add(() -> onTestEvent(subject, file, event)));
+        solutions.saveTest(file, untilNextSave(event -> onTestEvent(file, event)));
     }
 
-    private void onTestEvent(Attempt subject, Path file, JudgeEvent event) {
-        if (subject != attempt) {
-            return;
-        }
+    private void onTestEvent(Path file, JudgeEvent event) {
         if (event instanceof JudgeEvent.TestSaved) {
             screen.showPage(Pages.savedTest(file, workspace.launcher()), 0);
         } else if (event instanceof JudgeEvent.NotWritten(String reason)) {

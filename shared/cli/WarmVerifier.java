@@ -1,0 +1,27 @@
+package cli;
+
+import bench.source.NodeSource;
+import workshop.Verifier;
+import workshop.exercise.Exercise;
+import workshop.judge.Judgement;
+import workshop.judge.WarmJudge;
+
+/** Verifies files with the judge that {@code watch} uses. Its worker process starts with the first file. */
+final class WarmVerifier implements Verifier, AutoCloseable {
+    private WarmJudge judge; // null until the first file
+
+    @Override
+    public Judgement judge(Exercise exercise, NodeSource source) {
+        if (judge == null) {
+            judge = new WarmJudge();
+        }
+        return judge.judge(exercise, source);
+    }
+
+    @Override
+    public void close() {
+        if (judge != null) {
+            judge.close();
+        }
+    }
+}
