@@ -22,6 +22,8 @@
 //DEPS org.jsoup:jsoup:1.24.1
 //DEPS org.jetbrains.lets-plot:lets-plot-kotlin-jvm:4.5.0
 //RUNTIME_OPTIONS -XX:-UseG1GC -XX:-UseSerialGC -XX:-UseShenandoahGC -XX:-UseZGC -XX:+UseParallelGC -Xmn512m
+// The quick tests end before the optimising compiler repays its work. The long ones turn it on again:
+//RUNTIME_OPTIONS -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m
 //RUNTIME_OPTIONS --enable-native-access=ALL-UNNAMED
 //RUNTIME_OPTIONS --sun-misc-unsafe-memory-access=allow
 // Checkstyle brings a second SLF4J provider. Choose the silent one:
@@ -33,7 +35,6 @@
 //SOURCES ../shared/**/*.java
 //SOURCES ../docs/site/*.java
 //SOURCES ../docs/scenarios/*.java
-//SOURCES JvmOptions.java
 //MAIN Tests
 
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClasspathRoots;
@@ -80,15 +81,15 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 import sim.runtime.NodeOutput;
+import testing.ForkedTests;
+import testing.ForkedTests.Counts;
 import testing.RealTime;
-import testing.RealTimeJvm;
-import testing.RealTimeJvm.Counts;
 
 /**
  * Runs the tests: every package in {@code tests}. A test has the top folder of the repository as its working directory.
  *
  * <p>Test classes run in parallel, except those that need the JVM for themselves and say {@code @Isolated}. Slow tests
- * say {@code @Tag("long")}, and have a verb of their own. Those that say {@link RealTime} run meanwhile in a second JVM.
+ * say {@code @Tag("long")}, and have a verb of their own. Those that say {@link RealTime} run meanwhile in another JVM.
  */
 @Command(name = "test", description = "Runs the tests.")
 public final class Tests implements Callable<Integer> {
@@ -126,9 +127,10 @@ public final class Tests implements Callable<Integer> {
 
     private static final Logger JQWIK_LOG = Logger.getLogger("net.jqwik");
 
-    /** The tests that share a JVM. */
+    /** The tests that share a JVM. That of the quick ones forks the others. */
     private enum Group {
-        MAIN,
+        QUICK,
+        LONG,
         REAL_TIME,
         ALONE;
 
@@ -136,14 +138,17 @@ public final class Tests implements Callable<Integer> {
             if (test.getTags().contains(TestTag.create(RealTime.ALONE))) {
                 return ALONE;
             }
-            return test.getTags().contains(TestTag.create(RealTime.TAG)) ? REAL_TIME : MAIN;
+            if (test.getTags().contains(TestTag.create(RealTime.TAG))) {
+                return REAL_TIME;
+            }
+            return test.getTags().contains(Tests.LONG) ? LONG : QUICK;
         }
 
-        /** Returns how many classes run at a time. Even in the main group, some wait for processes. */
+        /** Returns how many classes run at a time. In every group, some wait for processes. */
         int parallelism() {
             int cores = Runtime.getRuntime().availableProcessors();
             return switch (this) {
-                case MAIN -> cores * 3 / 2;
+                case QUICK, LONG -> cores * 3 / 2;
                 case REAL_TIME -> cores;
                 case ALONE -> 1;
             };
@@ -162,7 +167,7 @@ public final class Tests implements Callable<Integer> {
     private boolean runsLong;
 
     @Option(names = "--group", hidden = true)
-    private Group group = Group.MAIN;
+    private Group group = Group.QUICK;
 
     private final Set<Group> groupsAskedFor = EnumSet.noneOf(Group.class);
 
@@ -195,20 +200,23 @@ public final class Tests implements Callable<Integer> {
                 throw usageError((runsLong ? "No long test has '" : "No test has '") + pattern
                         + "' in the name of its class or method.");
             Thread.ofPlatform().daemon().name("deadline").start(report::watch);
-            var secondJvm = new FutureTask<>(() -> runInSecondJvm(Group.REAL_TIME, report));
-            Thread.ofPlatform().daemon().start(secondJvm);
+            var realTime = new FutureTask<>(() -> fork(Group.REAL_TIME, report));
+            Thread.ofPlatform().daemon().start(realTime);
             session.getLauncher().execute(plan, report);
-            report.add(secondJvm.get());
-            report.add(runInSecondJvm(Group.ALONE, report));
+            report.add(fork(Group.LONG, report));
+            report.add(realTime.get());
+            report.add(fork(Group.ALONE, report));
         }
         return report.finish();
     }
 
-    private Counts runInSecondJvm(Group other, Report report) throws IOException, InterruptedException {
-        if (group != Group.MAIN || !groupsAskedFor.contains(other)) {
+    private Counts fork(Group other, Report report) throws IOException, InterruptedException {
+        if (group != Group.QUICK || !groupsAskedFor.contains(other)) {
             return new Counts(0, 0, 0);
         }
-        return RealTimeJvm.run(Tests.class, List.of("--group=" + other, "--long", "--", pattern), report::print);
+        List<String> arguments = List.of("--group=" + other, "--long", "--", pattern);
+        return ForkedTests.run(
+                Tests.class, arguments, other == Group.LONG, line -> report.print("[" + other + "] " + line));
     }
 
     private ParameterException usageError(String message) {
@@ -407,12 +415,13 @@ public final class Tests implements Callable<Integer> {
         synchronized int finish() {
             timed.sort(Comparator.comparing(Timed::took).reversed());
             print("Total time: "
-                    + Duration.ofNanos(System.nanoTime() - begunNanos).toSeconds() + " s. The slowest tests:");
+                    + Duration.ofNanos(System.nanoTime() - begunNanos).toSeconds() + " s."
+                    + (timed.isEmpty() ? "" : " The slowest tests:"));
             timed.stream()
                     .limit(SLOWEST_SHOWN)
                     .forEach(test -> print("%8d ms  %s".formatted(test.took.toMillis(), test.test)));
             print(passed + " passed, " + failed + " failed" + (skipped > 0 ? ", " + skipped + " skipped" : ""));
-            if (group != Group.MAIN) {
+            if (group != Group.QUICK) {
                 print(new Counts(passed, failed, skipped).line());
             }
             return failed == 0 && passed > 0 ? 0 : FAILED;

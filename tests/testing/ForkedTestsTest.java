@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import testing.RealTimeJvm.Counts;
+import testing.ForkedTests.Counts;
 
-class RealTimeJvmTest {
+class ForkedTestsTest {
     private final List<String> printed = new ArrayList<>();
 
     static void main(String[] lines) {
@@ -17,12 +17,13 @@ class RealTimeJvmTest {
     @Test
     void itsOutputAndItsCountsArrive() throws Exception {
         var counts = new Counts(3, 2, 1);
-        assertEquals(counts, RealTimeJvm.run(getClass(), List.of("FAILED a", counts.line()), printed::add));
-        assertEquals("[real time] FAILED a", printed.getLast());
+        assertEquals(counts, ForkedTests.run(getClass(), List.of("FAILED a", counts.line()), false, printed::add));
+        assertEquals("FAILED a", printed.getLast());
     }
 
     @Test
     void anExitWithoutCountsIsAFailure() throws Exception {
-        assertEquals(new Counts(0, 1, 0), RealTimeJvm.run(getClass(), List.of("1 passed, 0 failed"), printed::add));
+        assertEquals(
+                new Counts(0, 1, 0), ForkedTests.run(getClass(), List.of("1 passed, 0 failed"), false, printed::add));
     }
 }
