@@ -3,6 +3,7 @@ package book;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static testing.Texts.assertContains;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -76,9 +77,11 @@ class BookTest extends WithPress {
     @Test
     void codeComesFromItsFileWithALinkToItsLines() throws IOException {
         var root = SmallBook.in(folder, "[source,java]\n----\ninclude::1.java[tag=a]\n----");
-        var page = new String(new Site(root, press).build().get("1.html"), StandardCharsets.UTF_8);
-        assertTrue(page.contains("<a href=\"code-challenges-1.java.html#L2\">1.java, lines 2 to 2</a>"), page);
-        assertTrue(page.contains("<span class=\"keyword\">int</span> a;"), page);
+        var page = page(new Site(root, press));
+        assertContains(
+                page,
+                "<a href=\"code-challenges-1.java.html#L2\">1.java, lines 2 to 2</a>",
+                "<span class=\"keyword\">int</span> a;");
         assertTrue(!page.contains("tag::"), page);
     }
 
@@ -99,12 +102,8 @@ class BookTest extends WithPress {
 
     @Test
     void aChapterThatIsNotWrittenIsItsAnswer() throws IOException {
-        var page = new String(
-                new Site(SmallBook.in(folder, "See xref:2.adoc[2]."), press)
-                        .build()
-                        .get("1.html"),
-                StandardCharsets.UTF_8);
-        assertTrue(page.contains("See <a href=\"code-challenges-2.java.html\">2</a>."), page);
+        var page = page(new Site(SmallBook.in(folder, "See xref:2.adoc[2]."), press));
+        assertContains(page, "See <a href=\"code-challenges-2.java.html\">2</a>.");
     }
 
     @Test
@@ -139,7 +138,7 @@ class BookTest extends WithPress {
         var body = press.print(root, Path.of("challenges/1.adoc")).body();
         assertEquals("One, and two", body.selectFirst("svg").attr("aria-label"));
         var read = TerminalPage.of(body, 80, false);
-        assertTrue(read.contains("[picture: One, and two; "), read);
+        assertContains(read, "[picture: One, and two; ");
     }
 
     /** Each section by itself, and without what is around the text. */
@@ -209,8 +208,7 @@ class BookTest extends WithPress {
             [1] https://example.org/a
             """, TerminalPage.of(body, 34, false));
         var styled = TerminalPage.of(body, 20, true);
-        assertTrue(styled.contains("\u001b[1mLamport\u001b[0m"), styled);
-        assertTrue(styled.contains("a-long-word     12.5\nwith more\n"), styled);
+        assertContains(styled, "\u001b[1mLamport\u001b[0m", "a-long-word     12.5\nwith more\n");
     }
 
     @Test
@@ -218,7 +216,7 @@ class BookTest extends WithPress {
         var root = SmallBook.in(folder, "[.solution-begins]\nNOTE: Stop reading here.");
         var read =
                 TerminalPage.of(press.print(root, Path.of("challenges/1.adoc")).body(), 20, false);
-        assertTrue(read.contains("~".repeat(20) + "\nStop reading here.\n" + "~".repeat(20)), read);
+        assertContains(read, "~".repeat(20) + "\nStop reading here.\n" + "~".repeat(20));
     }
 
     @Test
@@ -227,7 +225,7 @@ class BookTest extends WithPress {
         Path root = SmallBook.in(folder, question.formatted("Who?", "n0.") + question.formatted("When?", "Now."));
         String text =
                 TerminalPage.of(press.print(root, Path.of("challenges/1.adoc")).body(), 30, false);
-        assertTrue(text.contains("  1. Who?\n\n  2. When?\n"), text);
+        assertContains(text, "  1. Who?\n\n  2. When?\n");
         assertTrue(text.endsWith("The answers begin here.\n" + "~".repeat(30) + "\n\n  1. n0.\n\n  2. Now.\n"), text);
     }
 

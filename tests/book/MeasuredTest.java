@@ -3,6 +3,7 @@ package book;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static testing.Texts.assertContains;
 
 import bench.process.Children;
 import bench.report.html.ReportPage;
@@ -12,7 +13,6 @@ import java.io.PrintWriter;
 import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import node.Json;
@@ -58,7 +58,7 @@ class MeasuredTest {
     }
 
     private static Children.Finished run(List<String> words) {
-        Check verb = Check.run(words.toArray(String[]::new));
+        Check verb = Check.run(words);
         return new Children.Finished(verb.exit(), verb.out() + verb.err());
     }
 
@@ -106,8 +106,8 @@ class MeasuredTest {
     @ParameterizedTest(name = "{0}")
     @MethodSource("failures")
     void aFailureHappensAgain(Recipe recipe) throws IOException {
-        String output = Check.run(recipe.words().toArray(String[]::new)).out();
-        assertTrue(output.contains("  Replay: " + recipe.command() + "\n"), output);
+        String output = Check.run(recipe.words()).out();
+        assertContains(output, "  Replay: " + recipe.command() + "\n");
         if (Files.exists(recipe.file(".txt"))) { // a page may show only the diagram
             int begin = output.lastIndexOf('\n', output.indexOf("  ✗ ")) + 1;
             assertEquals(
@@ -126,9 +126,7 @@ class MeasuredTest {
     @MethodSource("outputs")
     void anOutputIsPrintedAgain(Recipe recipe) throws IOException {
         Path again = folder.resolve("again.txt");
-        var words = new ArrayList<>(recipe.words());
-        words.addAll(List.of("--text", again.toString()));
-        Check.run(words.toArray(String[]::new));
+        Check.run(recipe.words(), "--text", again.toString());
         assertEquals(Files.readString(recipe.file(".txt")), Files.readString(again), refresh(recipe));
     }
 

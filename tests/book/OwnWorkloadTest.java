@@ -2,6 +2,7 @@ package book;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static testing.Runs.firstFailure;
 
 import bench.checker.Checker;
 import bench.edn.Notation;
@@ -10,9 +11,7 @@ import bench.explain.Investigation;
 import bench.run.Arguments;
 import bench.run.Failure;
 import bench.run.Limits;
-import bench.run.Simulation;
 import bench.run.Trial;
-import bench.run.Verdict;
 import bench.shrink.Shrinker;
 import bench.source.NodeSource;
 import bench.source.SourceProblem;
@@ -26,11 +25,11 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
-import java.util.stream.LongStream;
 import node.Node;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import testing.Runs;
 
 /** A workload that is not a built-in one gets its failures shrunk and explained. */
 class OwnWorkloadTest {
@@ -179,16 +178,8 @@ class OwnWorkloadTest {
 
     private static Shrinker shrinker(Workload<Maximum.Action> workload) {
         Supplier<Node> nodes = CarryingOnTest.ForgetfulNode::new;
-        Trial original = new Trial(Arguments.parse(PARTITIONS, List.of()), Limits.NONE).with(workload);
-        Shrinker.Runner runner = (trial, seed, trace) -> Simulation.run(nodes, trial.workload(), trial, seed, trace);
+        Trial original = Runs.trial(PARTITIONS).with(workload);
+        Shrinker.Runner runner = (trial, seed, trace) -> Runs.simulate(nodes, trial, seed, trace);
         return new Shrinker(runner, "forgotten", firstFailure(nodes, original));
-    }
-
-    private static Failure firstFailure(Supplier<Node> nodes, Trial trial) {
-        return LongStream.rangeClosed(1, 10)
-                .mapToObj(seed -> new Failure(trial, Simulation.run(nodes, trial.workload(), trial, seed)))
-                .filter(failure -> failure.outcome().verdict() == Verdict.FAIL)
-                .findFirst()
-                .orElseThrow();
     }
 }

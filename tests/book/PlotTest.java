@@ -3,6 +3,7 @@ package book;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static testing.Texts.assertContains;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -145,10 +146,8 @@ class PlotTest {
              {"time": 2400000000, "type": "ok"}, {"time": 2600000000, "type": "fail"}, {"time": 30000000000, "type": "ok"}]\
             """;
         overTime.add("5b", List.copyOf(Json.MAPPER.readTree(history).values()));
-        assertTrue(
-                overTime.table()
-                        .contains("\n|1 |connected |2\n|2 |partitioned |0\n|3 |partitioned |1\n|4 |connected |0\n"),
-                overTime.table());
+        assertContains(
+                overTime.table(), "\n|1 |connected |2\n|2 |partitioned |0\n|3 |partitioned |1\n|4 |connected |0\n");
         var picture = Jsoup.parse(overTime.svg());
         assertEquals(1, picture.select("rect[fill*=fault]").size());
         assertEquals(20, picture.selectFirst("path[stroke*=link]").attr("d").split("L").length - 1);
@@ -165,7 +164,7 @@ class PlotTest {
              {"time": 4000000, "process": 2, "type": "ok"}, {"time": 9000000, "process": 1, "type": "ok"}]\
             """);
         var waits = new Waits(Map.of("1", history));
-        assertTrue(waits.table().contains("\n|50 |3\n|75 |9\n"), waits.table());
+        assertContains(waits.table(), "\n|50 |3\n|75 |9\n");
         assertEquals(
                 List.of("1: median", "p95", "max"),
                 Jsoup.parse(waits.svg()).select("text[fill*=link]").eachText());
@@ -196,7 +195,7 @@ class PlotTest {
              {"time": 2100000000, "process": 1, "type": "ok", "f": "send", "value": [["send", "0", [2, 73]]]}]\
             """);
         var offsets = new Offsets(history, 10).table();
-        assertTrue(offsets.contains("|second |the log |consumer 1\n\n|1 |2 |\n|2 |2 |2\n|3 |3 |2\n"), offsets);
+        assertContains(offsets, "|second |the log |consumer 1\n\n|1 |2 |\n|2 |2 |2\n|3 |3 |2\n");
     }
 
     @Test
@@ -225,7 +224,7 @@ class PlotTest {
         assertEquals(
                 List.of("3d", "3d-other", "lower bound"),
                 Jsoup.parse(growth.svg()).select("circle + text").eachText());
-        assertTrue(growth.table().contains("\n|3d-other |50 |fail (too slow) |4.00 |700\n"), growth.table());
+        assertContains(growth.table(), "\n|3d-other |50 |fail (too slow) |4.00 |700\n");
     }
 
     @Test

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
+import static testing.Texts.assertContains;
 
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -25,12 +26,12 @@ import org.junit.jupiter.api.io.TempDir;
 import site.Book;
 import site.SiteFolder;
 import site.TerminalPage;
+import testing.Jvm;
 
 /** What {@code book}, {@code read} and {@code list} say on a command line. */
 class VerbsTest {
     /** As {@code Book.java} has them, without which it is slow, and warns. */
     private static final List<String> OPTIONS = List.of(
-            "-XX:TieredStopAtLevel=1",
             "-Djruby.compile.mode=OFF",
             "-Dslf4j.provider=org.slf4j.nop.NOPServiceProvider", // the tests' class path has two
             "-Dslf4j.internal.verbosity=WARN",
@@ -42,12 +43,9 @@ class VerbsTest {
 
     /** In a JVM of its own, for the book in {@code root}. */
     private static ProcessBuilder book(Path root, String... words) {
-        var java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-        var command = new ArrayList<>(List.of(java, "-Dbench.root=" + root));
-        command.addAll(OPTIONS);
-        command.addAll(List.of("-cp", System.getProperty("java.class.path"), "site.Book"));
-        command.addAll(List.of(words));
-        return new ProcessBuilder(command);
+        var options = new ArrayList<>(OPTIONS);
+        options.add("-Dbench.root=" + root);
+        return new ProcessBuilder(Jvm.command(options, Book.class, words));
     }
 
     @Test
@@ -56,7 +54,7 @@ class VerbsTest {
         var err = new StringWriter();
         int exit = Book.commandLine().setErr(new PrintWriter(err)).execute("book", "--out", folder.toString());
         assertEquals(64, exit);
-        assertTrue(err.toString().contains(folder + " already contains other files"), err.toString());
+        assertContains(err.toString(), folder + " already contains other files");
         assertEquals("theirs", Files.readString(theirs));
         try (Stream<Path> files = Files.list(folder)) {
             assertEquals(List.of(theirs), files.toList());

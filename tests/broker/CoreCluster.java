@@ -178,6 +178,15 @@ final class CoreCluster implements AutoCloseable {
                         + running.values().stream().map(BrokerCore::status).toList());
     }
 
+    void awaitEndOffset(PartitionId partition, String nodeId, long endOffset) {
+        await(
+                nodeId + " has " + endOffset + " records",
+                () -> statusOf(partition, nodeId)
+                        .flatMap(BrokerStatus.Partition::local)
+                        .filter(replica -> replica.endOffset() == endOffset)
+                        .isPresent());
+    }
+
     @Override
     public void close() {
         List.copyOf(running.keySet()).forEach(this::stop);

@@ -41,7 +41,7 @@ class HttpContractTest {
     void start(@TempDir Path folder) throws Exception {
         broker = new TestBroker(folder, "n0");
         broker.launch().awaitHealthy();
-        assertEquals(200, broker.put("/topics/empty", "{}").status());
+        broker.put("/topics/empty", "{}").assertOk();
     }
 
     @AfterAll
@@ -166,7 +166,7 @@ class HttpContractTest {
         Reply oneMore = broker.get(path);
         assertFalse(polls.getFirst().isDone());
 
-        assertEquals(200, broker.post("/topics/busy/records", HELLO).status());
+        broker.post("/topics/busy/records", HELLO).assertOk();
         oneMore.assertRefused(429, "too-many-requests", "256 long polls");
         for (CompletableFuture<Reply> poll : polls) {
             poll.join().assertIs("""
@@ -195,10 +195,7 @@ class HttpContractTest {
     @Test
     void aReadEndsWithTheRecordThatTakesItPastTheLimit() {
         for (int i = 0; i < 2; i++) {
-            assertEquals(
-                    200,
-                    broker.post("/topics/wide/records", append(10, "x".repeat(100_000)))
-                            .status());
+            broker.post("/topics/wide/records", append(10, "x".repeat(100_000))).assertOk();
         }
         assertEquals(
                 11,
@@ -228,14 +225,14 @@ class HttpContractTest {
             awaitRequestsInFlight(count);
             broker.await("429", () -> broker.put("/topics/empty", "{}").status() != 200);
             broker.post("/topics/large/records", HELLO).assertRefused(429, "too-many-requests", limit);
-            assertEquals(200, broker.get("/health").status());
+            broker.get("/health").assertOk();
         } finally {
             for (Socket client : clients) {
                 client.close();
             }
         }
         awaitRequestsInFlight(0);
-        assertEquals(200, broker.post("/topics/large/records", HELLO).status());
+        broker.post("/topics/large/records", HELLO).assertOk();
     }
 
     @Test
@@ -243,10 +240,7 @@ class HttpContractTest {
         broker.put("/topics/short", "{\"retentionBytes\": 65536}");
         String path = "/topics/short/partitions/0/records?max=1&offset=";
         for (int i = 0; i < 10; i++) {
-            assertEquals(
-                    200,
-                    broker.post("/topics/short/records", append(4, "x".repeat(100_000)))
-                            .status());
+            broker.post("/topics/short/records", append(4, "x".repeat(100_000))).assertOk();
         }
         broker.await("retention", () -> broker.get(path + 0).status() != 200);
         Reply expired = broker.get(path + 0);
@@ -304,15 +298,14 @@ class HttpContractTest {
     @Test
     void theLimitsOnSizeAreExact() throws IOException {
         String path = "/topics/" + "t".repeat(100) + "/records";
-        assertEquals(
-                200, broker.post(path, append(1, "\u00e9".repeat(128 << 10))).status());
+        broker.post(path, append(1, "\u00e9".repeat(128 << 10))).assertOk();
         broker.post(path, append(1, "\u00e9".repeat(128 << 10) + "x")).assertRefused(413, "too-large", "262144");
-        assertEquals(200, broker.post(path, append(10_000, "x")).status());
+        broker.post(path, append(10_000, "x")).assertOk();
         broker.post(path, append(10_001, "x")).assertRefused(413, "too-large", "10000");
         broker.put("/topics/" + "t".repeat(101), "{}").assertRefused(400, "bad-request", "100");
 
         String largest = HELLO + " ".repeat((1 << 20) - HELLO.length());
-        assertEquals(200, broker.post(path, largest).status());
+        broker.post(path, largest).assertOk();
         var withoutLength = BodyPublishers.ofInputStream(() -> new ByteArrayInputStream(new byte[(1 << 20) + 1]));
         broker.send(broker.request(path).POST(withoutLength)).join().assertRefused(413, "too-large", "1048576");
 

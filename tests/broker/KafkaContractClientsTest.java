@@ -15,11 +15,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.CreateTopicsOptions;
 import org.apache.kafka.clients.admin.NewTopic;
-import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.CooperativeStickyAssignor;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.consumer.RangeAssignor;
@@ -69,11 +67,7 @@ class KafkaContractClientsTest {
             producer.send(new ProducerRecord<>(topic, values.getFirst())).get();
             values.stream().skip(1).forEach(value -> producer.send(new ProducerRecord<>(topic, value)));
         }
-        assertEquals(
-                values,
-                kafka.readAll(new TopicPartition(topic, 0)).stream()
-                        .map(ConsumerRecord::value)
-                        .toList());
+        assertEquals(values, kafka.values(topic, 0));
     }
 
     @ParameterizedTest
@@ -153,12 +147,7 @@ class KafkaContractClientsTest {
         String consume = "-e -X auto.offset.reset=earliest -G " + group + " " + partition.topic();
         kafka.kcat("a\nb\n", "-P -t " + partition.topic());
         assertEquals(List.of("a", "b"), kafka.kcat("", consume));
-        assertEquals(
-                2,
-                kafka.consumer("group.id=" + group)
-                        .committed(Set.of(partition))
-                        .get(partition)
-                        .offset());
+        assertEquals(2, kafka.committedOffset(group, partition));
 
         var rewound = Map.of(partition, new OffsetAndMetadata(1, "again"));
         kafka.admin.alterConsumerGroupOffsets(group, rewound).all().get();

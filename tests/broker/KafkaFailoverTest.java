@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Future;
 import java.util.stream.IntStream;
-import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
@@ -57,11 +56,7 @@ class KafkaFailoverTest {
             awaitSharing(one, other, generation);
             assertEquals(committed, other.committed(committed.keySet()));
             for (int partition = 0; partition < 3; partition++) {
-                assertEquals(
-                        values,
-                        kafka.readAll(new TopicPartition(written, partition)).stream()
-                                .map(ConsumerRecord::value)
-                                .toList());
+                assertEquals(values, kafka.values(written, partition));
             }
         }
     }

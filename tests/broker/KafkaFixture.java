@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Properties;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
@@ -158,6 +159,19 @@ final class KafkaFixture implements AutoCloseable {
             settings.setProperty(parts[0], parts[1]);
         }
         return settings;
+    }
+
+    List<String> values(String topic, int partition) throws Exception {
+        return readAll(new TopicPartition(topic, partition)).stream()
+                .map(ConsumerRecord::value)
+                .toList();
+    }
+
+    long committedOffset(String group, TopicPartition partition) {
+        return consumer("group.id=" + group)
+                .committed(Set.of(partition))
+                .get(partition)
+                .offset();
     }
 
     @Override

@@ -3,6 +3,7 @@ package broker;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static testing.Texts.assertContains;
 
 import java.net.DatagramSocket;
 import java.net.ServerSocket;
@@ -41,9 +42,7 @@ class LifecycleTest {
         assertEquals("", broker.stdout());
         String message = broker.stderr();
         assertEquals(1, message.lines().count(), message);
-        for (String part : partsOfMessage) {
-            assertTrue(message.contains(part), message);
-        }
+        assertContains(message, partsOfMessage);
     }
 
     @Test
@@ -117,7 +116,7 @@ class LifecycleTest {
     })
     void aWrongFlagIsExplained(String flag, String explanation) throws Exception {
         assertEquals(64, broker.launch(flag).awaitExit());
-        assertTrue(broker.stderr().contains(explanation), broker.stderr());
+        assertContains(broker.stderr(), explanation);
         assertFalse(Files.exists(broker.dataDirectory));
     }
 }

@@ -3,8 +3,8 @@ package broker;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static testing.Texts.assertContains;
 
-import broker.api.BrokerStatus;
 import broker.api.FatalException;
 import broker.api.PartitionId;
 import broker.core.Export;
@@ -22,11 +22,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.BeforeEach;
@@ -81,12 +79,7 @@ class ReleasedDirectoryTest {
             cluster.stop("n2");
             Disk.deleteRecursively(root.resolve("n2"));
             cluster.start("n2");
-            cluster.await(
-                    "n2 has caught up",
-                    () -> cluster.statusOf(ORDERS, "n2")
-                            .flatMap(BrokerStatus.Partition::local)
-                            .filter(replica -> replica.endOffset() == 10)
-                            .isPresent());
+            cluster.awaitEndOffset(ORDERS, "n2", 10);
             cluster.stop("n2");
             var export = new StringWriter();
             Export.write(root.resolve("n2"), export);
@@ -113,18 +106,11 @@ class ReleasedDirectoryTest {
                     VALUES, page.records().stream().map(Api.StoredRecord::value).toList());
 
             var orders = new TopicPartition("orders", 0);
-            assertEquals(
-                    VALUES,
-                    kafka.readAll(orders).stream().map(ConsumerRecord::value).toList());
+            assertEquals(VALUES, kafka.values("orders", 0));
             assertEquals(
                     "clé",
                     kafka.readAll(new TopicPartition("orders", 1)).getFirst().key());
-            assertEquals(
-                    5,
-                    kafka.consumer("group.id=billing")
-                            .committed(Set.of(orders))
-                            .get(orders)
-                            .offset());
+            assertEquals(5, kafka.committedOffset("billing", orders));
             assertEquals(
                     8,
                     kafka.producer()
@@ -179,7 +165,7 @@ class ReleasedDirectoryTest {
     private static void assertRefused(String expected, Path directory, Writer output) {
         String message = assertThrows(FatalException.class, () -> Export.write(directory, output))
                 .getMessage();
-        assertTrue(message.contains(expected), message);
+        assertContains(message, expected);
     }
 
     private static String exportWith(IntStream offsets) {

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static testing.Texts.assertContains;
 
 import broker.api.BrokerException;
 import broker.api.BrokerException.Kind;
@@ -70,7 +71,7 @@ class ReplicationTest {
             assertEquals(1, cluster.append(EVENTS, "p", 2, "b"), "the retry is recognized after a restart");
             assertEquals(2, cluster.append(EVENTS, "p", 3, "d"));
             cluster.start(last);
-            awaitEndOffset(cluster, last, 3);
+            cluster.awaitEndOffset(EVENTS, last, 3);
             assertEquals(List.of("a", "b", "d"), cluster.valuesFrom(EVENTS, 0));
             assertEquals(Map.of(EVENTS, 5L), cluster.retry(broker -> broker.committedOffsets("g")));
         }
@@ -132,7 +133,7 @@ class ReplicationTest {
             cluster.start("n0", "n1", "n2");
             cluster.retry(broker -> broker.createTopic("events", new TopicSettings(1, 3, 4 * MIB)));
             assertEquals(0, cluster.append(EVENTS, "early", 1, "first"));
-            awaitEndOffset(cluster, "n2", 1);
+            cluster.awaitEndOffset(EVENTS, "n2", 1);
             cluster.stop("n2");
 
             // A leader holds the purge back for a while, so keep writing until both have purged.
@@ -142,12 +143,12 @@ class ReplicationTest {
                 count++;
             }
             cluster.start("n2");
-            awaitEndOffset(cluster, "n2", count);
+            cluster.awaitEndOffset(EVENTS, "n2", count);
 
             cluster.stop("n1");
             Disk.deleteRecursively(cluster.directory("n1"));
             cluster.start("n1");
-            awaitEndOffset(cluster, "n1", count);
+            cluster.awaitEndOffset(EVENTS, "n1", count);
             cluster.await(
                     "the move has settled",
                     () -> !cluster.statusOf(EVENTS, "n1").orElseThrow().moving());
@@ -179,7 +180,7 @@ class ReplicationTest {
             // Two of these do not fit into one Raft log file, and each causes a checkpoint.
             String large = "x".repeat(1_500_000);
             cluster.append(EVENTS, "p", 0, large);
-            awaitEndOffset(cluster, "n2", 1);
+            cluster.awaitEndOffset(EVENTS, "n2", 1);
             cluster.stop("n2");
             cluster.append(EVENTS, "p", 1, large);
             int count = 2;
@@ -188,7 +189,7 @@ class ReplicationTest {
                 count++;
             }
             cluster.start("n2");
-            awaitEndOffset(cluster, "n2", count);
+            cluster.awaitEndOffset(EVENTS, "n2", count);
         }
     }
 
@@ -208,7 +209,7 @@ class ReplicationTest {
             }
             cluster.start("n1");
             assertEquals(Map.of(EVENTS, 7L), cluster.broker("n1").committedOffsets("early"));
-            awaitEndOffset(cluster, "n1", 0);
+            cluster.awaitEndOffset(EVENTS, "n1", 0);
         }
     }
 
@@ -218,7 +219,7 @@ class ReplicationTest {
             cluster.start("n0", "n1");
             cluster.launch("twin", CoreCluster.config("n1", cluster.port("twin"), cluster.directory("twin")));
             String refusal = cluster.awaitFatalError();
-            assertTrue(refusal.contains("already has a broker with the node id n1"), refusal);
+            assertContains(refusal, "already has a broker with the node id n1");
             assertFalse(cluster.broker("twin").status().ready());
             assertEquals(List.of("n0", "n1"), cluster.broker("n0").status().brokers());
         }
@@ -226,15 +227,6 @@ class ReplicationTest {
 
     private static String valueAt(long offset) {
         return offset + "x".repeat(100_000);
-    }
-
-    private static void awaitEndOffset(CoreCluster cluster, String nodeId, long endOffset) {
-        cluster.await(
-                nodeId + " has " + endOffset + " records",
-                () -> cluster.statusOf(EVENTS, nodeId)
-                        .flatMap(BrokerStatus.Partition::local)
-                        .filter(replica -> replica.endOffset() == endOffset)
-                        .isPresent());
     }
 
     /** Returns whether n0 or n1 has such a file in the partition's Raft log. Names hold the first and last index. */

@@ -41,8 +41,12 @@ final class TestBroker implements AutoCloseable {
             return JsonMapper.shared().readTree(body);
         }
 
-        void assertIs(String expectedJson) {
+        void assertOk() {
             assertEquals(200, status, body);
+        }
+
+        void assertIs(String expectedJson) {
+            assertOk();
             assertEquals(JsonMapper.shared().readTree(expectedJson), json());
         }
 

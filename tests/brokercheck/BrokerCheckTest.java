@@ -1,7 +1,6 @@
 package brokercheck;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import bench.check.Checks;
@@ -42,13 +41,8 @@ final class BrokerCheckTest {
     void theBrokerPassesUnderFaults() throws IOException {
         var json = folder.resolve("result.json");
         var history = folder.resolve("history.edn");
-        var check = Check.run(
-                "check",
-                "7",
-                "--strict",
-                "--faults=all",
-                "--time-limit=30",
-                "--nemesis-interval=8",
+        var check = Check.line(
+                "check 7 --strict --faults=all --time-limit=30 --nemesis-interval=8",
                 "--json=" + json,
                 "--report=" + folder.resolve("report.html"),
                 "--history=" + history);
@@ -63,8 +57,7 @@ final class BrokerCheckTest {
         var report = Json.MAPPER.readTree(ReportPage.dataIn(Files.readString(folder.resolve("report.html"))));
         assertEquals(result.path("ops").asInt(), report.path("operations").size());
 
-        var judged = Check.run("judge", "kafka", history.toString());
-        assertEquals(ExitCodes.PASS, judged.exit(), judged::toString);
+        Check.run("judge", "kafka", history.toString()).exitsWith(ExitCodes.PASS);
     }
 
     /** Uses the launcher, whose judge does not have Kafka's library on its class path. */
@@ -87,8 +80,7 @@ final class BrokerCheckTest {
         var kept = keptFolder(outcome);
         assertTrue(Files.readString(kept.resolve("nemesis.log")).contains("kill n"));
         assertTrue(Files.readString(kept.resolve("n0.log")).contains("n0 is ready"));
-        var judged = Check.run("judge", "kafka", kept.resolve("history.edn").toString());
-        assertEquals(ExitCodes.FAIL, judged.exit(), judged::toString);
+        Check.run("judge", "kafka", kept.resolve("history.edn").toString()).exitsWith(ExitCodes.FAIL);
         Folders.delete(kept);
     }
 
@@ -115,7 +107,7 @@ final class BrokerCheckTest {
         assertEquals(ExitCodes.PASS, check.exit(), check::toString);
         Stream.of("killed n0", "killed n1", "killed n2", "read back 20,000 of 20,000 acknowledged records")
                 .forEach(line -> assertTrue(check.out().contains(line), check::toString));
-        assertFalse(check.out().contains("fail"), check::toString);
+        check.omits("fail");
     }
 
     private static Outcome judge(BrokerProgram program, String... options) {

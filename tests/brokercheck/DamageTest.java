@@ -1,6 +1,5 @@
 package brokercheck;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -9,10 +8,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HexFormat;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 final class DamageTest {
@@ -37,19 +38,10 @@ final class DamageTest {
         assertEquals("xyz", Files.readString(otherLog));
     }
 
-    @Test
-    void truncatingCutsOffTheRecordAndTheRest() throws IOException {
-        assertEquals("A", logAfter(Damage.TRUNCATE_LOG));
-    }
-
-    @Test
-    void zeroingKeepsTheSize() throws IOException {
-        assertEquals("A\0\0", logAfter(Damage.ZERO_LOG));
-    }
-
-    @Test
-    void flippingChangesOneByte() throws IOException {
-        assertEquals("A" + (char) ('B' ^ 0xff) + "C", logAfter(Damage.FLIP_BYTE));
+    @ParameterizedTest
+    @CsvSource({"TRUNCATE_LOG, 41", "ZERO_LOG, 410000", "FLIP_BYTE, 41bd43"})
+    void damageBeginsAtTheRecord(Damage damage, String bytesAfter) throws IOException {
+        assertEquals(bytesAfter, HexFormat.of().formatHex(Files.readAllBytes(damage.applyTo(data, "B"))));
     }
 
     @Test
@@ -69,10 +61,6 @@ final class DamageTest {
     void aRecordThatIsInNoLogIsAnError() {
         var error = assertThrows(IOException.class, () -> Damage.FLIP_BYTE.applyTo(data, "D"));
         assertEquals("no Raft log holds the record D", error.getMessage());
-    }
-
-    private String logAfter(Damage damage) throws IOException {
-        return Files.readString(damage.applyTo(data, "B"), ISO_8859_1);
     }
 
     private Path write(String name, String content) throws IOException {

@@ -6,9 +6,11 @@ import brokercheck.Api.Position;
 import brokercheck.Ledger.Defect;
 import brokercheck.Ledger.Finding;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 final class LedgerTest {
@@ -46,16 +48,11 @@ final class LedgerTest {
         assertEquals(List.of(new Finding(Defect.LOST, 2, example)), ledger.findings());
     }
 
-    @Test
-    void aRetryThatWasAppendedAgainIsADuplicate() {
-        readLog(0, 1, 2, 2);
-        assertEquals(List.of(Defect.DUPLICATED), defects());
-    }
-
-    @Test
-    void recordsMustBeWhereTheyWereAcknowledged() {
-        readLog(0, 2, 1);
-        assertEquals(List.of(Defect.MOVED), defects());
+    @ParameterizedTest
+    @CsvSource({"0 1 2 2, DUPLICATED", "0 2 1, MOVED", "0 1 2 3, CORRUPT"})
+    void aLogThatDiffersFromTheAcknowledgementsHasADefect(String log, Defect defect) {
+        readLog(Stream.of(log.split(" ")).mapToInt(Integer::parseInt).toArray());
+        assertEquals(List.of(defect), defects());
     }
 
     @ParameterizedTest
@@ -64,11 +61,5 @@ final class LedgerTest {
         readLog(0, 1);
         ledger.read(new Position(0, 2), value);
         assertEquals(List.of(Defect.LOST, Defect.CORRUPT), defects());
-    }
-
-    @Test
-    void aRecordThatWasNeverSentIsCorrupt() {
-        readLog(0, 1, 2, 3);
-        assertEquals(List.of(Defect.CORRUPT), defects());
     }
 }

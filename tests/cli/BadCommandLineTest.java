@@ -47,12 +47,43 @@ final class BadCommandLineTest {
                         "Run ./jbang --all to see");
     }
 
-    @Test
-    void aStageToMeasureThatIsNone() {
-        Check.run("bench-stage", "5d").isRefusedWith("there is no stage \"5d\"", "Did you mean");
-        Check.run("bench-stage").isRefusedWith("STAGE");
-        Check.run("bench-stage", "6c", "--long-log").isRefusedWith("6c keeps none");
-        Check.run("bench-stage", "5c", "docs/nodes/logs.py", "--long-log").isRefusedWith("Remove docs/nodes/logs.py");
+    /** Three dots separate the parts that the message must contain. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+        bench-stage 5d | there is no stage "5d" ... Did you mean
+        bench-stage | STAGE
+        bench-stage 6c --long-log | 6c keeps none
+        bench-stage 5c docs/nodes/logs.py --long-log | Remove docs/nodes/logs.py
+        check 3c --sedes 3 | --sedes ... --seeds
+        # A verb has no version of its own.
+        check -V | Unknown option: '-V' ... ./jbang check --help
+        check 6a --consistency-models read-commited | read-commited ... read-committed
+        check 3c --seed 1 --seeds 3 | --seed ... --seeds
+        check 3c --seeds 2 --test-count 3 | --seeds ... --test-count
+        check 3c --stress --search | --stress ... only one
+        check 3c --faults all,loss | --faults is all,loss; it must be either all, or a comma-separated list from
+        check tests/gallery/nodes/lin-kv-proxy.java -w lin-kv --node-count 3 | concurrency 3 ... 2n
+        check 3b 3c --bin ./node | --bin ... one stage
+        check --processes --bin none -w echo | there is no program none
+        check --bin none | Maelstrom's default, lin-kv ... --concurrency 2n
+        check 1 --log-stderr | --log-stderr ... Add --processes
+        check 1 --bin-arg x | --bin-arg ... with --bin
+        check 1 --debug --processes | --debug ... only in the simulator
+        check 1 2 --debug | --debug ... Name one stage or file
+        check 7 --debug | --debug does not apply to stage 7
+        check 1 --debug-port 0 | Add --debug
+        check 1 --debug --debug-port 70000 | between 0 and 65535
+        judge | WORKLOAD ... FILE
+        judge echo | FILE
+        judge ecco x.edn | there is no WORKLOAD "ecco" ... Did you mean echo? ... lin-kv,
+        judge echo x.edn --rate 5 | --rate
+        judge echo x.edn --consistency-models foo | --consistency-models does not apply to echo
+        judge txn-rw-register x --consistency-models serialisable | consistency model "serialisable" ... serializable
+        maelstrom 3c --faults loss | Maelstrom injects only --nemesis partition
+        bench-watch 9z | there is no exercise "9z"
+        """)
+    void aCommandLineIsRefused(String line, String message) {
+        Check.line(line).isRefusedWith(message.split(" \\.{3} "));
     }
 
     @ParameterizedTest
@@ -100,11 +131,6 @@ final class BadCommandLineTest {
         assertTrue(problem.getMessage().startsWith(file + "/1 cannot be built: "), problem.getMessage());
         assertFalse(problem.getMessage().contains("Exception"), problem.getMessage());
         assertEquals(ExitCodes.IO_ERROR, problem.exitCode());
-    }
-
-    @Test
-    void aMistypedOption() {
-        Check.run("check", "3c", "--sedes", "3").isRefusedWith("--sedes", "--seeds");
     }
 
     @ParameterizedTest
@@ -157,48 +183,9 @@ final class BadCommandLineTest {
     }
 
     @Test
-    void anOptionThatMeansNothingToAHistory() {
-        Check.run("judge", "echo", "none.edn", "--consistency-models", "foo")
-                .isRefusedWith("--consistency-models does not apply to echo");
-    }
-
-    /** A verb has no version of its own. */
-    @Test
-    void anOptionThatDoesNotExist() {
-        Check.run("check", "-V").isRefusedWith("Unknown option: '-V'", "./jbang check --help");
-    }
-
-    @Test
-    void aConsistencyModelThatDoesNotExist() {
-        Check.run("check", "6a", "--consistency-models", "read-commited")
-                .isRefusedWith("read-commited", "read-committed");
-    }
-
-    @Test
-    void threadsThatTheWorkloadCannotUse() {
-        Check.run("check", "tests/gallery/nodes/lin-kv-proxy.java", "-w", "lin-kv", "--node-count", "3")
-                .isRefusedWith("concurrency 3", "2n");
-    }
-
-    @Test
-    void optionsThatExcludeEachOther() {
-        Check.run("check", "3c", "--seed", "1", "--seeds", "3").isRefusedWith("--seed", "--seeds");
-        Check.run("check", "3c", "--seeds", "2", "--test-count", "3").isRefusedWith("--seeds", "--test-count");
-        Check.run("check", "3b", "3c", "--bin", "./node").isRefusedWith("--bin", "one stage");
-    }
-
-    @Test
     void aHistoryOfSeveralRuns() {
         Check.run("check", "1", "--history", folder.resolve("x").toString()).isRefusedWith("--history", "--seed");
-        Check.run(
-                        "check",
-                        "1",
-                        "2",
-                        "--seed",
-                        "1",
-                        "--history",
-                        folder.resolve("x").toString())
-                .isRefusedWith("--history", "one stage");
+        Check.line("check 1 2 --seed 1 --history", folder.resolve("x")).isRefusedWith("--history", "one stage");
     }
 
     @ParameterizedTest
@@ -251,8 +238,7 @@ final class BadCommandLineTest {
     void aFullDiskLosesNothingThatWasFound(String option) {
         assumeTrue(Files.exists(Path.of("/dev/full")), "no device that is always full");
         var check = Check.shortly("1", option, "/dev/full");
-        assertEquals(ExitCodes.IO_ERROR, check.exit());
-        assertTrue(check.out().contains("1      pass"), check.out());
+        check.exitsWith(ExitCodes.IO_ERROR, "1      pass");
         assertTrue(check.err().startsWith(option + " /dev/full was not written completely: "), check.err());
     }
 
@@ -266,18 +252,7 @@ final class BadCommandLineTest {
     @ValueSource(strings = {"check", "check --processes", "bin"})
     void noVerbTakesABadNodeForABadCommandLine(String verb) throws IOException {
         var file = Check.echoNode(folder, "return new EchoOk(m.ehco());");
-        Check.run((verb + " " + file).split(" ")).hasNoNodeWith(file + ":" + Check.HANDLER_LINE + ": ");
-    }
-
-    @Test
-    void allFaultsAndOneMore() {
-        Check.run("check", "3c", "--faults", "all,loss")
-                .isRefusedWith("--faults is all,loss; it must be either all, or a comma-separated list from ");
-    }
-
-    @Test
-    void faultsAreNotForMaelstrom() {
-        Check.run("maelstrom", "3c", "--faults", "loss").isRefusedWith("Maelstrom injects only --nemesis partition");
+        Check.line(verb, file).hasNoNodeWith(file + ":" + Check.HANDLER_LINE + ": ", "cannot find symbol", "m.ehco()");
     }
 
     @Test
@@ -296,10 +271,5 @@ final class BadCommandLineTest {
         Check.shortly("1", "--json", "").isRefusedWith("--json needs a file name, but the name is empty");
         Check.shortly("1", "--json", "-")
                 .isRefusedWith("--json needs a file name, not \"-\". To write to stdout, use /dev/stdout");
-    }
-
-    @Test
-    void aProgramJudgedByAWorkload() {
-        Check.run("check", "--processes", "--bin", "none", "-w", "echo").isRefusedWith("there is no program none");
     }
 }

@@ -21,7 +21,7 @@ final class BadHistoryTest {
 
     private Check judge(String workload, byte[] content) throws IOException {
         var file = Files.write(folder.resolve("history.edn"), content);
-        return Check.run("judge", workload, file.toString());
+        return Check.judge(workload, file);
     }
 
     private Check judge(String workload, String content) throws IOException {
@@ -51,17 +51,6 @@ final class BadHistoryTest {
     void thereIsNoSuchFile() {
         Check.run("judge", "echo", folder + "/none.edn").isRefusedForItsInputWith("there is no file", "none.edn");
         Check.run("judge", "echo", folder.toString()).isRefusedForItsInputWith("is a folder", "history.edn in it");
-    }
-
-    @Test
-    void aWordTooFewOrWrong() {
-        Check.run("judge").isRefusedWith("WORKLOAD", "FILE");
-        Check.run("judge", "echo").isRefusedWith("FILE");
-        Check.run("judge", "ecco", "x.edn")
-                .isRefusedWith("there is no WORKLOAD \"ecco\"", "Did you mean echo?", "lin-kv, ");
-        Check.run("judge", "echo", "x.edn", "--rate", "5").isRefusedWith("--rate");
-        Check.run("judge", "txn-rw-register", "x.edn", "--consistency-models", "serialisable")
-                .isRefusedWith("unknown consistency model \"serialisable\"", "serializable");
     }
 
     @Test
@@ -96,19 +85,16 @@ final class BadHistoryTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            quoteCharacter = '`',
-            value = {
-                "{:time 1, :process 0, :f :read, :value nil} | :type is nil; it must be :invoke, :ok, :fail or :info",
-                "{:time 1, :type :okay, :process 0, :f :read} | :type is :okay; it must be",
-                "{:time -1, :type :invoke, :process 0, :f :read} | :time is -1",
-                "{:type :invoke, :process :c1, :f :read} | :process is :c1; it must be a number or :nemesis",
-                "{:time 1, :type :invoke, :process 99999999999, :f :read} | :process is 99999999999",
-                "{:time 1, :type :invoke, :process 0} | :f is nil; the workload's operations are broadcast, read",
-                "{:time 1, :type :invoke, :process 0, :f :txn} | :f is :txn; the workload's operations are",
-                "[:index 1] | [:index 1] is not an operation",
-            })
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+        {:time 1, :process 0, :f :read, :value nil} | :type is nil; it must be :invoke, :ok, :fail or :info
+        {:time 1, :type :okay, :process 0, :f :read} | :type is :okay; it must be
+        {:time -1, :type :invoke, :process 0, :f :read} | :time is -1
+        {:type :invoke, :process :c1, :f :read} | :process is :c1; it must be a number or :nemesis
+        {:time 1, :type :invoke, :process 99999999999, :f :read} | :process is 99999999999
+        {:time 1, :type :invoke, :process 0} | :f is nil; the workload's operations are broadcast, read
+        {:time 1, :type :invoke, :process 0, :f :txn} | :f is :txn; the workload's operations are
+        [:index 1] | [:index 1] is not an operation
+        """)
     void aLineIsNoOperation(String line, String message) throws IOException {
         judge("broadcast", "{:type :info, :process :nemesis, :f :start}\n" + line)
                 .isRefusedForItsInputWith("history.edn: line 2: " + message);
@@ -145,15 +131,12 @@ final class BadHistoryTest {
 
     /** What an answer must say is only known once it is there. */
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            quoteCharacter = '`',
-            value = {
-                "broadcast | 0 read nil | nil",
-                "pn-counter | 0 read nil | nil",
-                "kafka | 0 poll [[:poll]] | [[:poll]]",
-                "kafka | 0 send [[:send \"1\" 2]] | [[:send \"1\" 2]]",
-            })
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+        broadcast | 0 read nil | nil
+        pn-counter | 0 read nil | nil
+        kafka | 0 poll [[:poll]] | [[:poll]]
+        kafka | 0 send [[:send "1" 2]] | [[:send "1" 2]]
+        """)
     void theResultIsNone(String workload, String operation, String value) throws IOException {
         judge(workload, history("invoke " + operation, "ok " + operation))
                 .isRefusedForItsInputWith("line 2: the :value of :", " is " + value + "; it must be ");
@@ -175,21 +158,18 @@ final class BadHistoryTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            quoteCharacter = '`',
-            value = {
-                "broadcast | broadcast 1 | broadcast 2",
-                "broadcast | broadcast 1 | read [1]",
-                "pn-counter | add 1 | add 2",
-                "lin-kv | write [1 2] | write [1 3]",
-                "lin-kv | read [1 nil] | read [2 nil]",
-                "kafka | send [[:send \"1\" 2]] | send [[:send \"1\" [0 3]]]",
-                "kafka | assign [\"1\"] | assign [\"2\"]",
-                "txn-rw-register | txn [[:w 1 2]] | txn [[:w 1 3]]",
-                "txn-rw-register | txn [[:r 1 nil]] | txn [[:r 2 nil]]",
-                "txn-rw-register | txn [[:r 1 nil]] | txn []",
-            })
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+        broadcast | broadcast 1 | broadcast 2
+        broadcast | broadcast 1 | read [1]
+        pn-counter | add 1 | add 2
+        lin-kv | write [1 2] | write [1 3]
+        lin-kv | read [1 nil] | read [2 nil]
+        kafka | send [[:send "1" 2]] | send [[:send "1" [0 3]]]
+        kafka | assign ["1"] | assign ["2"]
+        txn-rw-register | txn [[:w 1 2]] | txn [[:w 1 3]]
+        txn-rw-register | txn [[:r 1 nil]] | txn [[:r 2 nil]]
+        txn-rw-register | txn [[:r 1 nil]] | txn []
+        """)
     void anotherOperationEndsThanBegan(String workload, String begun, String ended) throws IOException {
         judge(workload, history("invoke 0 " + begun, "ok 0 " + ended))
                 .isRefusedForItsInputWith(

@@ -1,5 +1,6 @@
 package cli;
 
+import static cli.Check.HANDLER_LINE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -13,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A node that misbehaves fails by name and place, and the run after it is not touched. */
 final class BadNodeTest {
-    private static final String AT = ", at 1-test.java:" + Check.HANDLER_LINE;
+    private static final String AT = ", at 1-test.java:" + HANDLER_LINE;
 
     @TempDir
     private Path folder;
@@ -29,7 +30,7 @@ final class BadNodeTest {
                         "never ok",
                         "error 13: java.lang.IllegalStateException: oops",
                         "log of n0",
-                        "1-test.java:" + Check.HANDLER_LINE);
+                        "1-test.java:" + HANDLER_LINE);
     }
 
     @Test
@@ -40,16 +41,15 @@ final class BadNodeTest {
     @Test
     void throwsWhatThrowsAgain() throws IOException {
         var mute = "final class Mute extends RuntimeException { public String getMessage() { throw new Mute(); } }\n";
-        var check = check(mute + "throw new Mute();");
-        check.failsWith("node failure (1): n0 threw EchoNode$1Mute, at 1-test.java:" + Check.HANDLER_LINE);
+        check(mute + "throw new Mute();")
+                .failsWith("node failure (1): n0 threw EchoNode$1Mute, at 1-test.java:" + HANDLER_LINE);
     }
 
     /** Every answer is right, and only the log tells. */
     @Test
     void throwsWhereNobodyHears() throws IOException {
-        var check = check("go(() -> { throw new IllegalStateException(\"oops\"); }); return new EchoOk(m.echo());");
-        check.passes();
-        assertTrue(check.out().contains(": n0 threw java.lang.IllegalStateException" + AT), check.out());
+        check("go(() -> { throw new IllegalStateException(\"oops\"); }); return new EchoOk(m.echo());")
+                .passesWith(": n0 threw java.lang.IllegalStateException" + AT);
     }
 
     @Test
@@ -68,13 +68,7 @@ final class BadNodeTest {
             return new EchoOk(m.echo());
             """);
         Check.shortly(node.toString(), "--strict", "--no-story")
-                .failsWith("n0 threw java.lang.ArithmeticException, at 1-test.java:" + (Check.HANDLER_LINE + 5));
-    }
-
-    @Test
-    void overflowsItsStack() throws IOException {
-        check("interface Endless { static int f(int n) { return 1 + f(n); } } Endless.f(0); return null;")
-                .failsWith("error 13: java.lang.StackOverflowError");
+                .failsWith("n0 threw java.lang.ArithmeticException, at 1-test.java:" + (HANDLER_LINE + 5));
     }
 
     /** Each node is told its neighbours, and who broadcasts on one node alone needs none. */
@@ -88,17 +82,25 @@ final class BadNodeTest {
     /** Not the line that was the last to do something before. */
     @Test
     void isToldWhichLineThrew() throws IOException {
-        int line = Check.HANDLER_LINE;
+        int line = HANDLER_LINE;
         check("int[] seen = new int[1];\nint n = m.echo().length();\nseen[n] = 1;\nreturn null;")
                 .failsWith("`echo` threw ArrayIndexOutOfBoundsException at line " + (line + 2) + ":");
         check("interface Endless {\nrecord Next(int n) {}\nstatic int f(int n) {\nreturn 1 + f(new Next(n).n()); } }"
                         + " return new EchoOk(\"\" + Endless.f(0));")
-                .failsWith("`echo` threw StackOverflowError at line " + (line + 3) + ".");
+                .failsWith(
+                        "error 13: java.lang.StackOverflowError",
+                        "`echo` threw StackOverflowError at line " + (line + 3) + ".");
     }
 
+    /** Such a node fails on every seed, and a loop costs seconds each time, so the judge stops after one. */
     @Test
     void endsTheProcess() throws IOException {
-        check("System.exit(3); return null;").failsWith("node failure (1): n0 exited the process with code 3" + AT);
+        Check.line("check --seeds 20", Check.echoNode(folder, "System.exit(3); return null;"))
+                .failsWith(
+                        "1-test.java  fail         1  ",
+                        "node failure (1): n0 exited the process with code 3" + AT,
+                        "  Why: In n0's handler for c1's `echo` at line " + HANDLER_LINE
+                                + ", n0 exited the process with code 3.");
     }
 
     @Test
@@ -122,24 +124,15 @@ final class BadNodeTest {
     void answersWithACustomError() throws IOException {
         var check = check("if (random().nextBoolean()) throw new node.RpcError(1000, \"not now\");"
                 + " return new EchoOk(m.echo());");
-        assertTrue(!check.out().contains("node failure"), check.out());
+        check.omits("node failure");
         check.failsWith("unanswered (", "error 1000: not now");
     }
 
     @Test
     void startsAProcess() throws IOException {
-        check("try { new ProcessBuilder(\"sleep\", \"1000\").start(); } catch (java.io.IOException e) { } return null;")
-                .failsWith("node failure (1): n0 starts another process, which a simulated node may not do" + AT);
         check("try { Runtime.getRuntime().exec(new String[] {\"sleep\", \"1000\"}); } catch (java.io.IOException e) { }"
                         + " return null;")
                 .failsWith("node failure (1): n0 starts another process, which a simulated node may not do" + AT);
-    }
-
-    /** One that fails so fails on every seed, and a loop costs seconds each time. */
-    @Test
-    void isNotRunOnFurtherSeeds() throws IOException {
-        var node = Check.echoNode(folder, "System.exit(3); return null;");
-        Check.run("check", node.toString(), "--seeds", "20").failsWith("1-test.java  fail         1  ");
     }
 
     @Test
@@ -153,33 +146,22 @@ final class BadNodeTest {
         check("return null;")
                 .failsWith(
                         "never ok",
-                        "ended without a reply at line " + Check.HANDLER_LINE + ".",
+                        "ended without a reply at line " + HANDLER_LINE + ".",
                         "n0 did not reply within 5000 ms");
     }
 
     @Test
     void answersWithWhatIsNoAnswer() throws IOException {
-        check("return new EchoOk(null);")
-                .failsWith(
-                        "malformed answer",
-                        "n0 sent a malformed reply to echo",
-                        "echo_ok",
-                        "Why: n0 replied to c1's `echo` with `echo_ok nil`",
-                        "Problem: n0 sent a malformed reply to echo: echo is null");
-    }
-
-    @Test
-    void isReplayedOnceForAllThatIsWrong() throws IOException {
-        var lines = check("return new EchoOk(null);").out().lines().toList();
-        assertTrue(lines.stream()
-                        .filter(line -> line.matches("    (malformed answer|unanswered) .*"))
-                        .count()
-                == 2);
-        assertEquals(
-                1,
-                lines.stream()
-                        .filter(line -> line.startsWith("        replay: "))
-                        .count());
+        var check = check("return new EchoOk(null);");
+        check.failsWith(
+                "malformed answer",
+                "n0 sent a malformed reply to echo",
+                "echo_ok",
+                "Why: n0 replied to c1's `echo` with `echo_ok nil`",
+                "Problem: n0 sent a malformed reply to echo: echo is null");
+        assertEquals(1, check.linesWith("    malformed answer ").size());
+        assertEquals(1, check.linesWith("    unanswered ").size());
+        assertEquals(1, check.linesWith("        replay: ").size(), "one replay serves both anomalies");
     }
 
     @Test
@@ -190,17 +172,16 @@ final class BadNodeTest {
 
     @Test
     void sendsToNobody() throws IOException {
-        check("rpc(\"n7\", m); return null;").failsWith("n0 sent a message to n7, which does not exist");
+        check("record Hello() implements node.Notice {} send(\"n7\", new Hello()); return new EchoOk(m.echo());")
+                .failsWith(
+                        "  Why: n0 sent a message to n7, which does not exist: `hello` at line " + HANDLER_LINE + ".");
     }
 
     /** Under Maelstrom it would be no message. */
     @Test
     void printsOnStdout() throws IOException {
-        var check = check("System.out.print(\"\"); return new EchoOk(m.echo());");
-        assertEquals(ExitCodes.PASS, check.exit(), check.out());
-        assertTrue(
-                check.out().contains("1-test.java:" + Check.HANDLER_LINE + " prints to stdout, which is reserved"),
-                check.out());
+        check("System.out.print(\"\"); return new EchoOk(m.echo());")
+                .exitsWith(ExitCodes.PASS, "1-test.java:" + HANDLER_LINE + " prints to stdout, which is reserved");
     }
 
     @Test
@@ -208,11 +189,11 @@ final class BadNodeTest {
         var check = check("return new EchoOk(\"\" + System.identityHashCode(m));");
         check.failsWith("not deterministic (1): the same seed gave two different histories: the likely cause is that"
                 + " 1-test.java:"
-                + Check.HANDLER_LINE
+                + HANDLER_LINE
                 + " uses an identity hash code, which differs between runs; hash a record, a string or a"
                 + " number instead\n");
-        assertTrue(
-                !check.out().contains("Why:"), check.out()); // it would be told of another run than the one that failed
+        // An explanation would be of another run than the one that failed.
+        check.failsWith("    no explanation: the node is not deterministic").omits("Why:");
     }
 
     /** An identity that becomes text is not looked for in the source. */
@@ -240,21 +221,9 @@ final class BadNodeTest {
     }
 
     @Test
-    void isToldWhatItWasAboutWhenItEnded() throws IOException {
-        check("System.exit(3); return null;")
-                .failsWith("  Why: In n0's handler for c1's `echo` at line " + Check.HANDLER_LINE
-                        + ", n0 exited the process with code 3.");
-        check("record Hello() implements node.Notice {} send(\"n7\", new Hello()); return new EchoOk(m.echo());")
-                .failsWith("  Why: n0 sent a message to n7, which does not exist: `hello` at line " + Check.HANDLER_LINE
-                        + ".");
-    }
-
-    @Test
     @Tag("long")
     void isToldWhyItHasNoStory() throws IOException {
         check("while (true);").failsWith("    no explanation: shrinking would repeat this slow failure");
-        check("return new EchoOk(\"\" + System.identityHashCode(m));")
-                .failsWith("    no explanation: the node is not deterministic");
     }
 
     /** A beginner's line breaks and a terminal's commands stay in their place. */
@@ -279,22 +248,10 @@ final class BadNodeTest {
 
     @Test
     void handlesATypeTwice() throws IOException {
-        var node = """
-            import node.Node;
-            import node.Request;
-
-            final class A extends Node {
-                record Echo(String echo) implements Request<EchoOk> {}
-                record EchoOk(String echo) {}
-
-                A() {
-                    on(Echo.class, m -> new EchoOk(m.echo()));
-                    on(Echo.class, m -> new EchoOk(""));
-                }
-            }
-            """;
-        Check.shortly(Check.source(folder, "1-test.java", node).toString())
-                .hasNoNodeWith("1-test.java:10", "on(Echo.class, ...): type \"echo\" already has a handler");
+        check("return new EchoOk(m.echo()); });\non(Echo.class, m -> { return null;")
+                .hasNoNodeWith(
+                        "1-test.java:" + (HANDLER_LINE + 1),
+                        "on(Echo.class, ...): type \"echo\" already has a handler");
     }
 
     @Tag("long")

@@ -9,6 +9,9 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A file that cannot be judged is told with its own line, before anything runs. */
 final class BadSourceTest {
@@ -21,11 +24,9 @@ final class BadSourceTest {
         return Check.shortly(Check.source(folder, "1-mine.java", text).toString());
     }
 
-    @Test
-    void doesNotCompile() throws IOException {
-        var file = Check.echoNode(folder, "return new EchoOk(m.ehco());");
-        Check.shortly(file.toString())
-                .hasNoNodeWith(file + ":" + Check.HANDLER_LINE + ": ", "cannot find symbol", "m.ehco()");
+    /** Checks a node class whose body begins in line 3. */
+    private Check checkMember(String member) throws IOException {
+        return check("import node.Node;\nfinal class A extends Node {\n" + member + "\n}\n");
     }
 
     @Test
@@ -47,46 +48,31 @@ final class BadSourceTest {
     }
 
     @Test
-    void endsInTheMiddle() throws IOException {
-        check("import node.Node;\nfinal class A extends Node {\n")
-                .hasNoNodeWith("1-mine.java:2: ", "reached end of file");
-    }
-
-    @Test
     void aHundredErrorsAreNotAllTold() throws IOException {
         check("class A { " + "int x = y; ".repeat(100) + "}").hasNoNodeWith("more");
     }
 
     @Test
-    void hasNoNode() throws IOException {
-        check("final class A {}").hasNoNodeWith("1-mine.java has no node", "node.Node");
-    }
-
-    @Test
-    void isEmpty() throws IOException {
+    void hasNoSingleNodeToRun() throws IOException {
         check("").hasNoNodeWith("1-mine.java has no node");
-    }
-
-    @Test
-    void isNoText() throws IOException {
-        var file = Files.write(folder.resolve("1-mine.java"), "// caf\u00e9".getBytes(StandardCharsets.ISO_8859_1));
-        Check.shortly(file.toString()).hasNoNodeWith("UTF-8");
-    }
-
-    @Test
-    void namesAnotherClassAsItsMain() throws IOException {
+        check("final class A {}").hasNoNodeWith("1-mine.java has no node", "node.Node");
+        check("import node.Node;\nfinal class A extends Node {\n")
+                .hasNoNodeWith("1-mine.java:2: ", "reached end of file");
         check("//MAIN B\n" + NODE.formatted("A")).hasNoNodeWith("//MAIN B", "its nodes are: A");
-    }
-
-    @Test
-    void doesNotSayWhichOfItsNodes() throws IOException {
         check(NODE.formatted("A") + "final class B extends Node {}").hasNoNodeWith("A, B", "//MAIN");
+        checkMember("A(int n) {}").hasNoNodeWith("A needs a constructor without parameters");
     }
 
     @Test
     void needsALibrary() throws IOException {
         check("//DEPS com.google.guava:guava:33.0.0-jre\n" + NODE.formatted("A"))
                 .hasNoNodeWith("guava", "--bin PROGRAM");
+    }
+
+    @Test
+    void isNoText() throws IOException {
+        var file = Files.write(folder.resolve("1-mine.java"), "// caf\u00e9".getBytes(StandardCharsets.ISO_8859_1));
+        Check.shortly(file.toString()).hasNoNodeWith("UTF-8");
     }
 
     /** JBang follows what they name too, and from where they are. */
@@ -108,21 +94,22 @@ final class BadSourceTest {
                         "1-mine.java:1: //SOURCES Helper.java: there is no file " + folder.resolve("Helper.java"));
     }
 
-    @Test
-    void hasAConstructorWithParameters() throws IOException {
-        check("import node.Node; final class A extends Node { A(int n) {} }")
-                .hasNoNodeWith("A needs a constructor without parameters");
+    /** In a process, what it prints would be the first line, and not a message. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+        throw new IllegalStateException("oops"); | the node's constructor throws                         | oops
+        System.out.println(1);                   | the node prints to stdout while it is constructed     | log()
+        System.exit(3);                          | the node's constructor exited the process with code 3 | code 3
+        """)
+    void misbehavesInItsConstructor(String statement, String problem, String detail) throws IOException {
+        checkMember("A() {\n" + statement + "\n}").hasNoNodeWith("1-mine.java:4: " + problem, detail);
     }
 
-    @Test
-    void throwsWhenItIsMade() throws IOException {
-        check("import node.Node;\n"
-                        + "final class A extends Node {\n"
-                        + "    A() {\n"
-                        + "        throw new IllegalStateException(\"oops\");\n"
-                        + "    }\n"
-                        + "}\n")
-                .hasNoNodeWith("1-mine.java:4: the node's constructor throws", "oops");
+    @ParameterizedTest
+    @ValueSource(strings = {"%s\nint next = START;", "static class Nested { %s }"})
+    void throwsWhenItsClassIsLoaded(String member) throws IOException {
+        checkMember(member.formatted("static final int START = Integer.parseInt(\"x\");"))
+                .hasNoNodeWith("1-mine.java:3: the node's static initialiser throws", "NumberFormatException");
     }
 
     @Test
@@ -136,50 +123,9 @@ final class BadSourceTest {
     }
 
     @Test
-    void throwsWhenItsClassIsLoaded() throws IOException {
-        check("import node.Node;\n"
-                        + "final class A extends Node {\n"
-                        + "    static final int START = Integer.parseInt(\"x\");\n"
-                        + "    int next = START;\n"
-                        + "}\n")
-                .hasNoNodeWith("1-mine.java:3: the node's static initialiser throws", "NumberFormatException");
-        check("import node.Node;\n"
-                        + "final class A extends Node {\n"
-                        + "    static class Start {\n"
-                        + "        static final int FIRST = Integer.parseInt(\"x\");\n"
-                        + "    }\n"
-                        + "}\n")
-                .hasNoNodeWith("1-mine.java:4: the node's static initialiser throws", "NumberFormatException");
-    }
-
-    /** Of processes it would be the first line, and no message. */
-    @Test
-    void printsWhenItIsMade() throws IOException {
-        check("import node.Node;\n"
-                        + "final class A extends Node {\n"
-                        + "    A() {\n"
-                        + "        System.out.println(1);\n"
-                        + "    }\n"
-                        + "}\n")
-                .hasNoNodeWith("1-mine.java:4: the node prints to stdout while it is constructed", "log()");
-    }
-
-    @Test
-    void endsTheProcessWhenItIsMade() throws IOException {
-        check("import node.Node;\nfinal class A extends Node {\n    A() {\n        System.exit(3);\n    }\n}\n")
-                .hasNoNodeWith("1-mine.java:4: the node's constructor exited the process with code 3");
-    }
-
-    @Test
     @Tag("long")
     void doesNotComeToAnEndWhenItIsMade() throws IOException {
-        check("import node.Node;\n"
-                        + "final class A extends Node {\n"
-                        + "    int n;\n"
-                        + "    A() {\n"
-                        + "        while (n == 0) n += 0;\n"
-                        + "    }\n"
-                        + "}\n")
+        checkMember("int n;\nA() {\nwhile (n == 0) n += 0;\n}")
                 .hasNoNodeWith("1-mine.java:5: the node's constructor does not return");
     }
 

@@ -3,7 +3,6 @@ package cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
@@ -16,10 +15,7 @@ final class BenchJudgeTest {
 
     /** The names of the rows. */
     private static List<String> measured(String... more) {
-        var arguments =
-                new ArrayList<>(List.of("bench-judge", "--seeds", "2", "--operations", "1000", "--seconds", "0"));
-        arguments.addAll(List.of(more));
-        var check = Check.run(arguments.toArray(String[]::new));
+        var check = Check.run(List.of("bench-judge", "--seeds", "2", "--operations", "1000", "--seconds", "0"), more);
         check.passes();
         return check.out()
                 .lines()
@@ -58,11 +54,9 @@ final class BenchJudgeTest {
     /** On histories that grow it is told by how much more the work grows. */
     @Test
     void growth() {
-        var check = Check.run("bench-judge", "registers", "--operations", "10000", "--seconds", "0.1", "--here");
+        var check = Check.line("bench-judge registers --operations 10000 --seconds 0.1 --here");
         check.passes();
-        assertTrue(
-                check.out().lines().toList().getLast().matches("registers, 10,000 .* x\\d+\\.\\d +x13\\.3 .*"),
-                check.out());
+        assertTrue(check.lines().getLast().matches("registers, 10,000 .* x\\d+\\.\\d +x13\\.3 .*"), check.out());
     }
 
     @ParameterizedTest

@@ -1,7 +1,9 @@
 package cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static testing.Texts.assertContains;
 
 import bench.support.ExitCodes;
 import java.io.IOException;
@@ -9,8 +11,8 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
@@ -34,6 +36,17 @@ public record Check(int exit, String out, String err) {
         return new Check(exit, out.toString(), err.toString());
     }
 
+    public static Check run(List<String> first, String... more) {
+        return run(Stream.concat(first.stream(), Stream.of(more)).toArray(String[]::new));
+    }
+
+    /** Splits {@code words} at spaces. Each of {@code more}, such as a path, stays one argument. */
+    public static Check line(String words, Object... more) {
+        return run(
+                List.of(words.split(" +")),
+                Stream.of(more).map(Object::toString).toArray(String[]::new));
+    }
+
     /** Keeps the results folders of process runs out of the repository. */
     private static String defaultValue(ArgSpec argument) {
         boolean isStore =
@@ -42,16 +55,12 @@ public record Check(int exit, String out, String err) {
     }
 
     static Check judge(String workload, Path history, String... options) {
-        var arguments = new ArrayList<>(List.of("judge", workload, history.toString()));
-        arguments.addAll(List.of(options));
-        return run(arguments.toArray(String[]::new));
+        return run(List.of("judge", workload, history.toString()), options);
     }
 
     /** A run of {@code stage}, or of a file, that takes few seeds and little time. */
     static Check shortly(String stage, String... more) {
-        var arguments = new ArrayList<>(List.of("check", stage, "--seeds", "1", "--time-limit", "2"));
-        arguments.addAll(List.of(more));
-        return run(arguments.toArray(String[]::new));
+        return run(List.of("check", stage, "--seeds", "1", "--time-limit", "2"), more);
     }
 
     /** Nothing was run, and one message says why. */
@@ -73,20 +82,55 @@ public record Check(int exit, String out, String err) {
     private void isRefused(int exitCode, String... parts) {
         assertEquals(exitCode, exit, this::toString);
         assertEquals("", out);
-        for (var part : parts) assertTrue(err.contains(part), () -> "no \"" + part + "\" in: " + err);
+        assertContains(err, parts);
         assertTrue(!err.contains("\tat "), err);
     }
 
-    void passes() {
-        assertEquals(ExitCodes.PASS, exit, this::toString);
-        assertEquals("", err);
+    public Check passes() {
+        return passesWith();
     }
 
-    void failsWith(String... parts) {
-        assertEquals(ExitCodes.FAIL, exit, this::toString);
-        assertEquals("", err);
-        for (var part : parts) assertTrue(out.contains(part), () -> "no \"" + part + "\" in: " + out);
-        assertTrue(!out.contains("\tat "), out);
+    public Check passesWith(String... parts) {
+        assertEquals("", err, this::toString);
+        return exitsWith(ExitCodes.PASS, parts);
+    }
+
+    public Check failsWith(String... parts) {
+        assertEquals("", err, this::toString);
+        return exitsWith(ExitCodes.FAIL, parts).omits("\tat ");
+    }
+
+    /** Expects this exit code, and these parts on stdout. */
+    public Check exitsWith(int expected, String... parts) {
+        assertEquals(expected, exit, this::toString);
+        assertContains(out, parts);
+        return this;
+    }
+
+    public Check omits(String part) {
+        assertFalse(out.contains(part), out);
+        return this;
+    }
+
+    public List<String> lines() {
+        return out.lines().toList();
+    }
+
+    public List<String> linesWith(String part) {
+        return out.lines().filter(line -> line.contains(part)).toList();
+    }
+
+    /** Returns the first word of each warning. */
+    List<String> warnings() {
+        return linesWith("warning: ").stream()
+                .map(line -> line.strip().split(" ")[1])
+                .toList();
+    }
+
+    /** Returns the arguments of the first replay command in the output. */
+    String replay() {
+        assertContains(out, "replay: ./jbang ");
+        return linesWith("replay: ").getFirst().replaceFirst(".*replay: ./jbang ", "");
     }
 
     /** A file with a node for stage 1 that answers an echo with what {@code handler} does. */

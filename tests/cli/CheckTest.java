@@ -1,16 +1,14 @@
 package cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static testing.Texts.assertContains;
 
 import bench.support.ExitCodes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.regex.Pattern;
 import node.Json;
 import org.junit.jupiter.api.Test;
@@ -27,7 +25,7 @@ final class CheckTest {
 
     @Test
     void aLineTellsSeedsOperationsMessagesAndTime() {
-        var line = Check.shortly("3a").out().lines().toList().getLast();
+        var line = Check.shortly("3a").lines().getLast();
         var shape =
                 "3a +pass +1 +\\d+ +\\d+\\.\\d\\d +\\d+\\.\\d\\d +p50 \\d+ +p95 \\d+ +p99 \\d+ +max \\d+ +\\d+\\.\\d";
         assertTrue(line.matches(shape), line);
@@ -35,19 +33,15 @@ final class CheckTest {
 
     @Test
     void aLineTellsTheLag() {
-        var line = Check.shortly("5a").out().lines().toList().getLast();
+        var line = Check.shortly("5a").lines().getLast();
         assertTrue(line.matches("5a +pass .* worst lag \\d+ +\\d+\\.\\d"), line);
     }
 
     @Test
     void columnsStandBelowTheirNames() {
-        var lines = Check.run("check", "1", "3a", "--seeds", "1", "--time-limit", "2")
-                .out()
-                .lines()
-                .toList();
+        var lines = Check.line("check 1 3a --seeds 1 --time-limit 2").lines();
         assertEquals(3, lines.size());
-        for (var name : List.of("verdict", "msgs/op"))
-            assertTrue(lines.getFirst().contains(name), lines.getFirst());
+        assertContains(lines.getFirst(), "verdict", "msgs/op");
         int end = lines.getFirst().indexOf("operations") + "operations".length();
         for (var line : lines.subList(1, 3))
             assertTrue(line.substring(0, end).matches(".*\\d") && line.charAt(end) == ' ', line);
@@ -77,45 +71,30 @@ final class CheckTest {
                         .map(line -> line.replaceFirst(" +(time \\(s\\)|\\d+\\.\\d)$", ""))
                         .toList(),
                 kept.subList(1, kept.size()));
-        Check.run("check", "1", "--search", "--text", file.toString()).isRefusedWith("--text", "--search");
-    }
-
-    @Test
-    void aFailureIsToldWithItsReplay() {
-        var check = Check.shortly(WRONG_ECHO);
-        check.failsWith(
-                "1-short-buffer.java  fail", "mismatch (", "client c1 at ", "replay: ./jbang check " + WRONG_ECHO);
+        Check.line("check 1 --search --text", file).isRefusedWith("--text", "--search");
     }
 
     /** With this seed 6b's run under partitions meets none. Its other run does not make up for that. */
     @Test
     void aRunThatShowsNothingLeavesItsStageUnproved() {
-        var check = Check.run("check", "6b", "--seed", "2", "--time-limit", "5", "--rate", "50");
-        assertEquals(ExitCodes.VACUOUS, check.exit());
-        assertTrue(check.out().contains("6b     vacuous"), check.out());
-        assertTrue(check.out().contains("had no partition"), check.out());
+        Check.line("check 6b --seed 2 --time-limit 5 --rate 50")
+                .exitsWith(ExitCodes.VACUOUS, "6b     vacuous", "had no partition");
     }
 
     /** The stage's own partitions are not what the user wants to see. */
     @Test
     void butItCanCrash() {
-        var check = Check.run("check", "4", "--seed", "1", "--node-count", "1", "--faults", "crash");
-        assertFalse(check.out().contains("partition"), check.out());
+        var check = Check.line("check 4 --seed 1 --node-count 1 --faults crash");
+        check.omits("partition");
         assertNotEquals(ExitCodes.VACUOUS, check.exit(), check.out());
     }
 
     @Test
     void theReplayFailsAgain() {
         var first = Check.run("check", WRONG_ECHO, "--seeds", "3", "--time-limit", "2");
-        var again = Check.run(replay(first));
+        var again = Check.line(first.replay());
         again.failsWith("mismatch");
         assertEquals(sentence(first), sentence(again));
-    }
-
-    private static String[] replay(Check check) {
-        var command = Pattern.compile("replay: \\./jbang (.*)").matcher(check.out());
-        assertTrue(command.find(), check.out());
-        return command.group(1).split(" ");
     }
 
     private static String sentence(Check check) {
@@ -128,8 +107,8 @@ final class CheckTest {
     void theReplayCanBePastedWhateverTheFilesName() throws IOException {
         var odd = Files.createDirectory(folder.resolve("it's a folder"));
         var file = Files.copy(Path.of(WRONG_ECHO), odd.resolve("1-copy.java"));
-        var check = Check.shortly(file.toString());
-        check.failsWith("./jbang check '" + file.toString().replace("'", "'\\''") + "' --time-limit 2 --seed 1");
+        Check.shortly(file.toString())
+                .failsWith("./jbang check '" + file.toString().replace("'", "'\\''") + "' --time-limit 2 --seed 1");
     }
 
     @Test
@@ -141,9 +120,8 @@ final class CheckTest {
     @Test
     void whatShowsNothingIsNoPass() {
         var check = Check.shortly("1", "--rate", "0");
-        assertEquals(ExitCodes.VACUOUS, check.exit());
-        assertTrue(check.out().contains("seed 1 was inconclusive: no echo request was sent"), check.out());
-        var line = check.out().lines().toList().get(1);
+        check.exitsWith(ExitCodes.VACUOUS, "seed 1 was inconclusive: no echo request was sent");
+        var line = check.lines().get(1);
         assertTrue(line.matches("1 +vacuous +1 +0 +\\d+\\.\\d"), line); // seeds, operations, seconds
     }
 
@@ -151,7 +129,7 @@ final class CheckTest {
     @Test
     void aRateOfNothingLetsTimePass() throws IOException {
         var history = folder.resolve("history");
-        Check.run("check", "3a", "--seed", "1", "--rate", "0", "--time-limit", "7", "--history", history.toString());
+        Check.line("check 3a --seed 1 --rate 0 --time-limit 7 --history", history);
         var first = Json.MAPPER.readTree(Files.readAllLines(history).getFirst());
         assertEquals("read", first.get("f").stringValue());
         assertEquals(17, first.get("time").longValue() / 1_000_000_000);
@@ -169,21 +147,19 @@ final class CheckTest {
                 folder,
                 "3a-silent.java",
                 Files.readString(Path.of("challenges/3a.java")).replace("seen.add(request.message());", ""));
-        var check = Check.shortly(silent.toString());
-        check.failsWith("lost (");
+        Check.shortly(silent.toString()).failsWith("lost (");
     }
 
     /** What else cuts links does not make up for Jepsen's nemesis, which was asked for. */
     @Test
     void anotherFaultsCutIsNoPartition() {
-        var check = Check.run("check", "2", "--seed", "2", "--time-limit", "0.1", "--faults", "one-way");
-        assertEquals(ExitCodes.VACUOUS, check.exit());
-        assertTrue(check.out().contains("had no partition"), check.out());
+        Check.line("check 2 --seed 2 --time-limit 0.1 --faults one-way")
+                .exitsWith(ExitCodes.VACUOUS, "had no partition");
     }
 
     @Test
     void aPartitionThatCutNobodyShowsNothing() {
-        var check = Check.run("check", "2", "--seeds", "3", "--time-limit", "0.1", "--node-count", "1");
+        var check = Check.line("check 2 --seeds 3 --time-limit 0.1 --node-count 1");
         assertEquals(ExitCodes.VACUOUS, check.exit());
         assertTrue(check.out().endsWith("    3 of 3 seeds had no partition\n"), check.out());
     }
@@ -191,7 +167,7 @@ final class CheckTest {
     /** In some of these runs the only operation of a kind meets a node that the bench holds still. */
     @Test
     void aPausedNodeOwesNoAnswer() {
-        Check.run("check", "3a", "--faults", "pause", "--rate", "0.1", "--time-limit", "10", "--seeds", "100")
+        Check.line("check 3a --faults pause --rate 0.1 --time-limit 10 --seeds 100")
                 .passes();
     }
 
@@ -199,11 +175,8 @@ final class CheckTest {
     void helpListsTheOptions() {
         var help = Check.run("check", "--help");
         help.passes();
-        for (var option : Bench.commandLine()
-                .getSubcommands()
-                .get("check")
-                .getCommandSpec()
-                .options()) {
+        var command = Bench.commandLine().getSubcommands().get("check");
+        for (var option : command.getCommandSpec().options()) {
             assertTrue(option.hidden() || help.out().contains(option.longestName()), option::longestName);
         }
     }
@@ -220,11 +193,8 @@ final class CheckTest {
                                 "new ReadOk(java.util.stream.Stream.of(seen, seen)"
                                         + ".<Object>flatMap(java.util.Collection::stream).toList())")
                         .replaceAll("record ReadOk\\(.*?\\)", "record ReadOk(java.util.List<Object> messages)"));
-        var lenient = Check.shortly(twice.toString());
-        lenient.passes();
-        assertTrue(lenient.out().contains("warning: duplicated ("), lenient.out());
-        var strict = Check.shortly(twice.toString(), "--strict");
-        strict.failsWith("    duplicated (", " --strict --time-limit 2 --seed 1");
+        Check.shortly(twice.toString()).passesWith("warning: duplicated (");
+        Check.shortly(twice.toString(), "--strict").failsWith("    duplicated (", " --strict --time-limit 2 --seed 1");
     }
 
     @Test
@@ -238,30 +208,14 @@ final class CheckTest {
                 + "        1-test.java:"
                 + Check.HANDLER_LINE
                 + " depends on the machine that it runs on; use a constant, or data from the node's messages\n";
-        var lenient = Check.shortly(node);
-        lenient.passes();
-        assertTrue(lenient.out().contains("    warning: " + told), lenient.out());
+        Check.shortly(node).passesWith("    warning: " + told);
         Check.shortly(node, "--strict").failsWith("    " + told, " --strict --time-limit 2 --seed 1");
     }
 
     @Test
     void aFileOfAnotherNameIsJudgedByTheWorkloadGiven() {
-        var check = Check.shortly(
-                "tests/gallery/nodes/lin-kv-proxy.java", "-w", "lin-kv", "--concurrency", "2n", "--rate", "50");
-        check.passes();
-    }
-
-    @Test
-    void aSeedDecidesEverything() throws IOException {
-        var histories = new ArrayList<String>();
-        for (var seed : List.of("7", "7", "8")) {
-            var history = folder.resolve(histories.size() + ".jsonl");
-            Check.run("check", "3c", "--seed", seed, "--time-limit", "3", "--history", history.toString())
-                    .passes();
-            histories.add(Files.readString(history));
-        }
-        assertEquals(histories.get(0), histories.get(1));
-        assertFalse(histories.get(0).equals(histories.get(2)));
+        Check.shortly("tests/gallery/nodes/lin-kv-proxy.java", "-w", "lin-kv", "--concurrency", "2n", "--rate", "50")
+                .passes();
     }
 
     @Test
@@ -270,15 +224,20 @@ final class CheckTest {
         var check = Check.run("check", node.toString(), "--seed", "1", "--time-limit", "1", "--trace");
         check.passes();
         var line = "n0 logs: asked (1-test.java:" + Check.HANDLER_LINE + ")";
-        assertTrue(check.out().contains(line), check.out());
+        assertContains(check.out(), line);
     }
 
     @Test
     void withoutAStoryAFailureIsOnlyNamed() {
         var told = Check.shortly(WRONG_ECHO);
-        told.failsWith("    mismatch (", "✗ mismatch");
-        var named = Check.shortly(WRONG_ECHO, "--no-story");
-        named.failsWith("    mismatch (", "replay: ");
-        assertFalse(named.out().contains("✗"), named.out());
+        told.failsWith(
+                "1-short-buffer.java  fail",
+                "    mismatch (",
+                "✗ mismatch",
+                "client c1 at ",
+                "replay: ./jbang check " + WRONG_ECHO);
+        Check.shortly(WRONG_ECHO, "--no-story")
+                .failsWith("    mismatch (", "replay: ")
+                .omits("✗");
     }
 }

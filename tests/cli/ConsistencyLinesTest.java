@@ -1,7 +1,6 @@
 package cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
@@ -29,8 +28,8 @@ final class ConsistencyLinesTest {
 
     @Test
     void aFailureNamesTheViolatedModelAndClaimsNoOther() {
-        var check = Check.shortly("6c", "--consistency-models", "read-committed,serializable", "--no-story");
-        check.failsWith("    consistency: serializable is violated\n");
-        assertFalse(check.out().contains("read-committed holds"), check.out());
+        Check.shortly("6c", "--consistency-models", "read-committed,serializable", "--no-story")
+                .failsWith("    consistency: serializable is violated\n")
+                .omits("read-committed holds");
     }
 }

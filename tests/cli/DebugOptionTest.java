@@ -3,7 +3,7 @@ package cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
-import static org.junit.jupiter.api.Assertions.assertTrue;
+import static testing.Texts.assertContains;
 
 import bench.process.Children;
 import bench.support.ExitCodes;
@@ -42,10 +42,7 @@ class DebugOptionTest {
 
     @Test
     void saysSoIfNothingFailed() {
-        Check check = Check.shortly("1", "--debug", "--debug-port", "0");
-
-        check.passes();
-        assertTrue(check.out().contains("nothing to debug, because no run failed"), check.out());
+        Check.shortly("1", "--debug", "--debug-port", "0").passesWith("nothing to debug, because no run failed");
     }
 
     @Test
@@ -55,17 +52,8 @@ class DebugOptionTest {
 
             assertEquals(ExitCodes.UNAVAILABLE, check.exit());
             assertEquals("", check.out());
-            assertTrue(check.err().contains("on port " + taken.getLocalPort()), check.err());
+            assertContains(check.err(), "on port " + taken.getLocalPort());
         }
-    }
-
-    @Test
-    void refusesWhatCannotBeReplayed() {
-        Check.run("check", "1", "--debug", "--processes").isRefusedWith("--debug", "only in the simulator");
-        Check.run("check", "1", "2", "--debug").isRefusedWith("--debug", "Name one stage or file");
-        Check.run("check", "7", "--debug").isRefusedWith("--debug does not apply to stage 7");
-        Check.run("check", "1", "--debug-port", "0").isRefusedWith("Add --debug");
-        Check.run("check", "1", "--debug", "--debug-port", "70000").isRefusedWith("between 0 and 65535");
     }
 
     @Test
@@ -77,8 +65,7 @@ class DebugOptionTest {
 
             assertEquals(1, requests.size(), "the shrunk run has one echo: " + requests);
             String rest = output.readAllAsString();
-            assertTrue(rest.contains("The replay failed with mismatch"), rest);
-            assertTrue(rest.contains(requests.getFirst()), rest);
+            assertContains(rest, "The replay failed with mismatch", requests.getFirst());
             assertEquals(ExitCodes.FAIL, check.waitFor());
         } finally {
             Children.kill(List.of(check));

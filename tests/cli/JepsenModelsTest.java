@@ -1,8 +1,5 @@
 package cli;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -52,9 +49,7 @@ final class JepsenModelsTest {
         rw-register | 0 invoke txn [[:w 1 1]]; 0 ok txn [[:w 1 1]]             | 0 | weak evidence
         """)
     void aModelGivesItsVerdict(String model, String events, int exit, String text) throws IOException {
-        var judged = Check.judge(model, history(events));
-        assertEquals(exit, judged.exit(), judged::toString);
-        assertTrue(judged.out().contains(text), judged::toString);
+        Check.judge(model, history(events)).exitsWith(exit, text);
     }
 
     @Test

@@ -21,10 +21,7 @@ final class JsonResultsTest {
 
     private JsonNode runs(String... words) throws IOException {
         var out = folder.resolve("out.json");
-        var arguments =
-                new ArrayList<>(List.of("check", "--seeds", "2", "--time-limit", "2", "--json", out.toString()));
-        arguments.addAll(List.of(words));
-        Check.run(arguments.toArray(String[]::new));
+        Check.run(List.of("check", "--seeds", "2", "--time-limit", "2", "--json", out.toString()), words);
         var document = Json.MAPPER.readTree(Files.readString(out));
         assertEquals(List.of("runs"), List.copyOf(document.propertyNames()));
         return document.get("runs");
@@ -110,30 +107,22 @@ final class JsonResultsTest {
     }
 
     @Test
-    void aHistoryIsOneOperationALine() throws IOException {
+    void aHistoryHasOneLineForEachInvocationAndOneForItsCompletion() throws IOException {
         var lines = history("3b");
+        var open = new TreeSet<Integer>();
         long lastNanos = 0;
         for (int i = 0; i < lines.size(); i++) {
             var line = lines.get(i);
             assertEquals(i, line.get("index").intValue());
             assertTrue(line.get("time").longValue() >= lastNanos);
             lastNanos = line.get("time").longValue();
-            assertTrue(line.get("process").intValue() >= 0);
-            assertTrue(List.of("invoke", "ok", "fail", "info")
-                    .contains(line.get("type").stringValue()));
+            int process = line.get("process").intValue();
+            String type = line.get("type").stringValue();
+            assertTrue(process >= 0);
+            assertTrue(List.of("invoke", "ok", "fail", "info").contains(type));
+            assertTrue(type.equals("invoke") ? open.add(process) : open.remove(process), line::toString);
             assertTrue(List.of("broadcast", "read").contains(line.get("f").stringValue()));
             assertTrue(line.has("value"));
-        }
-    }
-
-    @Test
-    void everyInvocationInAHistoryIsCompletedByItsProcess() throws IOException {
-        var open = new TreeSet<Integer>();
-        for (var line : history("3b")) {
-            int process = line.get("process").intValue();
-            assertTrue(
-                    line.get("type").stringValue().equals("invoke") ? open.add(process) : open.remove(process),
-                    line::toString);
         }
         assertTrue(open.isEmpty());
     }

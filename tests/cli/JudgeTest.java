@@ -2,16 +2,15 @@ package cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static testing.Texts.assertContains;
 
 import bench.edn.Recorded;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
-import java.util.stream.StreamSupport;
 import java.util.zip.GZIPInputStream;
 import node.Json;
 import org.junit.jupiter.api.Test;
@@ -25,9 +24,7 @@ final class JudgeTest {
     private Path folder;
 
     private static Check judge(String workload, Path file, String options) {
-        var words = new ArrayList<>(List.of("judge", workload, file.toString()));
-        if (!options.isBlank()) words.addAll(List.of(options.split(" ")));
-        return Check.run(words.toArray(String[]::new));
+        return Check.line("judge " + options, workload, file);
     }
 
     @ParameterizedTest
@@ -48,7 +45,7 @@ final class JudgeTest {
             {:type :ok, :f :generate, :value 7, :time 2, :process 0, :index 1}
             """);
         var judged = judge("unique-ids", file, "");
-        assertTrue(judged.out().contains(", 1 operation ("), judged::toString);
+        assertContains(judged.out(), ", 1 operation (");
     }
 
     /** By Maelstrom valid; where it does not look, a warning says what is wrong all the same. */
@@ -74,28 +71,17 @@ final class JudgeTest {
     void whatMaelstromPassesPasses(String run, String workload, String options, String warnings) {
         var judged = judge(workload, Recorded.path(run), options);
         judged.passes();
-        assertEquals(
-                warnings,
-                String.join(
-                        " ",
-                        judged.out()
-                                .lines()
-                                .filter(line -> line.contains("warning: "))
-                                .map(line -> line.replaceFirst(".*warning: (\\S+) .*", "$1"))
-                                .toList()));
+        assertEquals(warnings, String.join(" ", judged.warnings()));
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            value = {
-                "append-write-skew | violates repeatable-read; consistent with strong-snapshot-isolation",
-                "append-stale-ser | violates strong-session-causal; consistent with serializable,"
-                        + " strong-read-committed",
-            })
+    @CsvSource(delimiter = '|', textBlock = """
+        append-write-skew | violates repeatable-read; consistent with strong-snapshot-isolation
+        append-stale-ser | violates strong-session-causal; consistent with serializable, strong-read-committed
+        """)
     void saysWhichModelsTheHistoryRulesOut(String run, String models) {
         var judged = judge("txn-list-append", Recorded.path(run), "--node-count 2 --verbose");
-        assertTrue(judged.out().contains("    all models: " + models), judged.out());
+        assertContains(judged.out(), "    all models: " + models);
     }
 
     /** By Maelstrom invalid, for the anomalies named; they are named as the checkers here do. */
@@ -167,11 +153,7 @@ final class JudgeTest {
         assertEquals("lost", anomaly.get("type").stringValue());
         assertEquals(27, anomaly.get("count").intValue());
         assertTrue(anomaly.get("fails").booleanValue());
-        assertEquals(
-                List.of("lost", "diverged"),
-                StreamSupport.stream(result.get("anomalies").spliterator(), false)
-                        .map(found -> found.get("type").stringValue())
-                        .toList());
+        assertEquals(List.of("lost", "diverged"), result.get("anomalies").findValuesAsString("type"));
     }
 
     /** Stages whose run, written by {@code check --history}, is judged as it was when it was made. */
@@ -207,9 +189,9 @@ final class JudgeTest {
         for (var name : List.of("run.edn", "run.jsonl")) {
             var file = folder.resolve(name);
             var words = "check tests/gallery/nodes/%s.java --no-story --time-limit 5 --rate 100 --history %s %s";
-            var checked = Check.run(words.formatted(node, file, run).split(" "));
+            var checked = Check.line(words.formatted(node, file, run));
             for (var anomaly : anomalies.split(" ")) {
-                assertTrue(checked.out().contains(anomaly + " ("), checked.out());
+                assertContains(checked.out(), anomaly + " (");
             }
             assertEquals(told(checked), told(judge(workload, file, ("--node-count 2 " + options).strip())), name);
         }

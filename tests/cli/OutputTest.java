@@ -3,6 +3,7 @@ package cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static testing.Texts.assertContains;
 
 import bench.support.UserError;
 import java.io.IOException;
@@ -74,23 +75,17 @@ class OutputTest {
     }
 
     @Test
-    void aLinkThatLeadsNowhereYetStaysOneToo() throws IOException {
+    void aLinkStaysALinkWhetherOrNotItsFileExists() throws IOException {
         var file = folder.resolve("file");
         var link = Files.createSymbolicLink(folder.resolve("link"), file);
         var output = new Output("--json", link);
         assertEquals(List.of(link), files());
         output.write(out -> out.write('1'));
-        assertTrue(Files.isSymbolicLink(link));
         assertEquals("1", Files.readString(file));
-    }
 
-    @Test
-    void aLinkStaysOne() throws IOException {
-        var file = Files.createFile(folder.resolve("file"));
-        var link = Files.createSymbolicLink(folder.resolve("link"), file);
-        new Output("--json", link).write(out -> out.write('1'));
+        new Output("--json", link).write(out -> out.write('2'));
         assertTrue(Files.isSymbolicLink(link));
-        assertEquals("1", Files.readString(file));
+        assertEquals("2", Files.readString(file));
     }
 
     @Test
@@ -179,6 +174,6 @@ class OutputTest {
         var log = Files.readString(file);
         assertTrue(log.startsWith("before\n") && log.endsWith("after\n"), log);
         assertEquals(2, log.split("\"runs\"", -1).length, log);
-        assertTrue(log.contains("stage  verdict"), log);
+        assertContains(log, "stage  verdict");
     }
 }

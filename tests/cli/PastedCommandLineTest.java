@@ -10,7 +10,6 @@ import bench.support.ExitCodes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,10 +22,9 @@ class PastedCommandLineTest {
     Path folder;
 
     private Check check(Path program, String... more) {
-        var line = new ArrayList<>(List.of("check", "-w", "echo", "--bin", program.toString()));
-        line.addAll(List.of("--time-limit", "0.1", "--rate", "50"));
-        line.addAll(List.of(more));
-        return Check.run(line.toArray(String[]::new));
+        return Check.run(
+                List.of("check", "-w", "echo", "--bin", program.toString(), "--time-limit", "0.1", "--rate", "50"),
+                more);
     }
 
     @Test
@@ -47,10 +45,8 @@ class PastedCommandLineTest {
     void anArgumentInAReplayMayLookLikeAnOption() throws IOException {
         Path node = ShellNode.echo(folder, "printf '<%s>' \"$@\" >&2; echo >&2");
 
-        Check check = check(node, "--bin-arg", "--seed", "--bin-arg", "--", "-n", "a", "--log-stderr", "--seed", "3");
-
-        check.passes();
-        assertContains(check.out(), "[seed 3] a: <--seed><-->");
+        check(node, "--bin-arg", "--seed", "--bin-arg", "--", "-n", "a", "--log-stderr", "--seed", "3")
+                .passesWith("[seed 3] a: <--seed><-->");
     }
 
     @Test
@@ -59,9 +55,7 @@ class PastedCommandLineTest {
 
         Check check = check(node, "--nodes=n1", "--test-count=2", "--log-stderr", "--log-net-send", "--log-net-recv");
 
-        check.passes();
-        assertContains(
-                check.out(), "[seed 1] n1: \\u001b[2J", "[seed 2] n1: ", "[seed 2] send #0 {", "[seed 2] recv #0 {");
+        check.passesWith("[seed 1] n1: \\u001b[2J", "[seed 2] n1: ", "[seed 2] send #0 {", "[seed 2] recv #0 {");
         assertTrue(check.out().matches("(?s).* pass +2 .*"), check::toString);
     }
 
@@ -86,19 +80,15 @@ class PastedCommandLineTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            value = {
-                "--seed=1                          | 'n1','n2','n3','n4','n5']",
-                "--nodes=b,a --node=z              | 'b','a','z']",
-                "--nodes=b,a --node-count=1        | 'n0']"
-            },
-            quoteCharacter = '`')
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+        --seed=1                          | 'n1','n2','n3','n4','n5']
+        --nodes=b,a --node=z              | 'b','a','z']
+        --nodes=b,a --node-count=1        | 'n0']
+        """)
     void nodesAreNamedAsInMaelstrom(String options, String ids) throws IOException {
         Check check = check(ShellNode.echo(folder, ":"), (options + " --log-net-send").split(" "));
 
-        assertEquals(ExitCodes.PASS, check.exit(), check::toString);
-        assertContains(check.out(), "\"node_ids\":[" + ids.replace('\'', '"'));
+        check.exitsWith(ExitCodes.PASS, "\"node_ids\":[" + ids.replace('\'', '"'));
     }
 
     @Test
@@ -111,17 +101,15 @@ class PastedCommandLineTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            value = {
-                "--nodes=n1,n1       | two nodes are named n1",
-                "--nodes=../n1       | a node cannot be named \"../n1\"",
-                "--node=c1           | belong to clients",
-                "--node=lin-kv       | the name of a service",
-                "--nodes-file=none   | --nodes-file none is not a file",
-                "--test-count=0      | --test-count is 0",
-                "--jobs=0            | --jobs is 0"
-            })
+    @CsvSource(delimiter = '|', textBlock = """
+        --nodes=n1,n1       | two nodes are named n1
+        --nodes=../n1       | a node cannot be named "../n1"
+        --node=c1           | belong to clients
+        --node=lin-kv       | the name of a service
+        --nodes-file=none   | --nodes-file none is not a file
+        --test-count=0      | --test-count is 0
+        --jobs=0            | --jobs is 0
+        """)
     void aBadValueIsRefused(String option, String message) {
         check(Path.of("none"), option).isRefusedWith(message);
     }
@@ -134,16 +122,5 @@ class PastedCommandLineTest {
         assertEquals(ExitCodes.PASS, check.exit(), check::toString);
         assertContains(check.err(), "note: ignoring --no-ssh, --password:", "note: --topology does not apply to echo");
         assertFalse(check.toString().contains("x7"), check::toString);
-    }
-
-    @Test
-    void theDefaultWorkloadIsLinKv() {
-        Check.run("check", "--bin", "none").isRefusedWith("Maelstrom's default, lin-kv", "--concurrency 2n");
-    }
-
-    @Test
-    void optionsForProcessesAreRefusedInTheSimulator() {
-        Check.run("check", "1", "--log-stderr").isRefusedWith("--log-stderr", "Add --processes");
-        Check.run("check", "1", "--bin-arg", "x").isRefusedWith("--bin-arg", "with --bin");
     }
 }

@@ -1,11 +1,9 @@
 package cli;
 
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,13 +27,7 @@ final class ProvenViolationTest {
             process++;
         }
         var file = Files.writeString(folder.resolve("history.edn"), text);
-        return Check.judge("txn-rw-register", file, withModel(model, options));
-    }
-
-    private static String[] withModel(String model, String... options) {
-        return (String.join(" ", options) + " --consistency-models " + model)
-                .strip()
-                .split(" ");
+        return Check.run(List.of("judge", "txn-rw-register", file.toString(), "--consistency-models", model), options);
     }
 
     @ParameterizedTest
@@ -48,28 +40,22 @@ final class ProvenViolationTest {
         """)
     void aViolationThatMaelstromAcceptsFails(String transactions, String model, String anomaly) throws IOException {
         judge(transactions, model).failsWith(model + " is violated", "\n    " + anomaly, ACCEPTED);
-        var official = judge(transactions, model, "--official");
-        official.passes();
-        assertTrue(official.out().contains("warning: " + anomaly), official.out());
-        assertTrue(official.out().contains("Without --official, the verdict is fail."), official.out());
+        judge(transactions, model, "--official")
+                .passesWith("warning: " + anomaly, "Without --official, the verdict is fail.");
     }
 
     @Test
     void aViolationThatMaelstromFindsFailsOfficiallyToo() throws IOException {
         var intermediateRead = "[:w 1 1] [:w 1 2]; [:r 1 1]; [:r 1 9]";
-        var judged = judge(intermediateRead, "read-committed");
-        judged.failsWith("G1b", "phantom");
-        assertFalse(judged.out().contains(ACCEPTED), judged.out());
+        judge(intermediateRead, "read-committed").failsWith("G1b", "phantom").omits(ACCEPTED);
         judge(intermediateRead, "read-committed", "--official").failsWith("\n    G1b", "warning: phantom");
     }
 
     /** A node that reads past its own write buffer has an internal anomaly, which read uncommitted allows. */
     @Test
     void aReadThatIgnoresItsOwnWriteIsNoDirtyWrite() throws IOException {
-        var judged = judge("[:w 1 1]; [:w 1 3] [:r 1 1] [:w 1 4]; [:r 1 4]", "read-uncommitted");
-        judged.passes();
-        assertTrue(judged.out().contains("warning: internal"), judged.out());
-        assertTrue(judged.out().contains("To treat warnings as failures, add --strict."), judged.out());
+        judge("[:w 1 1]; [:w 1 3] [:r 1 1] [:w 1 4]; [:r 1 4]", "read-uncommitted")
+                .passesWith("warning: internal", "To treat warnings as failures, add --strict.");
     }
 
     @Test
@@ -77,9 +63,7 @@ final class ProvenViolationTest {
         var node = "tests/gallery/nodes/3b-hello.java";
         Check.shortly(node, "--no-story").failsWith("\n    phantom (", ACCEPTED);
         Check.run("check", node, "--search", "--no-story").failsWith("phantom", ACCEPTED);
-        var official = Check.shortly(node, "--official");
-        official.passes();
-        assertTrue(official.out().contains("warning: phantom ("), official.out());
+        Check.shortly(node, "--official").passesWith("warning: phantom (");
         Check.shortly(node, "--official", "--strict").isRefusedWith("Use only one of them");
     }
 }

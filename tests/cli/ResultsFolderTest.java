@@ -26,15 +26,8 @@ class ResultsFolderTest {
     Path folder;
 
     private static Check check(Path program, Path store) {
-        return Check.run(
-                "check",
-                "1",
-                "--bin=" + program,
-                "--store=" + store,
-                "--time-limit=0.1",
-                "--rate=50",
-                "--seeds=2",
-                "--jobs=1");
+        return Check.line(
+                "check 1 --time-limit=0.1 --rate=50 --seeds=2 --jobs=1", "--bin=" + program, "--store=" + store);
     }
 
     /** The node is correct only the first time that it starts. */

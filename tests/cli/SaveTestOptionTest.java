@@ -3,6 +3,7 @@ package cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static testing.Texts.assertContains;
 
 import bench.support.ExitCodes;
 import java.io.IOException;
@@ -47,7 +48,7 @@ class SaveTestOptionTest {
 
         // Faults alone can break an invariant, and then the shrunk run has no client operation.
         boolean needsNoClient = source.contains("broke the invariant") && source.contains("new Script(List.of())");
-        assertTrue(source.contains(needsNoClient ? ".faults(FaultSchedule" : ".operation("), source);
+        assertContains(source, needsNoClient ? ".faults(FaultSchedule" : ".operation(");
     }
 
     @Tag("long")
@@ -124,10 +125,7 @@ class SaveTestOptionTest {
     void writesNothingIfNothingFailed() {
         Path test = folder.resolve("test/EchoTest.java");
 
-        Check check = Check.shortly("1", "--save-test", test.toString());
-
-        check.passes();
-        assertTrue(check.out().contains("no test was saved, because no run failed"), check.out());
+        Check.shortly("1", "--save-test", test.toString()).passesWith("no test was saved, because no run failed");
         assertFalse(Files.exists(test.getParent()));
     }
 

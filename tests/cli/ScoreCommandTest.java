@@ -2,6 +2,7 @@ package cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static testing.Texts.assertContains;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -25,7 +26,7 @@ final class ScoreCommandTest {
         score --sweep nodes=2..5             | name the stage
         """)
     void whatCannotBeScoredIsRefusedBeforeAnythingIsPrinted(String words, String reason) {
-        Check.run(words.split(" ")).isRefusedWith(reason);
+        Check.line(words).isRefusedWith(reason);
     }
 
     @Test
@@ -33,9 +34,7 @@ final class ScoreCommandTest {
         var json = folder.resolve("scores.json");
         var markdown = folder.resolve("scores.md");
         var words = "score --compare 3b,3b-grid --seeds 1 --fault-seeds 1 --json " + json + " --markdown " + markdown;
-        var check = Check.run(words.split(" "));
-        check.passes();
-        assertTrue(check.out().contains("3b-grid against 3b"), check::toString);
+        Check.line(words).passesWith("3b-grid against 3b");
         assertTrue(Files.readString(markdown).contains("## 3b-grid against 3b"));
         assertTrue(Json.MAPPER
                 .readTree(Files.readString(json))
@@ -51,7 +50,7 @@ final class ScoreCommandTest {
         var once = Files.readString(file);
         Files.delete(file);
         Check.run(words).passes();
-        assertTrue(once.contains("\"3a\""), once);
+        assertContains(once, "\"3a\"");
         assertEquals(once, Files.readString(file));
     }
 }

@@ -6,9 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.regex.Pattern;
 import node.Json;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -47,30 +44,28 @@ final class SearchTest {
         var found = Check.run(words(node, options));
         found.failsWith("    " + anomaly + ": ", "replay: ./jbang check ");
 
-        var replay = Pattern.compile("replay: ./jbang (.*)").matcher(found.out());
-        assertTrue(replay.find());
-        Check.run(replay.group(1).split(" ")).failsWith("    " + anomaly + " (", replay.group());
+        Check.line(found.replay()).failsWith("    " + anomaly + " (", "replay: ./jbang " + found.replay());
     }
 
     /** Most operations of a log are about different keys, and then it does not matter that each node has a log of its own. */
     @Tag("long")
     @Test
     void findsWhatTakesTwoSendsToOneKey() {
-        Check.run("check", "tests/gallery/nodes/5b-own-logs.java", "--search", "--no-story")
+        Check.line("check tests/gallery/nodes/5b-own-logs.java --search --no-story")
                 .failsWith("    inconsistent-offsets: ", "--schedule 2x2/none");
     }
 
     @Test
     void hasNoTableWhereTheSmallestSizeFails() {
-        var found = Check.run("check", "tests/gallery/nodes/2-no-node.java", "--search", "--no-story");
-        found.failsWith("replay: ");
-        assertTrue(!found.out().contains(" orders"), found.out());
+        Check.line("check tests/gallery/nodes/2-no-node.java --search --no-story")
+                .failsWith("replay: ")
+                .omits(" orders");
     }
 
     /** Who changes nothing may be shown for ever what was there before another one's add. */
     @Test
     void findsWhatAnOldStateOfAStoreHides() {
-        Check.run("check", "tests/gallery/nodes/4-reads-the-past.java", "--search", "--no-story")
+        Check.line("check tests/gallery/nodes/4-reads-the-past.java --search --no-story")
                 .failsWith("    wrong final read: ", "--schedule 2x2/none/");
     }
 
@@ -83,7 +78,7 @@ final class SearchTest {
     /** That is ten seconds, and nobody awaits anything meanwhile. */
     @Test
     void letsACutOutlastADeadline() {
-        Check.run("check", "challenges/variants/3c-deadline.java", "--search", "--no-story")
+        Check.line("check challenges/variants/3c-deadline.java --search --no-story")
                 .failsWith("    lost: ", "--schedule 2x2/cut-n");
     }
 
@@ -91,16 +86,15 @@ final class SearchTest {
     @Tag("long")
     void losesAMessageWhereThatIsAsked() {
         var toldOnce = "check " + NODES + "told-once.java -w broadcast --node-count 2 --search";
-        Check.run((toldOnce + " --time 4").split(" ")).passes();
-        Check.run((toldOnce + " --faults loss").split(" "))
-                .failsWith("    lost: ", "--schedule 2x2/lost-n", "lost in the network");
+        Check.line(toldOnce + " --time 4").passes();
+        Check.line(toldOnce + " --faults loss").failsWith("    lost: ", "--schedule 2x2/lost-n", "lost in the network");
     }
 
     /** Echoes make no difference to each other, so there are few orders. */
     @Test
     void saysWhatItHasSeen() throws IOException {
         var json = folder.resolve("out.json");
-        var seen = Check.run("check", "1", "--search", "--time", "60", "--json", json.toString());
+        var seen = Check.line("check 1 --search --time 60 --json", json);
         seen.passes();
         assertTrue(
                 seen.out().matches("(?s).*all [\\d,]+ orders\\n    all: every order .*6\\.0 s late.*\\n"), seen.out());
@@ -131,8 +125,6 @@ final class SearchTest {
         "--schedule 0x2/none --seed 1, such as 2x3/"
     })
     void refusesWhatMakesNoSense(String options, String part) {
-        var words = new ArrayList<>(List.of("check", "3b"));
-        words.addAll(List.of(options.split(" ")));
-        Check.run(words.toArray(String[]::new)).isRefusedWith(part);
+        Check.line("check 3b " + options).isRefusedWith(part);
     }
 }

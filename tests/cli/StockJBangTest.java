@@ -1,8 +1,8 @@
 package cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static testing.Texts.assertContains;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -32,13 +32,6 @@ final class StockJBangTest {
     }
 
     @Test
-    void aProgramIsNotWarnedOf() throws IOException {
-        var check = Check.shortly(Check.source(folder, "1-mine.java", echo()).toString());
-        check.passes();
-        assertFalse(check.out().contains("warning"), check.out());
-    }
-
-    @Test
     void noKernelOrNoneWhereItIsSaidToBe() throws IOException {
         var refusal = "FILE needs the line " + KERNEL;
         warnsOf(echo().replace(KERNEL, ""), refusal);
@@ -55,7 +48,7 @@ final class StockJBangTest {
         var warning =
                 "    warning: jbang run fails (2): " + file + " needs the line //SOURCES ../../shared/node/*.java\n"
                         + "        " + file + " needs the line //SOURCES ../../shared/kv/*.java\n";
-        assertTrue(check.out().contains(warning), check.out());
+        assertContains(check.out(), warning);
     }
 
     @Test
@@ -111,9 +104,9 @@ final class StockJBangTest {
                 new EchoNode().serve();
             }
             """;
-        var check = Check.shortly(Check.source(folder, "compact.java", text).toString(), "--workload", "echo");
-        check.passes();
-        assertFalse(check.out().contains("warning"), check.out());
+        Check.shortly(Check.source(folder, "compact.java", text).toString(), "--workload", "echo")
+                .passes()
+                .omits("warning");
         Check.shortly(Check.source(folder, "1-compact.java", text).toString())
                 .hasNoNodeWith("1-compact.java has a method or a field outside any class", "extends Node");
     }

@@ -1,10 +1,10 @@
 package cli;
 
+import bench.support.Folders;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 
 /** The store of the checks that tests run without {@code --store}. It is deleted when the tests end. */
 final class TemporaryStore {
@@ -23,10 +23,8 @@ final class TemporaryStore {
     }
 
     private static void delete(Path folder) {
-        try (var paths = Files.walk(folder)) {
-            for (Path path : paths.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(path);
-            }
+        try {
+            Folders.delete(folder);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

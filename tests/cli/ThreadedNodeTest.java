@@ -1,8 +1,6 @@
 package cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import bench.support.ExitCodes;
 import java.io.IOException;
@@ -53,10 +51,8 @@ class ThreadedNodeTest {
     void broadcastThatNeverRetriesFailsUnderPartitions() throws IOException {
         String file = broadcastNode("3b-completable-future", "3c-no-retry.java");
 
-        var check = Check.run("check", file, "--seeds", "1", "--time-limit", "8", "--nemesis-interval", "2");
-
-        assertEquals(ExitCodes.FAIL, check.exit(), check::toString);
-        assertTrue(check.out().contains("lost"), check.out());
+        Check.run("check", file, "--seeds", "1", "--time-limit", "8", "--nemesis-interval", "2")
+                .exitsWith(ExitCodes.FAIL, "lost");
     }
 
     @RealTime
@@ -67,12 +63,8 @@ class ThreadedNodeTest {
         var check =
                 Check.shortly("2", "--no-story", Check.echoNode(folder, handler).toString());
 
-        assertEquals(ExitCodes.FAIL, check.exit(), check::toString);
-        assertTrue(check.out().contains("mismatch"), check.out());
-        assertEquals(
-                1,
-                check.out().lines().filter(line -> line.contains("results: ")).count(),
-                check.out());
+        check.exitsWith(ExitCodes.FAIL, "mismatch");
+        assertEquals(1, check.linesWith("results: ").size(), check.out());
         assertOneNote(
                 check,
                 "1-test.java:" + Check.HANDLER_LINE + " uses a parallel stream",
@@ -83,10 +75,7 @@ class ThreadedNodeTest {
     void futureOnTheNodesOwnLoopStaysInTheSimulator() throws IOException {
         String handler = "java.util.concurrent.CompletableFuture.runAsync(() -> {}, this::go);" + ECHO;
 
-        var check = Check.shortly(Check.echoNode(folder, handler).toString());
-
-        check.passes();
-        assertFalse(check.out().contains("results: "), check.out());
+        Check.shortly(Check.echoNode(folder, handler).toString()).passes().omits("results: ");
     }
 
     @ParameterizedTest

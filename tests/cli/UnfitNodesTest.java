@@ -1,15 +1,11 @@
 package cli;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import bench.support.ExitCodes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
 import node.Json;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -46,18 +42,11 @@ final class UnfitNodesTest {
     /** Of a right node, one of whose handlers has a statement more. */
     private Check check(String handler, String statement, String options) throws IOException {
         var file = Check.source(folder, "unfit.java", NODE.replace("/*" + handler + "*/", statement));
-        var words = new ArrayList<>(List.of("check", file.toString(), "--json", json().toString()));
-        words.addAll(List.of(("-w broadcast --node-count 2 --time-limit 2 " + options).split(" ")));
-        return Check.run(words.toArray(String[]::new));
+        return Check.line("check -w broadcast --node-count 2 --time-limit 2 " + options, "--json", json(), file);
     }
 
     private Path json() {
         return folder.resolve("out.json");
-    }
-
-    private static void assertVacuous(Check check, String part) {
-        assertEquals(ExitCodes.VACUOUS, check.exit(), check::toString);
-        assertTrue(check.out().contains(part), check::toString);
     }
 
     @Test
@@ -86,9 +75,9 @@ final class UnfitNodesTest {
     @Tag("long")
     void aBusyHandlerIsNotTakenForChance() throws IOException {
         var busy = "var sum = new Object() { long it; }; for (int i = 0; i < 20_000_000; i++) sum.it += i;";
-        var check = check("broadcast", busy + " if (true) return new BroadcastOk();", "--rate 5 --seed 1");
-        check.failsWith("✗ lost", "too large to trace the nodes' state");
-        assertFalse(check.out().contains("not deterministic"), check::toString);
+        check("broadcast", busy + " if (true) return new BroadcastOk();", "--rate 5 --seed 1")
+                .failsWith("✗ lost", "too large to trace the nodes' state")
+                .omits("not deterministic");
     }
 
     /** At this rate the whole run has no broadcast, and so does not fail. */
@@ -96,16 +85,16 @@ final class UnfitNodesTest {
     @Tag("long")
     void aKindOfOperationThatNeverSucceedsIsNoPass() throws IOException {
         var check = check("broadcast", "if (true) throw new RpcError(11, id());", "--search --time 4 --rate 0");
-        assertVacuous(check, "never ok: no broadcast succeeded; the first error: error 11");
-        assertVacuous(check, "of the runs were inconclusive");
+        check.exitsWith(ExitCodes.VACUOUS, "never ok: no broadcast succeeded; the first error: error 11");
+        check.exitsWith(ExitCodes.VACUOUS, "of the runs were inconclusive");
     }
 
     @Test
     @Tag("long")
     void runsThatNeverGoQuietAreNoMatterOfTime() throws IOException {
-        var check = check("tell", "tell(m.message());", "--search --rate 0");
-        assertVacuous(check, "of the runs never went quiet");
-        assertFalse(check.out().contains("not started"), check::toString);
+        check("tell", "tell(m.message());", "--search --rate 0")
+                .exitsWith(ExitCodes.VACUOUS, "of the runs never went quiet")
+                .omits("not started");
     }
 
     /** It had ten seconds left to pass its values on. */
@@ -113,9 +102,9 @@ final class UnfitNodesTest {
     void aNodeThatEndsInTheQuietHasLostNothing() throws IOException {
         var keepsNothing =
                 "after(java.time.Duration.ofSeconds(5), () -> System.exit(1)); if (true) return new BroadcastOk();";
-        var check = check("broadcast", keepsNothing, "--rate 10 --seed 1 --no-story");
-        check.failsWith("node failure");
-        assertFalse(check.out().contains("lost"), check::toString);
+        check("broadcast", keepsNothing, "--rate 10 --seed 1 --no-story")
+                .failsWith("node failure")
+                .omits("lost");
     }
 
     @Test

@@ -5,9 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import bench.run.Stage;
-import bench.support.ExitCodes;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -25,70 +23,43 @@ class VariedRunsTest {
 
     /** Correct with its usual constant, which a stress run replaces. */
     private static final String TRUNCATES = """
-        import node.*;
-
-        final class Truncating extends Node {
-            record Echo(String echo) implements Request<EchoOk> {}
-
-            record EchoOk(String echo) {}
-
-            private final SimulatorHints hints = new SimulatorHints(this);
-
-            Truncating() {
-                on(Echo.class, request -> {
-                    int length = Math.min(hints.vary("buffer size", 1000, 2), request.echo().length());
-                    return new EchoOk(request.echo().substring(0, length));
-                });
-            }
-        }
+        int size = new node.SimulatorHints(this).vary("buffer size", 1000, 2);
+        return new EchoOk(m.echo().substring(0, Math.min(size, m.echo().length())));
         """;
-
-    private static String lineWith(String part, Check check) {
-        return check.out()
-                .lines()
-                .filter(line -> line.contains(part))
-                .findFirst()
-                .orElseThrow(() -> new AssertionError(check));
-    }
 
     /** Runs the first replay command in the output, and expects the same anomaly with the same text. */
     private static void assertReplays(Check failed, String anomaly) {
-        assertEquals(ExitCodes.FAIL, failed.exit(), failed::toString);
-        String replay = lineWith("replay: ", failed);
-        Check again = Check.run((replay.substring(replay.indexOf(" check ") + 1) + " --no-story").split(" "));
-        assertEquals(lineWith(anomaly + " (", failed), lineWith(anomaly + " (", again));
+        failed.failsWith(anomaly + " (");
+        Check again = Check.line(failed.replay(), "--no-story");
+        assertEquals(
+                failed.linesWith(anomaly + " (").getFirst(),
+                again.linesWith(anomaly + " (").getFirst());
     }
 
     @Test
     void aPlainCheckFindsABugInASmallRunAndPrintsItsReplay() {
         Check failed = Check.run("check", DIVERGES, "--strict", "--no-story");
 
-        assertTrue(lineWith("replay: ", failed).contains(" --time-limit 0."), failed::toString);
+        assertTrue(failed.replay().contains(" --time-limit 0."), failed::toString);
         assertReplays(failed, "diverged");
     }
 
     @Test
     void namedSeedsAreOfTheOfficialRun() {
-        Check failed = Check.run("check", "tests/gallery/nodes/3c-no-retry.java", "--seeds", "2", "--no-story");
+        Check failed = Check.line("check tests/gallery/nodes/3c-no-retry.java --seeds 2 --no-story");
 
-        assertFalse(lineWith("replay: ", failed).contains("--time-limit"), failed::toString);
+        assertFalse(failed.replay().contains("--time-limit"), failed::toString);
     }
 
     @Test
     void stressVariesANodesConstantsAndItsFailureReplays(@TempDir Path folder) throws IOException {
-        String file =
-                Files.writeString(folder.resolve("1-truncates.java"), TRUNCATES).toString();
+        String file = Check.echoNode(folder, TRUNCATES).toString();
         Check.shortly(file).passes();
 
         Check failed = Check.run("check", file, "--stress");
 
-        lineWith("buffer size is 2 instead of 1000", failed);
+        failed.failsWith("buffer size is 2 instead of 1000");
         assertReplays(failed, "mismatch");
-    }
-
-    @Test
-    void stressDoesNotCombineWithASearch() {
-        Check.run("check", "3c", "--stress", "--search").isRefusedWith("--stress", "only one");
     }
 
     static Stream<String> stages() {
@@ -109,12 +80,6 @@ class VariedRunsTest {
     void aCrashOnlyMakesTheReadsOfStage4Stale() {
         String faults = Fault.STANDARD.stream().map(Fault::word).collect(Collectors.joining(","));
         Check stressed = Check.run("check", "4", "--stress", "--faults", faults, "--seeds", "15");
-        stressed.passes();
-        List<String> warnings = stressed.out()
-                .lines()
-                .filter(line -> line.contains("warning: "))
-                .map(line -> line.strip().split(" ")[1])
-                .toList();
-        assertEquals(List.of("stale"), warnings);
+        assertEquals(List.of("stale"), stressed.passes().warnings());
     }
 }

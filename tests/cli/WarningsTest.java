@@ -1,7 +1,6 @@
 package cli;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
+import static testing.Texts.assertContains;
 
 import bench.support.ExitCodes;
 import java.io.IOException;
@@ -20,17 +19,14 @@ import testing.Jvm;
 final class WarningsTest {
     @Test
     void areToldAlsoWhereNoFaultStruck() {
-        var check = Check.run(
-                "check tests/gallery/nodes/4-counts-pending-twice.java --node-count 1 --seed 1 --official".split(" "));
-        assertEquals(ExitCodes.VACUOUS, check.exit(), check::toString);
-        assertTrue(check.out().contains("warning: impossible read"), check::toString);
+        Check.line("check tests/gallery/nodes/4-counts-pending-twice.java --node-count 1 --seed 1 --official")
+                .exitsWith(ExitCodes.VACUOUS, "warning: impossible read");
     }
 
     @Test
     void areToldBesideASearch() {
-        var check = Check.run(
-                "check challenges/variants/6c-nothing-shared.java --time-limit 1 --search --time 0.1".split(" "));
-        assertTrue(check.out().contains("warning: nothing-shared"), check::toString);
+        var check = Check.line("check challenges/variants/6c-nothing-shared.java --time-limit 1 --search --time 0.1");
+        assertContains(check.out(), "warning: nothing-shared");
     }
 
     /** The bench knows its clone by a property, so this one has a process of its own. */

@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -132,19 +131,12 @@ class ChapterTest {
                         .history());
     }
 
-    @Test
-    void aFaultThatStruckNothingShowsNothing() {
-        var outcome = run("1", "loss", 1);
-        assertEquals(Verdict.VACUOUS, outcome.verdict());
-        assertEquals("these faults affected nothing: loss", outcome.opinion().vacuous());
-    }
-
-    @Test
-    void severalFaultsOfWhichNoneStruckShowNothing() {
-        var outcome = run("1", "loss,duplication", 1);
+    @ParameterizedTest
+    @ValueSource(strings = {"loss", "loss, duplication"})
+    void faultsThatStruckNothingShowNothing(String faults) {
+        var outcome = run("1", faults.replace(" ", ""), 1);
         assertEquals(Verdict.VACUOUS, outcome.verdict());
         assertEquals(
-                "these faults affected nothing: loss, duplication",
-                outcome.opinion().vacuous());
+                "these faults affected nothing: " + faults, outcome.opinion().vacuous());
     }
 }

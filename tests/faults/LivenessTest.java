@@ -4,20 +4,20 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static testing.Texts.assertContains;
 
 import bench.checker.Anomaly;
-import bench.run.Arguments;
-import bench.run.Limits;
 import bench.run.Liveness;
 import bench.run.Outcome;
 import bench.run.Refusals;
-import bench.run.Trial;
 import bench.run.Verdict;
 import cli.Check;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.ObjIntConsumer;
 import java.util.function.Supplier;
 import node.Node;
 import node.Request;
@@ -40,45 +40,36 @@ class LivenessTest {
 
     private record ProbeOk() {}
 
-    /** Runs {@link #beforeReply} for each request to n1. The other nodes reply at once. */
-    private abstract static class EchoNode extends Node {
+    /** Runs {@code beforeReply} with the number of each request to n1. The other nodes reply at once. */
+    private static final class EchoNode extends Node {
         private int requests;
 
-        EchoNode() {
+        EchoNode(ObjIntConsumer<Node> beforeReply) {
             on(Probe.class, _ -> new ProbeOk());
             on(Echo.class, request -> {
                 requests++;
                 if (id().equals("n1")) {
-                    beforeReply(requests);
+                    beforeReply.accept(this, requests);
                 }
                 return new EchoOk(request.echo());
             });
         }
-
-        abstract void beforeReply(int requestNumber);
     }
 
     private static Node blockingFrom(int first, int last) {
-        return new EchoNode() {
-            @Override
-            void beforeReply(int requestNumber) {
-                if (requestNumber >= first && requestNumber <= last) {
-                    promise().get();
-                }
+        return new EchoNode((node, requestNumber) -> {
+            if (requestNumber >= first && requestNumber <= last) {
+                node.promise().get();
             }
-        };
+        });
     }
 
     private static Outcome run(Supplier<Node> nodes, String arguments) {
-        String line = "-w echo --node-count 2 --rate 20 --time-limit 30 " + arguments;
-        var trial = new Trial(Arguments.parse(line.strip(), List.of()), Limits.NONE);
-        return Runs.simulate(nodes, trial, 1);
+        return Runs.simulate(nodes, Runs.trial("-w echo --node-count 2 --rate 20 --time-limit 30 " + arguments), 1);
     }
 
     private static Optional<Anomaly> unresponsive(Outcome outcome) {
-        return outcome.anomalies().stream()
-                .filter(anomaly -> anomaly.type().equals(Liveness.UNRESPONSIVE))
-                .findFirst();
+        return Runs.anomalies(outcome, Liveness.UNRESPONSIVE).stream().findFirst();
     }
 
     private static boolean hasTimeouts(Outcome outcome) {
@@ -105,15 +96,11 @@ class LivenessTest {
 
     @Test
     void anErrorIsAReplyEvenIfItsCodeMeansTimeout() {
-        Outcome outcome = run(
-                () -> new EchoNode() {
-                    @Override
-                    void beforeReply(int requestNumber) {
-                        sleep(Duration.ofSeconds(3));
-                        throw new RpcError(RpcError.TIMEOUT, "gave up");
-                    }
-                },
-                "");
+        Supplier<Node> nodes = () -> new EchoNode((node, _) -> {
+            node.sleep(Duration.ofSeconds(3));
+            throw new RpcError(RpcError.TIMEOUT, "gave up");
+        });
+        Outcome outcome = run(nodes, "");
         assertTrue(hasTimeouts(outcome));
         assertEquals(Optional.empty(), unresponsive(outcome));
     }
@@ -121,32 +108,23 @@ class LivenessTest {
     @ParameterizedTest
     @ValueSource(strings = {"--nemesis partition", "--faults loss", "--nemesis kill", "--nemesis pause"})
     void aNodeMayWaitWhileAFaultIsActive(String fault) {
-        Outcome outcome = run(
-                () -> new EchoNode() {
-                    @Override
-                    void beforeReply(int requestNumber) {
-                        retry(() -> rpc("n0", new Probe(), Duration.ofSeconds(5)));
-                    }
-                },
-                "--time-limit 100 " + fault);
+        Supplier<Node> nodes =
+                () -> new EchoNode((node, _) -> node.retry(() -> node.rpc("n0", new Probe(), Duration.ofSeconds(5))));
+        Outcome outcome = run(nodes, "--time-limit 100 " + fault);
         assertTrue(hasTimeouts(outcome));
         assertEquals(Optional.empty(), unresponsive(outcome));
     }
 
     private static Node refusingFrom(int first, int last, int code) {
-        return new EchoNode() {
-            @Override
-            void beforeReply(int requestNumber) {
-                if (requestNumber >= first && requestNumber <= last) {
-                    throw new RpcError(code, "no leader");
-                }
+        return new EchoNode((node, requestNumber) -> {
+            if (requestNumber >= first && requestNumber <= last) {
+                throw new RpcError(code, "no leader");
             }
-        };
+        });
     }
 
     private static Optional<String> outOfService(Outcome outcome) {
-        return outcome.anomalies().stream()
-                .filter(anomaly -> anomaly.type().equals(Refusals.OUT_OF_SERVICE))
+        return Runs.anomalies(outcome, Refusals.OUT_OF_SERVICE).stream()
                 .map(Anomaly::text)
                 .findFirst();
     }
@@ -170,21 +148,17 @@ class LivenessTest {
 
     /** Returns a node that refuses requests for {@code penalty} after it has failed to reach n0. */
     private static Node suspecting(Duration penalty) {
-        return new EchoNode() {
-            private Instant refusesUntil = Instant.MIN;
-
-            @Override
-            void beforeReply(int requestNumber) {
-                if (now().isBefore(refusesUntil)) {
-                    throw new RpcError(RpcError.TEMPORARILY_UNAVAILABLE, "no leader");
-                }
-                try {
-                    rpc("n0", new Probe());
-                } catch (RpcError e) {
-                    refusesUntil = now().plus(penalty);
-                }
+        var refusesUntil = new AtomicReference<>(Instant.MIN);
+        return new EchoNode((node, _) -> {
+            if (node.now().isBefore(refusesUntil.get())) {
+                throw new RpcError(RpcError.TEMPORARILY_UNAVAILABLE, "no leader");
             }
-        };
+            try {
+                node.rpc("n0", new Probe());
+            } catch (RpcError e) {
+                refusesUntil.set(node.now().plus(penalty));
+            }
+        });
     }
 
     @Test
@@ -193,20 +167,15 @@ class LivenessTest {
         assertEquals(Optional.empty(), outOfService(run(() -> suspecting(Duration.ofSeconds(8)), partitions)));
         String text = outOfService(run(() -> suspecting(Duration.ofHours(1)), partitions))
                 .orElseThrow();
-        assertTrue(text.contains("10 s after the last fault had ended, it still replied with"), text);
+        assertContains(text, "10 s after the last fault had ended, it still replied with");
     }
 
     @Test
     void remarksOnRequestsThatAPeerDoesNotUnderstand() {
         record Unknown() implements Request<ProbeOk> {}
-        Outcome outcome = run(
-                () -> new EchoNode() {
-                    @Override
-                    void beforeReply(int requestNumber) {
-                        assertThrows(RpcError.class, () -> rpc("n0", new Unknown()));
-                    }
-                },
-                "");
+        Supplier<Node> nodes =
+                () -> new EchoNode((node, _) -> assertThrows(RpcError.class, () -> node.rpc("n0", new Unknown())));
+        Outcome outcome = run(nodes, "");
         String remark = outcome.opinion().remarks().getFirst();
         assertTrue(
                 remark.matches("servers sent each other \\d+ replies with error 10; .* n0 to n1: .*unknown.*"), remark);
@@ -217,14 +186,11 @@ class LivenessTest {
     @Tag("long")
     void aLogWithOneDeadlockedNodeFailsUnderStrict() {
         String command = DEADLOCK + " --availability 0.99";
-        Check lenient = Check.run(command.split(" "));
-        assertEquals(0, lenient.exit(), lenient::toString);
-        assertTrue(lenient.out().contains("warning: unresponsive (8): n1 completed no send"), lenient.out());
+        Check.line(command).exitsWith(0, "warning: unresponsive (8): n1 completed no send");
 
-        Check strict = Check.run((command + " --strict").split(" "));
-        assertEquals(1, strict.exit(), strict::toString);
-        assertTrue(strict.out().contains("unresponsive (8): n1 completed no send"), strict.out());
-        assertFalse(strict.out().contains("warning"), strict.out());
+        Check.line(command + " --strict")
+                .exitsWith(1, "unresponsive (8): n1 completed no send")
+                .omits("warning");
     }
 
     @Test

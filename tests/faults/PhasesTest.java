@@ -3,10 +3,7 @@ package faults;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import bench.run.Arguments;
-import bench.run.Limits;
 import bench.run.Outcome;
-import bench.run.Trial;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -35,8 +32,7 @@ class PhasesTest {
     }
 
     private static Outcome run(Supplier<Node> nodes, String arguments, Trace trace) {
-        var options = Arguments.parse("-w echo " + arguments, List.of());
-        return Runs.simulate(nodes, new Trial(options, Limits.NONE), 1, trace);
+        return Runs.simulate(nodes, Runs.trial("-w echo " + arguments), 1, trace);
     }
 
     @Test
@@ -64,11 +60,7 @@ class PhasesTest {
                 "--node-count 1 --concurrency 20 --rate 100 --time-limit 60 --faults slow",
                 null);
         assertTrue(outcome.stats().oks() < outcome.stats().invocations(), "no client had gone");
-        assertEquals(
-                List.of(),
-                outcome.anomalies().stream()
-                        .filter(anomaly -> anomaly.type().equals("late answer"))
-                        .toList());
+        assertEquals(List.of(), Runs.anomalies(outcome, "late answer"));
     }
 
     /** A client that stayed would take the answer, and nobody would know that it came too late. */
@@ -82,10 +74,6 @@ class PhasesTest {
         };
         var outcome = run(nodes, "--node-count 1 --rate 1 --time-limit 60 --faults crash", null);
         assertTrue(lives.get() > 1, "no crash");
-        assertEquals(
-                1,
-                outcome.anomalies().stream()
-                        .filter(anomaly -> anomaly.type().equals("late answer"))
-                        .count());
+        assertEquals(1, Runs.anomalies(outcome, "late answer").size());
     }
 }

@@ -3,10 +3,7 @@ package faults;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import bench.run.Arguments;
-import bench.run.Limits;
 import bench.run.Outcome;
-import bench.run.Trial;
 import bench.run.Verdict;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -70,8 +67,8 @@ class TrafficGrowthTest {
     }
 
     private static List<String> remarks(Gossip gossip) {
-        var options = Arguments.parse("-w g-set --node-count 2 --rate 10 --time-limit 2", List.of());
-        var trial = new Trial(options, Limits.NONE).strict();
+        var trial =
+                Runs.trial("-w g-set --node-count 2 --rate 10 --time-limit 2").strict();
         Outcome outcome = Runs.simulate(() -> new SetNode(gossip), trial, 1);
         assertEquals(Verdict.PASS, outcome.verdict(), () -> outcome.anomalies().toString());
         return outcome.opinion().remarks();

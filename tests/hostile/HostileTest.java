@@ -9,7 +9,7 @@ import bench.run.Stage;
 import bench.run.Verdict;
 import bench.source.NodeSource;
 import bench.source.SourceProblem;
-import bench.workload.Workloads;
+import bench.support.Folders;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.io.BufferedOutputStream;
 import java.io.File;
@@ -118,7 +118,8 @@ class HostileTest {
         int seconds = 4 + nodes * LINES / 10_000;
         var outcome = run(stage, command, seconds, 1);
         if (reports(reports).size() < nodes) { // the machine is busy: so they get more time
-            deleteAll(reports);
+            Folders.delete(reports);
+            Files.createDirectory(reports);
             outcome = run(stage, command, seconds, 8);
         }
         assertPasses(outcome);
@@ -135,7 +136,7 @@ class HostileTest {
     /** @param times how many times as long it lasts; it asks for no more then, since a node has to keep what it is told */
     private static Outcome run(Stage stage, List<String> command, int seconds, int times) {
         var trial = Siege.trial(stage, "--time-limit", "" + times * seconds, "--rate", "" + 50.0 / times);
-        return ProcessRun.run(command, Workloads.named(trial.options().workload()), trial, 1);
+        return ProcessRun.run(command, trial.workload(), trial, 1);
     }
 
     private static void write(HostileLines lines, Path file) throws IOException {
@@ -157,18 +158,15 @@ class HostileTest {
     private static List<String> node(Stage stage) throws SourceProblem {
         var source = NodeSource.read(Siege.file(stage));
         var classes = folder.resolve(stage.id());
-        int exit = ToolProvider.getSystemJavaCompiler()
-                .run(
-                        null,
-                        null,
-                        null,
-                        "-proc:none",
-                        "-cp",
-                        CLASS_PATH,
-                        "-d",
-                        classes.toString(),
-                        source.file().toString());
-        assertEquals(0, exit);
+        String[] arguments = {
+            "-proc:none",
+            "-cp",
+            CLASS_PATH,
+            "-d",
+            classes.toString(),
+            source.file().toString()
+        };
+        assertEquals(0, ToolProvider.getSystemJavaCompiler().run(null, null, null, arguments));
         return java(
                 classes + File.pathSeparator + CLASS_PATH,
                 source.directives("MAIN").getFirst());
@@ -181,11 +179,5 @@ class HostileTest {
             for (var file : files.toList()) reports.add(Files.readString(file));
         }
         return reports;
-    }
-
-    private static void deleteAll(Path reports) throws IOException {
-        try (var files = Files.list(reports)) {
-            for (var file : files.toList()) Files.delete(file);
-        }
     }
 }

@@ -1,5 +1,7 @@
 package hostile;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+
 import bench.checker.Checker;
 import bench.edn.Notation;
 import bench.run.Arguments;
@@ -9,12 +11,10 @@ import bench.run.Simulation;
 import bench.run.Stage;
 import bench.run.Trial;
 import bench.source.NodeSource;
-import bench.source.SourceProblem;
 import bench.workload.Client;
 import bench.workload.Generator;
 import bench.workload.Options;
 import bench.workload.Workload;
-import bench.workload.Workloads;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -53,18 +53,14 @@ record Siege(Outcome outcome, List<Node> nodes, List<Message> messages, int deli
     }
 
     static Supplier<Node> nodes(Path file) {
-        try {
-            return NodeSource.read(file).load();
-        } catch (SourceProblem e) {
-            throw new AssertionError(e);
-        }
+        return assertDoesNotThrow(() -> NodeSource.read(file).load());
     }
 
     /** A run without hostile lines, of which the messages are known. */
     static Siege none(Stage stage, Path file) {
         var trace = new Trace();
         var run = new Run(stage, file, null, 0);
-        var siege = run.run(Workloads.named(run.trial.options().workload()), trace);
+        var siege = run.run(run.trial.workload(), trace);
         var messages = trace.events().stream()
                 .filter(Event.Sent.class::isInstance)
                 .map(event -> ((Event.Sent) event).content())
@@ -76,7 +72,7 @@ record Siege(Outcome outcome, List<Node> nodes, List<Message> messages, int deli
     /** @param lines how many hostile ones each node gets */
     static Siege of(Stage stage, Path file, HostileLines hostile, int lines) {
         var run = new Run(stage, file, hostile, lines);
-        return run.run(Workloads.named(run.trial.options().workload()), null);
+        return run.run(run.trial.workload(), null);
     }
 
     private static final class Run {

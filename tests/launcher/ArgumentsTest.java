@@ -189,9 +189,7 @@ class ArgumentsTest extends WithClone {
     @Test
     void aColonInTheNameIsRefusedBecauseNoClassPathCanHaveOne() throws Exception {
         var odd = new Clone(Files.createDirectory(folder.resolve("odd")), "a:b");
-        var result = odd.jbang("5c");
-        assertEquals(69, result.code());
-        assertTrue(result.err().contains("colon"), result.err());
+        odd.jbang("5c").isUnavailable("colon");
     }
 
     @Test

@@ -87,15 +87,6 @@ class BuildTest extends WithClone {
     }
 
     @Test
-    void aChangeTakenBackNeedsNoBuild() throws Exception {
-        clone.jbang("5c");
-        clone.write("challenges/5c.java", "worse");
-        clone.jbang("5c");
-        clone.write("challenges/5c.java", Clone.STAGE);
-        expect("stage 5c\nthe bench\nthe node\n", 2);
-    }
-
-    @Test
     void aTouchedSourceNeedsNoBuild() throws Exception {
         clone.jbang("5c");
         Files.setLastModifiedTime(clone.root.resolve("challenges/5c.java"), FileTime.fromMillis(9_999_999_999_999L));
@@ -170,9 +161,7 @@ class BuildTest extends WithClone {
     @Test
     void sourcesThatNeverRestEndInAMessage() throws Exception {
         clone.set("DURING_BUILD", "echo more >>challenges/5c.java");
-        var result = clone.jbang("5c");
-        assertEquals(69, result.code());
-        assertTrue(result.complaint().contains("changed during each of 3 builds"), result.err());
+        clone.jbang("5c").isUnavailable("changed during each of 3 builds");
         assertEquals(List.of(), Clone.names(launch));
     }
 

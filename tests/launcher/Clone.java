@@ -1,5 +1,8 @@
 package launcher;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static testing.Texts.assertContains;
+
 import bench.process.Script;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -195,6 +198,13 @@ final class Clone {
 
     /** What a launcher did. */
     record Result(int code, String out, String err) {
+        /** The launcher gave up with its own exit code, and said why. */
+        void isUnavailable(String... parts) {
+            assertEquals(69, code, err);
+            assertEquals("", out);
+            assertContains(complaint(), parts);
+        }
+
         /** Its standard error without the lines that tell of progress. */
         String complaint() {
             return err.lines()

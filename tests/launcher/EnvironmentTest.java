@@ -1,7 +1,6 @@
 package launcher;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import bench.process.Script;
@@ -53,11 +52,7 @@ class EnvironmentTest extends WithClone {
             exit 1
             """);
         for (String verb : List.of("check", "test")) { // built before, and not yet
-            Clone.Result result = clone.jbang(verb);
-            assertEquals(69, result.code());
-            assertEquals("", result.out());
-            assertTrue(result.err().contains("java does not start: Could not reserve enough space"), result.err());
-            assertTrue(result.err().contains("ulimit -a"), result.err());
+            clone.jbang(verb).isUnavailable("java does not start: Could not reserve enough space", "ulimit -a");
         }
     }
 }

@@ -3,6 +3,7 @@ package launcher;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static testing.Texts.assertContains;
 
 import bench.process.Script;
 import java.nio.file.Files;
@@ -141,11 +142,10 @@ class FetchTest extends Fetching {
             clone.set("MAVEN_DOES", "cat \"$pom\" >'" + folder + "/pom'; " + clone.get("MAVEN_DOES"));
             expectInstalled("one-1.0.jar", "two-2.0.Final.jar");
             var pom = Files.readString(folder.resolve("pom")).replaceAll("\\s", "");
-            assertTrue(
-                    pom.contains("<groupId>g.roup</groupId><artifactId>one</artifactId><version>1.0</version>"), pom);
-            assertTrue(
-                    pom.contains("<groupId>group</groupId><artifactId>two</artifactId><version>2.0.Final</version>"),
-                    pom);
+            assertContains(
+                    pom,
+                    "<groupId>g.roup</groupId><artifactId>one</artifactId><version>1.0</version>",
+                    "<groupId>group</groupId><artifactId>two</artifactId><version>2.0.Final</version>");
             assertEquals(2, pom.split("<artifactItem>").length - 1);
         }
 
@@ -157,7 +157,7 @@ class FetchTest extends Fetching {
             assertEquals("", result.complaint());
             assertFalse(result.out().contains("noise"));
             var options = Files.readString(folder.resolve("options"));
-            assertTrue(options.contains("\"-Duser.home=" + clone.home + "\""), options);
+            assertContains(options, "\"-Duser.home=" + clone.home + "\"");
         }
 
         @Test
@@ -165,7 +165,7 @@ class FetchTest extends Fetching {
             clone.set("MAVEN_OPTS", "-Xmx1g -Dhttps.proxyHost=proxy -XX:+UseZGC -Dmaven.repo.local=/r");
             var out = clone.jbang("--version").out();
             for (var property : List.of("https.proxyHost=proxy", "maven.repo.local=/r", "user.home=" + clone.home))
-                assertTrue(out.contains("<-D" + property + ">\n"), out);
+                assertContains(out, "<-D" + property + ">\n");
             assertFalse(out.contains("ZGC") || out.contains("-Xmx1g"), out);
         }
 

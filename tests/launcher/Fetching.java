@@ -29,10 +29,8 @@ abstract class Fetching {
 
     void expectRefusal(String... parts) throws Exception {
         var result = clone.jbang("5c");
-        assertEquals(69, result.code(), result.err());
-        assertEquals("", result.out());
+        result.isUnavailable(parts);
         assertTrue(result.complaint().startsWith("jbang: "), result.err());
-        for (var part : parts) assertTrue(result.complaint().contains(part), part + " in " + result.err());
         assertEquals(List.of(), Clone.names(clone.caches));
         assertEquals(List.of(), Clone.names(clone.root.resolve("build/launch")));
     }

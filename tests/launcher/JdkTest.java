@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -127,20 +126,12 @@ class JdkTest extends WithClone {
     void whereJBangCannotFetchOneTheMessageTellsWhatIsThereAndWhatToDo() throws Exception {
         var old = FakeJdk.in(system.resolve("usr/lib/jvm/old"), "17.0.15");
         clone.set("JDK_INSTALL", "echo '[jbang] [ERROR] the host is unknown' >&2; exit 1");
-        var result = clone.jbang("5c");
-        assertEquals(69, result.code());
-        var message = result.complaint();
-        for (var part : List.of("JDK 17, in " + old, "the host is unknown", "JDK 25", "Debian", "macOS", "Windows"))
-            assertTrue(message.contains(part), part + " in " + message);
+        clone.jbang("5c")
+                .isUnavailable("JDK 17, in " + old, "the host is unknown", "JDK 25", "Debian", "macOS", "Windows");
     }
 
     @Test
     void withoutAnyJdkTheMessageTellsWhatToDo() throws Exception {
-        var result = clone.jbang("check");
-        assertEquals(69, result.code());
-        assertEquals("", result.out());
-        var message = result.complaint();
-        for (var part : List.of("no JDK", "JAVA_HOME", "JDK 25", "Debian", "macOS", "Windows"))
-            assertTrue(message.contains(part), part + " in " + message);
+        clone.jbang("check").isUnavailable("no JDK", "JAVA_HOME", "JDK 25", "Debian", "macOS", "Windows");
     }
 }

@@ -1,5 +1,7 @@
 package testing;
 
+import bench.checker.Anomaly;
+import bench.run.Arguments;
 import bench.run.Failure;
 import bench.run.Outcome;
 import bench.run.Simulation;
@@ -9,9 +11,11 @@ import bench.source.NodeSource;
 import bench.source.Nodes;
 import bench.source.SourceProblem;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.LongStream;
 import node.Node;
+import sim.event.Event;
 import sim.event.Trace;
 
 /** Single simulated runs, for tests that look at an outcome instead of a whole check. */
@@ -36,6 +40,24 @@ public final class Runs {
 
     public static Outcome simulate(Supplier<Node> nodes, Trial trial, long seed, Trace trace) {
         return Simulation.run(nodes, trial.workload(), trial, seed, trace);
+    }
+
+    /** Parses options such as {@code -w echo --rate 5}. The trial has no limits. */
+    public static Trial trial(String options) {
+        return Arguments.trial(options.strip(), List.of());
+    }
+
+    public static List<Anomaly> anomalies(Outcome outcome, String type) {
+        return outcome.anomalies().stream()
+                .filter(anomaly -> anomaly.type().equals(type))
+                .toList();
+    }
+
+    public static <E extends Event> List<E> events(Outcome outcome, Class<E> type) {
+        return outcome.trace().orElseThrow().events().stream()
+                .filter(type::isInstance)
+                .map(type::cast)
+                .toList();
     }
 
     public static Failure firstFailure(Supplier<Node> nodes, Trial trial) {

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static testing.Texts.assertContains;
 import static workshop.Workspaces.exercise;
 
 import bench.source.NodeSource;
@@ -72,9 +73,11 @@ class CarryForwardTest {
         carryForward.apply(exercise("3c"));
 
         var carried = Workspaces.read(workspace, "3c");
-        assertTrue(carried.contains("record Entry3c(Map.Entry<String, String> pair)"), carried);
-        assertTrue(carried.contains("record Broadcast(int message)"), carried);
-        assertTrue(carried.contains("*/\nclass Stage3c { record Nested(Entry3c entry) {} }"), carried);
+        assertContains(
+                carried,
+                "record Entry3c(Map.Entry<String, String> pair)",
+                "record Broadcast(int message)",
+                "*/\nclass Stage3c { record Nested(Entry3c entry) {} }");
     }
 
     @Test
@@ -113,7 +116,7 @@ class CarryForwardTest {
                     .getClass();
             assertEquals("Stage" + id, node.getName());
             assertTrue(carried.indexOf("int mine;") > carried.indexOf("class ElectionNode" + id), carried);
-            assertTrue(carried.contains("// State Machine Safety"), carried);
+            assertContains(carried, "// State Machine Safety");
         }
     }
 
@@ -135,7 +138,7 @@ class CarryForwardTest {
         var before = Workspaces.snapshot(folder);
         assertEquals(Optional.empty(), carryForward.source(exercise(id)));
         var error = assertThrows(UserError.class, () -> carryForward.apply(exercise(id)));
-        assertTrue(error.getMessage().contains(reason), error.getMessage());
+        assertContains(error.getMessage(), reason);
         assertEquals(before, Workspaces.snapshot(folder));
     }
 

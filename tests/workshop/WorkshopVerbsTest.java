@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
+import workshop.judge.EchoNodes;
 
 /** The verbs task, hint, solution and progress. */
 class WorkshopVerbsTest {
@@ -139,10 +140,8 @@ class WorkshopVerbsTest {
     void classTableKeepsAProgramsVerdictsInTheirColumns() throws IOException {
         Path project = projectInAnotherLanguage();
 
-        List<String> lines = Check.run("progress", ada.name(), project.toString())
-                .out()
-                .lines()
-                .toList();
+        List<String> lines =
+                Check.run("progress", ada.name(), project.toString()).lines();
 
         String header = lines.getFirst();
         String row = lines.get(3);
@@ -247,24 +246,13 @@ class WorkshopVerbsTest {
 
     private String claimingAPass(String name, String handler) throws IOException {
         var workspace = Workspaces.withStarters(temp.resolve(name));
-        Workspaces.write(workspace, "1", """
-            class Stage1 extends node.Node {
-                record Echo(String echo) implements node.Request<EchoOk> {}
-                record EchoOk(String echo) {}
-                Stage1() {
-                    on(Echo.class, request -> reply());
-                }
-                EchoOk reply() { %s }
-            }
-            """.formatted(handler));
+        Workspaces.write(workspace, "1", EchoNodes.doing("if (true) { " + handler + " }"));
         Workspaces.recordPass(workspace, "1");
         return workspace.name();
     }
 
     private Check inWorkspace(String... arguments) {
-        var all = new ArrayList<>(List.of(arguments));
-        all.addAll(List.of("--workspace", ada.name()));
-        return Check.run(all.toArray(String[]::new));
+        return Check.run(List.of(arguments), "--workspace", ada.name());
     }
 
     private static String firstLine(String text) {

@@ -1,11 +1,9 @@
 package bench.process;
 
-import bench.run.Arguments;
-import bench.run.Limits;
 import bench.run.ProcessRun;
-import bench.run.Trial;
 import java.time.Duration;
 import java.util.List;
+import testing.Runs;
 
 /** A bench in a process of its own, whose run takes an hour unless somebody ends it. It prints what comes of it. */
 final class EndlessBench {
@@ -15,8 +13,8 @@ final class EndlessBench {
         var main = Thread.currentThread();
         Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().unstarted(() -> joinForAMoment(main)));
         var arguments = System.getProperty("arguments", "--node-count 3");
-        var options = Arguments.parse("-w echo --time-limit 3600 " + arguments, List.of());
-        var outcome = ProcessRun.run(List.of(command), new Ping.Load(), new Trial(options, Limits.NONE), 1);
+        var outcome = ProcessRun.run(
+                List.of(command), new Ping.Load(), Runs.trial("-w echo --time-limit 3600 " + arguments), 1);
         System.out.println(outcome.verdict() + " " + outcome.anomalies());
     }
 

@@ -1,11 +1,13 @@
 package bench.process;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static testing.CommandResult.runIn;
+import static testing.Texts.assertContains;
 
 import bench.launch.Executable;
 import bench.source.SourceProblem;
@@ -23,6 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Programs made of node files. */
@@ -189,7 +192,7 @@ class ExecutableTest {
         var ran = run(changed("homeless", java, "/gone/bin/java"));
         assertEquals(1, ran.code());
         assertEquals("", ran.out());
-        assertTrue(ran.err().contains("/gone/bin/java is missing"), ran.err());
+        assertContains(ran.err(), "/gone/bin/java is missing");
         assertEquals(1, ran.err().lines().count(), ran.err());
     }
 
@@ -202,7 +205,7 @@ class ExecutableTest {
         Files.writeString(file, text);
         var script = folder.resolve("bin").resolve("2");
         var makers = List.of(1, 2).stream()
-                .map(i -> CompletableFuture.supplyAsync(() -> makeUnchecked(file, script)))
+                .map(i -> CompletableFuture.supplyAsync(() -> assertDoesNotThrow(() -> Executable.make(file, script))))
                 .toList();
         var first = makers.get(0).join();
         var made = Files.getLastModifiedTime(script);
@@ -225,14 +228,6 @@ class ExecutableTest {
         assertTrue(run(script).out().contains("\"echo\":4"));
     }
 
-    private static Executable makeUnchecked(Path file, Path script) {
-        try {
-            return Executable.make(file, script);
-        } catch (IOException | SourceProblem e) {
-            throw new AssertionError(e);
-        }
-    }
-
     @Test
     void aNodeThatCannotBeTrainedHasNoCacheAndSaysWhy() throws Exception {
         var made = Executable.make(
@@ -248,23 +243,14 @@ class ExecutableTest {
                         process.onExit().orTimeout(20, TimeUnit.SECONDS).join());
     }
 
-    @Test
-    void aFileWithoutMainIsTold() throws IOException {
-        var file = Files.writeString(
-                folder.resolve("5.java"),
-                NODE.replace("void main", "void other").replace("FIRST", ""));
-        var problem = assertThrows(
-                SourceProblem.class,
-                () -> Executable.make(file, folder.resolve("bin").resolve("5")));
-        assertTrue(problem.getMessage().contains("no main method"), problem.getMessage());
-    }
-
-    @Test
-    void aFileWithoutANodeIsTold() throws IOException {
-        var file = Files.writeString(folder.resolve("6.java"), "final class A { void main() {} }");
-        var problem = assertThrows(
-                SourceProblem.class,
-                () -> Executable.make(file, folder.resolve("bin").resolve("6")));
-        assertTrue(problem.getMessage().contains("has no node"), problem.getMessage());
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        final class A extends node.Node {} | no main method
+        final class A { void main() {} }   | has no node
+        """)
+    void aFileThatIsNoProgramIsRefused(String text, String reason, @TempDir Path own) throws IOException {
+        var file = Files.writeString(own.resolve("5.java"), text);
+        var problem = assertThrows(SourceProblem.class, () -> Executable.make(file, own.resolve("bin/5")));
+        assertContains(problem.getMessage(), reason);
     }
 }

@@ -4,10 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static testing.Runs.events;
+import static testing.Runs.trial;
+import static testing.Texts.assertContains;
 
 import bench.checker.Anomaly;
-import bench.run.Arguments;
-import bench.run.Limits;
 import bench.run.Liveness;
 import bench.run.Outcome;
 import bench.run.ProcessFaults;
@@ -39,19 +40,8 @@ class ProcessFaultsTest {
     @TempDir
     private Path folder;
 
-    private static Trial trial(String arguments) {
-        return new Trial(Arguments.parse(arguments, List.of()), Limits.NONE);
-    }
-
     private static Outcome ping(List<String> command, String arguments) {
         return ProcessRun.run(command, new Ping.Load(), trial("-w echo --rate 100 " + arguments), 1);
-    }
-
-    private static <E extends Event> List<E> events(Outcome outcome, Class<E> type) {
-        return outcome.trace().orElseThrow().events().stream()
-                .filter(type::isInstance)
-                .map(type::cast)
-                .toList();
     }
 
     private static List<String> anomalyTypes(Outcome outcome) {
@@ -149,8 +139,7 @@ class ProcessFaultsTest {
         Trial trial = trial("-w echo --node-count 2 --rate 100 --time-limit 2").strict();
         Outcome outcome = ProcessRun.run(Script.onEcho(folder, onEcho), new Ping.Load(), trial, 1);
         assertEquals(Liveness.UNRESPONSIVE, outcome.gravest().type());
-        assertTrue(
-                outcome.gravest().text().contains(" at n1 "), outcome.gravest().text());
+        assertContains(outcome.gravest().text(), " at n1 ");
     }
 
     @Test

@@ -3,13 +3,11 @@ package bench.process;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
+import static testing.Texts.assertContains;
 
 import bench.checker.Anomaly;
-import bench.run.Arguments;
-import bench.run.Limits;
 import bench.run.Outcome;
 import bench.run.ProcessRun;
-import bench.run.Trial;
 import bench.run.Verdict;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -19,7 +17,10 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import testing.RealTime;
+import testing.Runs;
 
 /** What nodes do and must not do, each as a real process. */
 @Order(1)
@@ -28,8 +29,7 @@ class ProcessRunTest {
     private static Path folder;
 
     private static Outcome run(List<String> command, String arguments) {
-        var options = Arguments.parse("-w echo --rate 100 " + arguments, List.of());
-        return ProcessRun.run(command, new Ping.Load(), new Trial(options, Limits.NONE), 1);
+        return ProcessRun.run(command, new Ping.Load(), Runs.trial("-w echo --rate 100 " + arguments), 1);
     }
 
     private static Outcome runOne(List<String> command) {
@@ -38,16 +38,14 @@ class ProcessRunTest {
 
     private static String failure(Outcome outcome) {
         assertEquals(Verdict.FAIL, outcome.verdict());
-        return outcome.anomalies().stream()
-                .filter(anomaly -> anomaly.type().equals("node failure"))
+        return Runs.anomalies(outcome, "node failure").stream()
                 .map(Anomaly::text)
                 .findFirst()
                 .orElseThrow(() -> new AssertionError("no node failure among " + outcome.anomalies()));
     }
 
     private static void assertTells(Outcome outcome, String... parts) {
-        var failure = failure(outcome);
-        for (var part : parts) assertTrue(failure.contains(part), () -> "\"" + part + "\" is not in: " + failure);
+        assertContains(failure(outcome), parts);
     }
 
     @Test
@@ -101,18 +99,14 @@ class ProcessRunTest {
                 "{\"type\":\"echo_ok\"}");
     }
 
-    @Test
-    void aLineThatDoesNotEndIsTold() throws IOException {
-        assertTells(
-                runOne(Script.onEcho(folder, "exec cat /dev/zero")),
-                "n0 wrote unreadable output to stdout: a line is longer than 16000000 bytes");
-    }
-
-    @Test
-    void aMessageInNobodysNameIsTold() throws IOException {
-        assertTells(
-                runOne(Script.onEcho(folder, "me=chimera; " + Script.ECHO)),
-                "n0 sent a message as chimera, which does not exist");
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+        exec cat /dev/zero        | n0 wrote unreadable output to stdout: a line is longer than 16000000 bytes
+        me=chimera; reply echo_ok | n0 sent a message as chimera, which does not exist
+        send n7 '"type":"hello"'  | n0 sent a message to n7, which does not exist
+        """)
+    void outputThatCannotBeDeliveredIsAFailure(String onEcho, String problem) throws IOException {
+        assertTells(runOne(Script.onEcho(folder, onEcho)), problem);
     }
 
     @Test
@@ -141,13 +135,6 @@ class ProcessRunTest {
     }
 
     @Test
-    void aMessageToNobodyIsTold() throws IOException {
-        assertTells(
-                runOne(Script.onEcho(folder, "send n7 '\"type\":\"hello\"'")),
-                "n0 sent a message to n7, which does not exist");
-    }
-
-    @Test
     void anAnswerToNoIntegerIsShown() throws IOException {
         var answer = "send $src '\"type\":\"echo_ok\",\"echo\":1,\"in_reply_to\":%s'";
         assertTells(
@@ -161,16 +148,9 @@ class ProcessRunTest {
 
     @Test
     void anErrorWithoutItsCodeIsAWarning() throws IOException {
-        var node = "if [ $msg_id = 1 ]; then reply error ',\"code\":\"abc\"'; else " + Script.ECHO + "; fi";
-        var outcome = run(
-                Script.onEcho(
-                        folder,
-                        node.replace("$msg_id = 1", "-z \"$told\"").replace("reply error", "told=1; reply error")),
-                "--node-count 1 --time-limit 1");
-        var warning = outcome.anomalies().stream()
-                .filter(anomaly -> anomaly.type().equals("malformed error"))
-                .findFirst()
-                .orElseThrow();
+        var node = "if [ -z \"$told\" ]; then told=1; reply error ',\"code\":\"abc\"'; else " + Script.ECHO + "; fi";
+        var outcome = run(Script.onEcho(folder, node), "--node-count 1 --time-limit 1");
+        var warning = Runs.anomalies(outcome, "malformed error").getFirst();
         assertEquals(
                 "n0 replied with an error whose code is a string instead of an integer; it is treated as error 13",
                 warning.text());
@@ -213,27 +193,15 @@ class ProcessRunTest {
                 .anyMatch(anomaly -> anomaly.type().equals("silent nodes")));
     }
 
-    @Test
     @RealTime
-    void aNodeThatRunsForEverIsNamed() throws IOException {
-        var outcome = run(Script.onEcho(folder, "while :; do :; done"), "--node-count 1 --time-limit 60");
-        assertTells(outcome, "n0 seems stuck in a loop");
-    }
-
-    @Test
-    @RealTime
-    void aNodeThatClosesItsStdoutIsNamed() throws IOException {
-        assertTells(
-                run(Script.onEcho(folder, "exec >&-"), "--node-count 1"),
-                "n0 closed its stdout but is still running, so it cannot reply");
-    }
-
-    @Test
-    @RealTime
-    void aNodeThatClosesItsStdinIsNamed() throws IOException {
-        assertTells(
-                run(Script.onEcho(folder, "exec sleep 1000 <&-"), "--node-count 1"),
-                "n0 closed its stdin but is still running, so it cannot receive messages");
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        while :; do :; done | n0 seems stuck in a loop
+        exec >&-            | n0 closed its stdout but is still running, so it cannot reply
+        exec sleep 1000 <&- | n0 closed its stdin but is still running, so it cannot receive messages
+        """)
+    void aNodeThatRunsButCannotReplyIsNamed(String onEcho, String problem) throws IOException {
+        assertTells(run(Script.onEcho(folder, onEcho), "--node-count 1 --time-limit 60"), problem);
     }
 
     @Test

@@ -3,13 +3,11 @@ package bench.process;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static testing.Runs.events;
 
 import bench.backend.WireListener;
-import bench.run.Arguments;
-import bench.run.Limits;
 import bench.run.Outcome;
 import bench.run.ProcessRun;
-import bench.run.Trial;
 import bench.run.Verdict;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -23,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sim.event.Event;
 import sim.event.Trace;
+import testing.Runs;
 import tools.jackson.databind.JsonNode;
 
 /** What a process receives, and what the trace and a listener see of its run. */
@@ -57,18 +56,10 @@ class WireTest {
 
     @BeforeAll
     static void run(@TempDir Path folder) throws IOException {
-        var options = Arguments.parse("-w echo --rate 200 --node-count 1 --time-limit 0.5", List.of());
-        var trial = new Trial(options, Limits.NONE);
+        var trial = Runs.trial("-w echo --rate 200 --node-count 1 --time-limit 0.5");
         outcome = ProcessRun.unlessInterrupted(Script.onEcho(folder, ON_ECHO), new Ping.Load(), trial, 1, RECORDER)
                 .orElseThrow();
         assertEquals(Verdict.PASS, outcome.verdict(), () -> outcome.anomalies().toString());
-    }
-
-    private static <E extends Event> List<E> events(Class<E> type) {
-        return outcome.trace().orElseThrow().events().stream()
-                .filter(type::isInstance)
-                .map(type::cast)
-                .toList();
     }
 
     private static List<JsonNode> requests() {
@@ -79,7 +70,8 @@ class WireTest {
     void eachLineHasMaelstromsFourFields() {
         for (JsonNode request : requests()) {
             assertEquals(List.of("id", "src", "dest", "body"), List.copyOf(request.propertyNames()));
-            Event.Sent sent = events(Event.Sent.class).get(request.get("id").intValue());
+            Event.Sent sent =
+                    events(outcome, Event.Sent.class).get(request.get("id").intValue());
             assertEquals(request.at("/body/msg_id").longValue(), sent.content().msgId());
         }
     }
@@ -97,13 +89,13 @@ class WireTest {
     void theTraceAndTheListenerSeeEveryMessage() {
         assertTrue(outcome.trace().orElseThrow().isComplete());
         assertEquals(LongStream.range(0, outcome.stats().allMessages()).boxed().toList(), RECORDER.sent);
-        assertEquals(RECORDER.sent.size(), events(Event.Sent.class).size());
+        assertEquals(RECORDER.sent.size(), events(outcome, Event.Sent.class).size());
         assertEquals(
                 RECORDER.received,
-                events(Event.Received.class).stream()
+                events(outcome, Event.Received.class).stream()
                         .map(received -> (long) received.message())
                         .toList());
-        assertTrue(events(Event.Received.class).stream()
+        assertTrue(events(outcome, Event.Received.class).stream()
                 .map(Event.Received::node)
                 .toList()
                 .containsAll(List.of("n0", "lin-tso", "c1")));
@@ -111,10 +103,14 @@ class WireTest {
 
     @Test
     void theTraceHasOperationsAndLogLines() {
-        assertEquals(outcome.stats().invocations(), events(Event.Invoked.class).size());
-        assertEquals(outcome.stats().oks(), events(Event.Completed.class).size());
         assertEquals(
-                RECORDER.log.getFirst(), events(Event.Logged.class).getFirst().line());
+                outcome.stats().invocations(),
+                events(outcome, Event.Invoked.class).size());
+        assertEquals(
+                outcome.stats().oks(), events(outcome, Event.Completed.class).size());
+        assertEquals(
+                RECORDER.log.getFirst(),
+                events(outcome, Event.Logged.class).getFirst().line());
     }
 
     @Test

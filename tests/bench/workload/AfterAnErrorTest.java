@@ -5,11 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import bench.history.Op;
-import bench.run.Arguments;
-import bench.run.Limits;
 import bench.run.Outcome;
-import bench.run.Simulation;
-import bench.run.Trial;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -19,6 +15,7 @@ import node.Node;
 import node.Request;
 import node.RpcError;
 import org.junit.jupiter.api.Test;
+import testing.Runs;
 import tools.jackson.databind.JsonNode;
 
 /** What clients do after an operation that did not end well. */
@@ -61,9 +58,7 @@ class AfterAnErrorTest {
     }
 
     private static Outcome run(String arguments, Supplier<Node> nodes) {
-        var options = Arguments.parse(arguments, List.of());
-        var trial = new Trial(options, Limits.NONE);
-        return Simulation.run(nodes, Workloads.named(options.workload()), trial, 1);
+        return Runs.simulate(nodes, Runs.trial(arguments), 1);
     }
 
     @Test
@@ -71,11 +66,7 @@ class AfterAnErrorTest {
         var outcome =
                 run("-w lin-kv --node-count 1 --concurrency 2n --latency 0 --time-limit 5 --rate 50", SlowAtFirst::new);
         assertTrue(outcome.history().ops().stream().anyMatch(op -> op.type() == Op.Type.INFO), "nothing was late");
-        assertEquals(
-                List.of(),
-                outcome.anomalies().stream()
-                        .filter(anomaly -> anomaly.type().equals("late answer"))
-                        .toList());
+        assertEquals(List.of(), Runs.anomalies(outcome, "late answer"));
     }
 
     /** Maelstrom's counters catch no error, so to Jepsen the operation's outcome is unknown and the process has crashed. */

@@ -87,22 +87,19 @@ class ClientsTest {
     }
 
     private static <A> A answer(String workload, A action, String answer) {
-        var completed = new ArrayList<A>();
-        talk(workload, answer, (Client<A> client) -> completed.add(client.invoke("n0", action)));
-        return completed.getFirst();
+        return Table.invoke(Table.workload(workload), new Parrot(workload, answer, Map.of()), action);
+    }
+
+    private static List<String> requestsFor(String workload, Object action) {
+        return talk(workload, "0", client -> client.invoke("n0", action));
     }
 
     @Test
     void anEchoIsWhatCameBack() {
         var sent = new EchoChecker.Echo("Please echo 5");
-        assertEquals(
-                List.of("echo \"Please echo 5\""),
-                talk(
-                        "echo",
-                        "[1, {\"a\": 9007199254740993}]",
-                        (Client<EchoChecker.Echo> client) -> assertEquals(
-                                new EchoChecker.Echo(List.of(1, Map.of("a", 9007199254740993L))),
-                                client.invoke("n0", sent))));
+        var expected = new EchoChecker.Echo(List.of(1, Map.of("a", 9007199254740993L)));
+        assertEquals(List.of("echo \"Please echo 5\""), requestsFor("echo", sent));
+        assertEquals(expected, answer("echo", sent, "[1, {\"a\": 9007199254740993}]"));
     }
 
     @ParameterizedTest
@@ -129,40 +126,25 @@ class ClientsTest {
 
     @Test
     void whatIsAddedIsSentAsItIs() {
-        assertEquals(
-                List.of("broadcast 4"),
-                talk("broadcast", "0", (Client<SetAction> client) -> client.invoke("n0", new SetAction.Broadcast(4))));
-        assertEquals(
-                List.of("add element 4"),
-                talk("g-set", "0", (Client<SetAction> client) -> client.invoke("n0", new SetAction.Add(4))));
-        assertEquals(
-                List.of("add delta -4"),
-                talk(
-                        "pn-counter",
-                        "0",
-                        (Client<CounterAction> client) -> client.invoke("n0", new CounterAction.Add(-4))));
+        assertEquals(List.of("broadcast 4"), requestsFor("broadcast", new SetAction.Broadcast(4)));
+        assertEquals(List.of("add element 4"), requestsFor("g-set", new SetAction.Add(4)));
+        assertEquals(List.of("add delta -4"), requestsFor("pn-counter", new CounterAction.Add(-4)));
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            value = {
-                "broadcast | 3",
-                "broadcast | {}",
-                "g-set | 'x'",
-                "g-counter | 1.0",
-                "g-counter | \"1\"",
-                "g-counter | null",
-                "g-counter | [1]",
-                "pn-counter | 9223372036854775808"
-            })
+    @CsvSource(delimiter = '|', textBlock = """
+        broadcast | 3
+        broadcast | {}
+        g-set | "x"
+        g-counter | 1.0
+        g-counter | "1"
+        g-counter | null
+        g-counter | [1]
+        pn-counter | 9223372036854775808
+        """)
     void anAnswerOfTheWrongShapeIsRefused(String workload, String answer) {
-        var json = answer.equals("x") ? "\"x\"" : answer;
-        talk(
-                workload,
-                json,
-                client -> assertTrue(assertThrows(RpcError.class, () -> client.invoke("n0", readOf(workload)))
-                        .isMalformedReply()));
+        var problem = assertThrows(RpcError.class, () -> answer(workload, readOf(workload), answer));
+        assertTrue(problem.isMalformedReply());
     }
 
     private static Object readOf(String workload) {
@@ -204,14 +186,11 @@ class ClientsTest {
 
     @Test
     void onlyAReadOfBroadcastMayFailForCertainWhenItTimesOut() {
-        talk("broadcast", "0", (Client<SetAction> client) -> {
+        talk("broadcast", "0", client -> {
             assertTrue(client.changesNothing(new SetAction.Read(null)));
             assertFalse(client.changesNothing(new SetAction.Broadcast(1)));
         });
-        talk("g-set", "0", (Client<SetAction> client) -> assertFalse(client.changesNothing(new SetAction.Read(null))));
-        talk(
-                "g-counter",
-                "0",
-                (Client<CounterAction> client) -> assertFalse(client.changesNothing(new CounterAction.Read(null))));
+        talk("g-set", "0", client -> assertFalse(client.changesNothing(new SetAction.Read(null))));
+        talk("g-counter", "0", client -> assertFalse(client.changesNothing(new CounterAction.Read(null))));
     }
 }

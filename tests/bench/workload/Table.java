@@ -2,6 +2,7 @@ package bench.workload;
 
 import bench.run.Arguments;
 import bench.workload.Options.Topology;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Consumer;
@@ -28,6 +29,13 @@ final class Table {
     @SuppressWarnings("unchecked") // a test knows its workload's actions
     static <A> Workload<A> workload(String name) {
         return (Workload<A>) Workloads.named(name);
+    }
+
+    /** Returns what a client of the workload makes of one action. */
+    static <A> A invoke(Workload<A> workload, Node node, A action) {
+        var completed = new ArrayList<A>();
+        talk(workload, options(), node, client -> completed.add(client.invoke("n0", action)));
+        return completed.getFirst();
     }
 
     /** Lets a client of the workload talk to {@code node}, which is known as n0. What {@code talk} throws comes out here. */

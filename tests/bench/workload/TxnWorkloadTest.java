@@ -159,9 +159,7 @@ class TxnWorkloadTest {
     }
 
     private static Txn ask(Workload<Txn> workload, Txn txn, String answer) {
-        var result = new ArrayList<Txn>();
-        Table.talk(workload, options(null, 4, 16), new Parrot(answer), client -> result.add(client.invoke("n0", txn)));
-        return result.getFirst();
+        return Table.invoke(workload, new Parrot(answer), txn);
     }
 
     private static final Txn WRITE_AND_READ = new Txn(List.of(new MicroOp(Kind.WRITE, 1, 2), MicroOp.read(3)));

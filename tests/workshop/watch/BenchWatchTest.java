@@ -1,6 +1,5 @@
 package workshop.watch;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import bench.support.ExitCodes;
@@ -19,20 +18,10 @@ class BenchWatchTest {
     void measuresAFailureAndAPassBesideCheck(@TempDir Path folder) throws IOException {
         Path table = folder.resolve("watch.adoc");
 
-        Check run = Check.run("bench-watch", "1", "--adoc", table.toString());
-
-        assertEquals(ExitCodes.PASS, run.exit(), run::toString);
-        assertTrue(run.out().contains("Seconds from a save to its verdict"), run::toString);
+        Check.run("bench-watch", "1", "--adoc", table.toString())
+                .exitsWith(ExitCodes.PASS, "Seconds from a save to its verdict");
         List<String> lines = Files.readAllLines(table);
         String row = "\\|1 \\|small runs( \\|[0-9.]+ \\|[0-9.]+ \\|[0-9.]+x){2}";
         assertTrue(lines.stream().anyMatch(line -> line.matches(row)), lines::toString);
-    }
-
-    @Test
-    void refusesAnUnknownExercise() {
-        Check run = Check.run("bench-watch", "9z");
-
-        assertEquals(ExitCodes.USAGE, run.exit());
-        assertTrue(run.err().startsWith("there is no exercise \"9z\""), run::toString);
     }
 }
