@@ -73,12 +73,7 @@ final class BadCommandLineTest {
         check 7 --debug | --debug does not apply to stage 7
         check 1 --debug-port 0 | Add --debug
         check 1 --debug --debug-port 70000 | between 0 and 65535
-        judge | WORKLOAD ... FILE
-        judge echo | FILE
-        judge ecco x.edn | there is no WORKLOAD "ecco" ... Did you mean echo? ... lin-kv,
-        judge echo x.edn --rate 5 | --rate
         judge echo x.edn --consistency-models foo | --consistency-models does not apply to echo
-        judge txn-rw-register x --consistency-models serialisable | consistency model "serialisable" ... serializable
         maelstrom 3c --faults loss | Maelstrom injects only --nemesis partition
         bench-watch 9z | there is no exercise "9z"
         """)

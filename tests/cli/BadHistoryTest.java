@@ -54,6 +54,17 @@ final class BadHistoryTest {
     }
 
     @Test
+    void aWordTooFewOrWrong() {
+        Check.run("judge").isRefusedWith("WORKLOAD", "FILE");
+        Check.run("judge", "echo").isRefusedWith("FILE");
+        Check.run("judge", "ecco", "x.edn")
+                .isRefusedWith("there is no WORKLOAD \"ecco\"", "Did you mean echo?", "lin-kv, ");
+        Check.run("judge", "echo", "x.edn", "--rate", "5").isRefusedWith("--rate");
+        Check.run("judge", "txn-rw-register", "x.edn", "--consistency-models", "serialisable")
+                .isRefusedWith("unknown consistency model \"serialisable\"", "serializable");
+    }
+
+    @Test
     void theTextIsCutOff() throws IOException {
         var whole = history("invoke 0 read nil", "ok 0 read [1 2]");
         for (int length = whole.length() - 3; length > whole.indexOf('\n') + 1; length--)

@@ -87,6 +87,15 @@ class BuildTest extends WithClone {
     }
 
     @Test
+    void aChangeTakenBackNeedsNoBuild() throws Exception {
+        clone.jbang("5c");
+        clone.write("challenges/5c.java", "worse");
+        clone.jbang("5c");
+        clone.write("challenges/5c.java", Clone.STAGE);
+        expect("stage 5c\nthe bench\nthe node\n", 2);
+    }
+
+    @Test
     void aTouchedSourceNeedsNoBuild() throws Exception {
         clone.jbang("5c");
         Files.setLastModifiedTime(clone.root.resolve("challenges/5c.java"), FileTime.fromMillis(9_999_999_999_999L));

@@ -215,7 +215,7 @@ class ProcessRunTest {
     @Test
     void aNodeThatDoesNotReadHoldsUpNobody() throws IOException {
         var deaf = "reply init_ok; [ $me = n1 ] && exec sleep 1000";
-        var talks = "send n1 \"\\\"text\\\":\\\"$(printf %0100000d 0)\\\"\"; " + Script.ECHO;
+        var talks = "send n1 \"\\\"text\\\":\\\"$(printf %0100000d 0)\\\"\"; ".repeat(4) + Script.ECHO;
         var outcome = run(Script.node(folder, deaf, talks), "--node-count 2 --concurrency 1 --time-limit 0.5");
         assertEquals(outcome.stats().invocations(), outcome.stats().oks());
         assertTrue(outcome.stats().serverMessages() > 3, "too little was sent to fill a pipe");
