@@ -1,5 +1,3 @@
-//JAVA 25+
-//DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../../shared/node/*.java
 //SOURCES ../../gallery/nodes/parts/MemoryLogNode.java
 //MAIN DeadlockNode
@@ -21,14 +19,6 @@ final class DeadlockNode extends MemoryLogNode {
         on(Poll.class, request -> isLeader() ? poll(request.offsets()) : rpc(leader(), request));
         on(CommitOffsets.class, request -> isLeader() ? commit(request) : rpc(leader(), request));
         on(ListCommittedOffsets.class, request -> isLeader() ? list(request) : rpc(leader(), request));
-    }
-
-    private String leader() {
-        return nodes().getFirst();
-    }
-
-    private boolean isLeader() {
-        return id().equals(leader());
     }
 
     private SendOk forward(Send request) {

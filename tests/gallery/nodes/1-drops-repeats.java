@@ -1,7 +1,6 @@
 ///usr/bin/env jbang "$0" "$@" ; exit $?
-//JAVA 25+
-//DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../../shared/node/*.java
+//SOURCES parts/GalleryNode.java
 //MAIN EchoNode
 
 // run: 1
@@ -11,11 +10,10 @@
 
 import java.util.HashSet;
 import java.util.Set;
-import node.Node;
 import node.Request;
 
 /** Repeated messages are told by what they say, and waited for in vain: two clients may well say the same. */
-final class EchoNode extends Node {
+final class EchoNode extends GalleryNode {
     record Echo(String echo) implements Request<EchoOk> {}
 
     record EchoOk(String echo) {}

@@ -1,7 +1,6 @@
 ///usr/bin/env jbang "$0" "$@" ; exit $?
-//JAVA 25+
-//DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../../shared/node/*.java
+//SOURCES parts/GalleryNode.java
 //MAIN EchoNode
 
 // run: 1 --concurrency 4
@@ -12,11 +11,10 @@
 import java.util.ArrayList;
 import java.util.List;
 import node.Loop;
-import node.Node;
 import node.Request;
 
 /** Answers go out in batches of three, and a batch that is not full waits for ever: the last ones of a run are never answered. */
-final class EchoNode extends Node {
+final class EchoNode extends GalleryNode {
     private static final int BATCH = 3;
 
     record Echo(String echo) implements Request<EchoOk> {}

@@ -1,7 +1,6 @@
 ///usr/bin/env jbang "$0" "$@" ; exit $?
-//JAVA 25+
-//DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../../shared/node/*.java
+//SOURCES parts/GalleryNode.java
 //MAIN EchoNode
 
 // run: 1
@@ -10,11 +9,10 @@
 // seeds: 1
 // look-alike: challenges/1.java
 
-import node.Node;
 import node.Request;
 
 /** The answer's field has the name that its author would have given it. A client looks for the one that it knows. */
-final class EchoNode extends Node {
+final class EchoNode extends GalleryNode {
     record Echo(String echo) implements Request<EchoOk> {}
 
     record EchoOk(String text) {}

@@ -1,7 +1,6 @@
 ///usr/bin/env jbang "$0" "$@" ; exit $?
-//JAVA 25+
-//DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../../shared/node/*.java
+//SOURCES parts/NumericIdNode.java
 //MAIN UniqueIdsNode
 
 // run: 2 --time-limit 20 --rate 50
@@ -9,15 +8,10 @@
 // seeds: 5
 // look-alike: challenges/2.java
 
-import node.Node;
 import node.Request;
 
 /** One node gives all ids, so that none is given twice; but who is cut off from it gets none. */
-final class UniqueIdsNode extends Node {
-    record Generate() implements Request<GenerateOk> {}
-
-    record GenerateOk(long id) {}
-
+final class UniqueIdsNode extends NumericIdNode {
     record Next() implements Request<NextOk> {}
 
     record NextOk(long id) {}

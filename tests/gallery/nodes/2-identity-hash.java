@@ -1,7 +1,6 @@
 ///usr/bin/env jbang "$0" "$@" ; exit $?
-//JAVA 25+
-//DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../../shared/node/*.java
+//SOURCES parts/TextIdNode.java
 //MAIN UniqueIdsNode
 
 // run: 2 --time-limit 5 --rate 100
@@ -9,15 +8,8 @@
 // seeds: 1
 // look-alike: challenges/2.java
 
-import node.Node;
-import node.Request;
-
 /** The IDs are unique, but they contain an identity hash code, which no seed controls. No run can be replayed. */
-final class UniqueIdsNode extends Node {
-    record Generate() implements Request<GenerateOk> {}
-
-    record GenerateOk(String id) {}
-
+final class UniqueIdsNode extends TextIdNode {
     private final int incarnation = System.identityHashCode(this);
     private long counter;
 

@@ -1,7 +1,6 @@
 ///usr/bin/env jbang "$0" "$@" ; exit $?
-//JAVA 25+
-//DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../../shared/node/*.java
+//SOURCES parts/TextIdNode.java
 //MAIN UniqueIdsNode
 
 // run: 2 --time-limit 5 --rate 100
@@ -10,15 +9,8 @@
 // seeds: 5
 // look-alike: challenges/2.java
 
-import node.Node;
-import node.Request;
-
 /** Time and a counter, but not the node: two nodes that are asked in the same millisecond give one id. */
-final class UniqueIdsNode extends Node {
-    record Generate() implements Request<GenerateOk> {}
-
-    record GenerateOk(String id) {}
-
+final class UniqueIdsNode extends TextIdNode {
     private long lastMillis;
     private int counter;
 

@@ -1,18 +1,10 @@
 ///usr/bin/env jbang "$0" "$@" ; exit $?
-//JAVA 25+
-//DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../../shared/node/*.java
+//SOURCES parts/TextIdNode.java
 //MAIN UniqueIdsNode
 
-import node.Node;
-import node.Request;
-
 /** Right, as long as no node loses its memory: node and counter, and something between them. */
-final class UniqueIdsNode extends Node {
-    record Generate() implements Request<GenerateOk> {}
-
-    record GenerateOk(String id) {}
-
+final class UniqueIdsNode extends TextIdNode {
     private long counter;
 
     UniqueIdsNode() {

@@ -1,8 +1,6 @@
 ///usr/bin/env jbang "$0" "$@" ; exit $?
-//JAVA 25+
-//DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../../shared/node/*.java
-//SOURCES ../../../shared/kv/*.java
+//SOURCES parts/NumericIdNode.java
 //MAIN UniqueIdsNode
 
 // run: 2 --time-limit 5 --rate 100
@@ -11,15 +9,9 @@
 // look-alike: tests/gallery/nodes/2-node-and-counter.java
 
 import kv.Kv;
-import node.Node;
-import node.Request;
 
 /** One counter for all, in a store that is even linearizable; but between its read and its write another node reads the same. */
-final class UniqueIdsNode extends Node {
-    record Generate() implements Request<GenerateOk> {}
-
-    record GenerateOk(long id) {}
-
+final class UniqueIdsNode extends NumericIdNode {
     private final Kv<Long> store = new Kv<>(this, Kv.LIN, Long.class);
 
     UniqueIdsNode() {

@@ -1,7 +1,6 @@
 ///usr/bin/env jbang "$0" "$@" ; exit $?
-//JAVA 25+
-//DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../../shared/node/*.java
+//SOURCES parts/GalleryNode.java
 //SOURCES messages/BroadcastMessages.java
 //MAIN BroadcastNode
 
@@ -13,11 +12,10 @@
 
 import java.util.LinkedHashSet;
 import java.util.Set;
-import node.Node;
 import tools.jackson.databind.JsonNode;
 
 /** An error handler that ends the process takes all clients with it, and here for nothing: a missing topology is no error. */
-final class BroadcastNode extends Node implements BroadcastMessages {
+final class BroadcastNode extends GalleryNode implements BroadcastMessages {
     private final Set<JsonNode> seen = new LinkedHashSet<>();
 
     BroadcastNode() {

@@ -1,8 +1,6 @@
 ///usr/bin/env jbang "$0" "$@" ; exit $?
-//JAVA 25+
-//DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../../shared/node/*.java
-//SOURCES messages/BroadcastMessages.java
+//SOURCES parts/BaseBroadcastNode.java
 //MAIN BroadcastNode
 
 // run: 3b
@@ -13,12 +11,11 @@
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import node.Node;
 import node.Request;
 import tools.jackson.databind.JsonNode;
 
 /** The answer to reads is made once and kept until a client broadcasts here. What other nodes tell does not make it anew. */
-final class BroadcastNode extends Node implements BroadcastMessages {
+final class BroadcastNode extends BaseBroadcastNode {
     record Deliver(JsonNode message) implements Request<DeliverOk> {}
 
     record DeliverOk() {}
@@ -27,7 +24,6 @@ final class BroadcastNode extends Node implements BroadcastMessages {
     private ReadOk answer = new ReadOk(List.of());
 
     BroadcastNode() {
-        on(Topology.class, m -> new TopologyOk());
         on(Read.class, m -> answer); // blamed
         on(Broadcast.class, m -> {
             if (seen.add(m.message())) peers().forEach(peer -> send(peer, m.message()));

@@ -1,8 +1,6 @@
 ///usr/bin/env jbang "$0" "$@" ; exit $?
-//JAVA 25+
-//DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../../shared/node/*.java
-//SOURCES parts/SeenValuesNode.java
+//SOURCES parts/ReceivingNode.java
 //MAIN BroadcastNode
 
 // run: 3b
@@ -13,13 +11,9 @@
 
 import java.util.LinkedHashSet;
 import java.util.Set;
-import node.Notice;
-import tools.jackson.databind.JsonNode;
 
 /** Whoever has sent something is taken for a peer, and gets to know of all values. Clients get what they never asked for. */
-final class BroadcastNode extends SeenValuesNode {
-    record Deliver(JsonNode message) implements Notice {}
-
+final class BroadcastNode extends ReceivingNode {
     private final Set<String> contacts = new LinkedHashSet<>();
 
     BroadcastNode() {
@@ -29,9 +23,6 @@ final class BroadcastNode extends SeenValuesNode {
             seen.add(m.message());
             for (var contact : contacts) send(contact, new Deliver(m.message()));
             return new BroadcastOk();
-        });
-        on(Deliver.class, m -> {
-            seen.add(m.message());
         });
     }
 

@@ -1,7 +1,6 @@
 ///usr/bin/env jbang "$0" "$@" ; exit $?
-//JAVA 25+
-//DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../../shared/node/*.java
+//SOURCES parts/GalleryNode.java
 //SOURCES messages/BroadcastMessages.java
 //MAIN BroadcastNode
 
@@ -13,7 +12,6 @@
 
 import java.util.ArrayList;
 import java.util.List;
-import node.Node;
 import node.Notice;
 import tools.jackson.databind.JsonNode;
 
@@ -21,7 +19,7 @@ import tools.jackson.databind.JsonNode;
  * Values are kept in a list, to which each way that one comes by adds it once more. That it is not passed on again keeps the
  * network quiet; Maelstrom does not look at the doubles.
  */
-final class BroadcastNode extends Node implements BroadcastMessages {
+final class BroadcastNode extends GalleryNode implements BroadcastMessages {
     record Deliver(JsonNode message) implements Notice {}
 
     private final List<JsonNode> messages = new ArrayList<>();

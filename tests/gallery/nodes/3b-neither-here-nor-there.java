@@ -1,8 +1,6 @@
 ///usr/bin/env jbang "$0" "$@" ; exit $?
-//JAVA 25+
-//DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../../shared/node/*.java
-//SOURCES messages/BroadcastMessages.java
+//SOURCES parts/BaseBroadcastNode.java
 //MAIN BroadcastNode
 
 // run: 3b
@@ -13,7 +11,6 @@
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.Set;
-import node.Node;
 import node.Request;
 import tools.jackson.databind.JsonNode;
 
@@ -21,7 +18,7 @@ import tools.jackson.databind.JsonNode;
  * What comes is moved to the archive when there are ten of it, and until that is written, which takes a second, it is neither
  * here nor there.
  */
-final class BroadcastNode extends Node implements BroadcastMessages {
+final class BroadcastNode extends BaseBroadcastNode {
     record Deliver(JsonNode message) implements Request<DeliverOk> {}
 
     record DeliverOk() {}
@@ -32,7 +29,6 @@ final class BroadcastNode extends Node implements BroadcastMessages {
     private Set<JsonNode> recent = new LinkedHashSet<>();
 
     BroadcastNode() {
-        on(Topology.class, m -> new TopologyOk());
         on(Read.class, m -> {
             var all = new LinkedHashSet<>(archive);
             all.addAll(recent);

@@ -1,8 +1,6 @@
 ///usr/bin/env jbang "$0" "$@" ; exit $?
-//JAVA 25+
-//DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../../shared/node/*.java
-//SOURCES parts/SeenValuesNode.java
+//SOURCES parts/ReceivingNode.java
 //MAIN BroadcastNode
 
 // run: 3b
@@ -11,21 +9,13 @@
 // seeds: 1
 // look-alike: challenges/3b.java
 
-import node.Notice;
-import tools.jackson.databind.JsonNode;
-
 /** The names of the nodes are counted out, and by one too many. They are in the init message. */
-final class BroadcastNode extends SeenValuesNode {
-    record Deliver(JsonNode message) implements Notice {}
-
+final class BroadcastNode extends ReceivingNode {
     BroadcastNode() {
         on(Broadcast.class, m -> {
             seen.add(m.message());
             for (int i = 0; i <= nodes().size(); i++) send("n" + i, new Deliver(m.message())); // blamed
             return new BroadcastOk();
-        });
-        on(Deliver.class, m -> {
-            seen.add(m.message());
         });
     }
 

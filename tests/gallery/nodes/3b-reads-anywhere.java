@@ -1,8 +1,6 @@
 ///usr/bin/env jbang "$0" "$@" ; exit $?
-//JAVA 25+
-//DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../../shared/node/*.java
-//SOURCES messages/BroadcastMessages.java
+//SOURCES parts/BaseBroadcastNode.java
 //MAIN BroadcastNode
 
 // run: 3b --latency 100 --rate 100
@@ -13,12 +11,11 @@
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.Set;
-import node.Node;
 import node.Request;
 import tools.jackson.databind.JsonNode;
 
 /** To share the load a read is answered by any node: also by one that has not been told yet what the client has just sent. */
-final class BroadcastNode extends Node implements BroadcastMessages {
+final class BroadcastNode extends BaseBroadcastNode {
     record Deliver(JsonNode message) implements Request<DeliverOk> {}
 
     record DeliverOk() {}
@@ -30,7 +27,6 @@ final class BroadcastNode extends Node implements BroadcastMessages {
     private final Set<JsonNode> seen = new LinkedHashSet<>();
 
     BroadcastNode() {
-        on(Topology.class, m -> new TopologyOk());
         on(Read.class, m -> {
             var node = nodes().get(random().nextInt(nodes().size()));
             return new ReadOk(node.equals(id()) ? seen : rpc(node, new Copy()).messages());

@@ -1,8 +1,6 @@
 ///usr/bin/env jbang "$0" "$@" ; exit $?
-//JAVA 25+
-//DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../../shared/node/*.java
-//SOURCES messages/BroadcastMessages.java
+//SOURCES parts/BaseBroadcastNode.java
 //MAIN BroadcastNode
 
 // run: 3b --faults loss
@@ -12,13 +10,12 @@
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.Set;
-import node.Node;
 import node.Request;
 import node.RpcError;
 import tools.jackson.databind.JsonNode;
 
 /** One read at a time, behind a lock of its own. Where another node does not answer, an exception goes past the unlocking. */
-final class BroadcastNode extends Node implements BroadcastMessages {
+final class BroadcastNode extends BaseBroadcastNode {
     record Copy() implements Request<CopyOk> {}
 
     record CopyOk(Collection<JsonNode> messages) {}
@@ -27,7 +24,6 @@ final class BroadcastNode extends Node implements BroadcastMessages {
     private boolean locked;
 
     BroadcastNode() {
-        on(Topology.class, m -> new TopologyOk());
         on(Read.class, m -> {
             if (locked) throw new RpcError(RpcError.TEMPORARILY_UNAVAILABLE, "somebody else reads"); // blamed
             locked = true; // blamed

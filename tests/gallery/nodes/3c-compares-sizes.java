@@ -1,8 +1,6 @@
 ///usr/bin/env jbang "$0" "$@" ; exit $?
-//JAVA 25+
-//DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../../shared/node/*.java
-//SOURCES parts/SeenValuesNode.java
+//SOURCES parts/ReceivingNode.java
 //MAIN BroadcastNode
 
 // run: 3c --node-count 2
@@ -12,7 +10,6 @@
 
 import java.time.Duration;
 import java.util.List;
-import node.Notice;
 import node.Request;
 import tools.jackson.databind.JsonNode;
 
@@ -20,9 +17,7 @@ import tools.jackson.databind.JsonNode;
  * Values are sent once, and every second a node asks another how many values it has and fetches them where there are more. Of
  * two that miss one each both have as many as the other, and nothing happens.
  */
-final class BroadcastNode extends SeenValuesNode {
-    record Deliver(JsonNode message) implements Notice {}
-
+final class BroadcastNode extends ReceivingNode {
     record Compare(int size) implements Request<CompareOk> {}
 
     record CompareOk(List<JsonNode> messages) {}
@@ -31,9 +26,6 @@ final class BroadcastNode extends SeenValuesNode {
         on(Broadcast.class, m -> {
             if (seen.add(m.message())) for (var peer : peers()) send(peer, new Deliver(m.message()));
             return new BroadcastOk();
-        });
-        on(Deliver.class, m -> {
-            seen.add(m.message());
         });
         on(Compare.class, m -> new CompareOk(m.size() < seen.size() ? List.copyOf(seen) : List.of())); // blamed
         every(Duration.ofSeconds(1), () -> {

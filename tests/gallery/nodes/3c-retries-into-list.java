@@ -1,8 +1,6 @@
 ///usr/bin/env jbang "$0" "$@" ; exit $?
-//JAVA 25+
-//DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../../shared/node/*.java
-//SOURCES messages/BroadcastMessages.java
+//SOURCES parts/BaseBroadcastNode.java
 //MAIN BroadcastNode
 
 // run: 3c --faults loss
@@ -12,12 +10,11 @@
 
 import java.util.ArrayList;
 import java.util.List;
-import node.Node;
 import node.Request;
 import tools.jackson.databind.JsonNode;
 
 /** A value is sent until it is acknowledged, and added each time that it comes: where an acknowledgement was lost, twice. */
-final class BroadcastNode extends Node implements BroadcastMessages {
+final class BroadcastNode extends BaseBroadcastNode {
     record Deliver(JsonNode message) implements Request<DeliverOk> {}
 
     record DeliverOk() {}
@@ -25,7 +22,6 @@ final class BroadcastNode extends Node implements BroadcastMessages {
     private final List<JsonNode> messages = new ArrayList<>();
 
     BroadcastNode() {
-        on(Topology.class, m -> new TopologyOk());
         on(Read.class, m -> new ReadOk(messages));
         on(Broadcast.class, m -> {
             messages.add(m.message());

@@ -1,8 +1,6 @@
 ///usr/bin/env jbang "$0" "$@" ; exit $?
-//JAVA 25+
-//DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../../shared/node/*.java
-//SOURCES messages/BroadcastMessages.java
+//SOURCES parts/SeenValuesNode.java
 //MAIN BroadcastNode
 
 // run: 3d
@@ -11,22 +9,17 @@
 // look-alike: challenges/3d.java
 
 import java.time.Duration;
-import java.util.LinkedHashSet;
 import java.util.Set;
-import node.Node;
 import node.Notice;
 import tools.jackson.databind.JsonNode;
 
 /** Batches of a second save messages, and cost half a second on the average: more than is left after the way. */
-final class BroadcastNode extends Node implements BroadcastMessages {
+final class BroadcastNode extends SeenValuesNode {
     record Gossip(Set<JsonNode> messages) implements Notice {}
 
-    private final Set<JsonNode> seen = new LinkedHashSet<>();
     private int told;
 
     BroadcastNode() {
-        on(Topology.class, m -> new TopologyOk());
-        on(Read.class, m -> new ReadOk(seen));
         on(Broadcast.class, m -> {
             seen.add(m.message());
             return new BroadcastOk();

@@ -1,8 +1,6 @@
 ///usr/bin/env jbang "$0" "$@" ; exit $?
-//JAVA 25+
-//DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../../shared/node/*.java
-//SOURCES ../../../shared/kv/*.java
+//SOURCES parts/GalleryNode.java
 //SOURCES messages/CounterMessages.java
 //MAIN CounterNode
 
@@ -15,11 +13,10 @@
 import java.util.HashMap;
 import java.util.Map;
 import kv.Kv;
-import node.Node;
 import node.Notice;
 
 /** An add is acknowledged at once, and once more when it is stored: by a message that no client has asked for or waits for. */
-final class CounterNode extends Node implements CounterMessages {
+final class CounterNode extends GalleryNode implements CounterMessages {
     record AddStored(long delta) implements Notice {}
 
     private final Kv<Long> store = new Kv<>(this, Kv.LIN, Long.class);

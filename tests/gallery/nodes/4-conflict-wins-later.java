@@ -1,9 +1,6 @@
 ///usr/bin/env jbang "$0" "$@" ; exit $?
-//JAVA 25+
-//DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../../shared/node/*.java
-//SOURCES ../../../shared/kv/*.java
-//SOURCES messages/CounterMessages.java
+//SOURCES parts/StoredSumNode.java
 //MAIN CounterNode
 
 // run: 4
@@ -11,16 +8,12 @@
 // seeds: 20
 // look-alike: tests/gallery/nodes/4-cas-first.java
 
-import kv.Kv;
-import node.Node;
 import node.RpcError;
 
 /** A conflict is told to the client, as an abort, and solved in the background, so that the add that was aborted is done. */
-final class CounterNode extends Node implements CounterMessages {
-    private final Kv<Long> store = new Kv<>(this, Kv.LIN, Long.class);
-
+final class CounterNode extends StoredSumNode {
     CounterNode() {
-        on(Read.class, m -> new ReadOk(store.read("sum").orElse(0L)));
+        on(Read.class, m -> new ReadOk(storedSum()));
         on(Add.class, m -> {
             if (add(m.delta())) return new AddOk();
             go(() -> {
@@ -31,7 +24,7 @@ final class CounterNode extends Node implements CounterMessages {
     }
 
     private boolean add(long delta) {
-        long sum = store.read("sum").orElse(0L);
+        long sum = storedSum();
         return store.casOrCreate("sum", sum, sum + delta); // blamed
     }
 

@@ -1,7 +1,6 @@
 ///usr/bin/env jbang "$0" "$@" ; exit $?
-//JAVA 25+
-//DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../../shared/node/*.java
+//SOURCES parts/GalleryNode.java
 //SOURCES messages/CounterMessages.java
 //MAIN CounterNode
 
@@ -9,10 +8,8 @@
 // caught for: wrong final read
 // seeds: 1
 
-import node.Node;
-
 /** Each node counts the adds of its own clients, and shares them with neither the store nor its peers. */
-final class CounterNode extends Node implements CounterMessages {
+final class CounterNode extends GalleryNode implements CounterMessages {
     private long sum;
 
     CounterNode() {

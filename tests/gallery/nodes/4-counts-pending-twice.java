@@ -1,9 +1,6 @@
 ///usr/bin/env jbang "$0" "$@" ; exit $?
-//JAVA 25+
-//DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../../shared/node/*.java
-//SOURCES ../../../shared/kv/*.java
-//SOURCES messages/CounterMessages.java
+//SOURCES parts/StoredSumNode.java
 //MAIN CounterNode
 
 // run: -w g-counter --node-count 1 --rate 100 --time-limit 20
@@ -13,15 +10,12 @@
 // look-alike: challenges/4.java
 
 import java.time.Duration;
-import kv.Kv;
-import node.Node;
 
 /**
  * A read adds what is not stored yet to what is. While the store's answer is on its way, that is the same, and counts twice.
  * It passes: the last read comes when all is quiet.
  */
-final class CounterNode extends Node implements CounterMessages {
-    private final Kv<Long> store = new Kv<>(this, Kv.LIN, Long.class);
+final class CounterNode extends StoredSumNode {
     private long unstored;
 
     CounterNode() {
@@ -32,7 +26,7 @@ final class CounterNode extends Node implements CounterMessages {
         });
         every(Duration.ofMillis(50), () -> {
             long delta = unstored;
-            long sum = store.read("sum").orElse(0L);
+            long sum = storedSum();
             if (delta > 0 && store.casOrCreate("sum", sum, sum + delta)) unstored -= delta; // blamed
         });
     }

@@ -1,9 +1,6 @@
 ///usr/bin/env jbang "$0" "$@" ; exit $?
-//JAVA 25+
-//DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../../shared/node/*.java
-//SOURCES ../../../shared/kv/*.java
-//SOURCES messages/CounterMessages.java
+//SOURCES parts/StoredSumNode.java
 //MAIN CounterNode
 
 // run: 4 --time-limit 3
@@ -13,17 +10,15 @@
 // look-alike: challenges/4.java
 
 import kv.Kv;
-import node.Node;
 
 /** A compare-and-set of a key that does not exist fails, and goes on failing, where nobody creates the key. */
-final class CounterNode extends Node implements CounterMessages {
-    private final Kv<Long> store = new Kv<>(this, Kv.SEQ, Long.class);
-
+final class CounterNode extends StoredSumNode {
     CounterNode() {
-        on(Read.class, m -> new ReadOk(store.read("sum").orElse(0L)));
+        super(Kv.SEQ);
+        on(Read.class, m -> new ReadOk(storedSum()));
         on(Add.class, m -> {
             while (true) {
-                long sum = store.read("sum").orElse(0L);
+                long sum = storedSum();
                 if (store.cas("sum", sum, sum + m.delta())) return new AddOk();
             }
         });

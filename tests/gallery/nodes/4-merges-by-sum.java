@@ -1,8 +1,6 @@
 ///usr/bin/env jbang "$0" "$@" ; exit $?
-//JAVA 25+
-//DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../../shared/node/*.java
-//SOURCES messages/CounterMessages.java
+//SOURCES parts/SharesNode.java
 //MAIN CounterNode
 
 // run: 4
@@ -12,22 +10,14 @@
 // look-alike: challenges/4.java
 
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.Map;
-import node.Node;
 import node.Notice;
 
 /** A share for each node, gossiped, as a G-counter has it; but merged by sum: what is told twice counts twice. */
-final class CounterNode extends Node implements CounterMessages {
+final class CounterNode extends SharesNode {
     record Gossip(Map<String, Long> shares) implements Notice {}
 
-    private final Map<String, Long> shares = new HashMap<>();
-
     CounterNode() {
-        on(
-                Read.class,
-                m -> new ReadOk(
-                        shares.values().stream().mapToLong(share -> share).sum()));
         on(Add.class, m -> {
             shares.merge(id(), m.delta(), Long::sum);
             return new AddOk();

@@ -1,7 +1,6 @@
 ///usr/bin/env jbang "$0" "$@" ; exit $?
-//JAVA 25+
-//DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../../shared/node/*.java
+//SOURCES parts/GalleryNode.java
 //SOURCES messages/CounterMessages.java
 //MAIN CounterNode
 
@@ -10,14 +9,13 @@
 // seeds: 20
 // look-alike: challenges/4.java
 
-import node.Node;
 import node.Request;
 
 /**
  * An add is told to every node, and acknowledged when all have answered. Where one does not answer the client hears a timeout;
  * some nodes have counted it, others not, for ever.
  */
-final class CounterNode extends Node implements CounterMessages {
+final class CounterNode extends GalleryNode implements CounterMessages {
     record Count(long delta) implements Request<CountOk> {}
 
     record CountOk() {}

@@ -1,7 +1,6 @@
 ///usr/bin/env jbang "$0" "$@" ; exit $?
-//JAVA 25+
-//DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../../shared/node/*.java
+//SOURCES parts/GalleryNode.java
 //SOURCES messages/CounterMessages.java
 //MAIN CounterNode
 
@@ -13,12 +12,11 @@
 import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;
-import node.Node;
 import node.Request;
 import node.RpcError;
 
 /** To share the load a read is answered by any node. One is ahead of the other: who reads twice may find less than before. */
-final class CounterNode extends Node implements CounterMessages {
+final class CounterNode extends GalleryNode implements CounterMessages {
     record Sums(Map<String, Long> sums) implements Request<SumsOk> {}
 
     record SumsOk() {}

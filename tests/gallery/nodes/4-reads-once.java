@@ -1,8 +1,6 @@
 ///usr/bin/env jbang "$0" "$@" ; exit $?
-//JAVA 25+
-//DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../../shared/node/*.java
-//SOURCES ../../../shared/kv/*.java
+//SOURCES parts/GalleryNode.java
 //SOURCES messages/CounterMessages.java
 //MAIN CounterNode
 
@@ -15,10 +13,9 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import kv.Kv;
-import node.Node;
 
 /** Each node writes its share to a store, and reads the others' once: what it has read it takes to be so for ever. */
-final class CounterNode extends Node implements CounterMessages {
+final class CounterNode extends GalleryNode implements CounterMessages {
     private final Kv<Long> shares = new Kv<>(this, Kv.SEQ, Long.class);
     private final Map<String, Long> known = new HashMap<>();
     private long own;

@@ -1,8 +1,6 @@
 ///usr/bin/env jbang "$0" "$@" ; exit $?
-//JAVA 25+
-//DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../../shared/node/*.java
-//SOURCES ../../../shared/kv/*.java
+//SOURCES parts/GalleryNode.java
 //SOURCES messages/CounterMessages.java
 //MAIN CounterNode
 
@@ -12,10 +10,9 @@
 // look-alike: challenges/4.java
 
 import kv.Kv;
-import node.Node;
 
 /** Each share is in a store before it is acknowledged. After a crash a node counts from nothing, and writes that over it. */
-final class CounterNode extends Node implements CounterMessages {
+final class CounterNode extends GalleryNode implements CounterMessages {
     private final Kv<Long> shares = new Kv<>(this, Kv.LIN, Long.class);
     private long own;
 

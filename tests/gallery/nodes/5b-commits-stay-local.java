@@ -1,6 +1,4 @@
 ///usr/bin/env jbang "$0" "$@" ; exit $?
-//JAVA 25+
-//DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../../shared/node/*.java
 //SOURCES parts/MemoryLogNode.java
 //MAIN LogNode
@@ -12,15 +10,9 @@
 /** The first node keeps every log, but each node keeps the commits of its own clients to itself. */
 final class LogNode extends MemoryLogNode {
     LogNode() {
-        on(Send.class, request -> isLeader() ? append(request.key(), request.msg()) : rpc(nodes().getFirst(), request));
-        on(
-                Poll.class,
-                request -> isLeader() ? pollWithoutEmptyKeys(request.offsets()) : rpc(nodes().getFirst(), request));
+        on(Send.class, request -> isLeader() ? append(request.key(), request.msg()) : rpc(leader(), request));
+        on(Poll.class, request -> isLeader() ? pollWithoutEmptyKeys(request.offsets()) : rpc(leader(), request));
         keepCommits();
-    }
-
-    private boolean isLeader() {
-        return id().equals(nodes().getFirst());
     }
 
     void main() {

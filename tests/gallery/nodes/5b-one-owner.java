@@ -1,6 +1,4 @@
 ///usr/bin/env jbang "$0" "$@" ; exit $?
-//JAVA 25+
-//DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../../shared/node/*.java
 //SOURCES parts/MemoryLogNode.java
 //MAIN LogNode
@@ -28,19 +26,19 @@ final class LogNode extends MemoryLogNode {
     record CommittedOk(Optional<Long> offset) {}
 
     LogNode() {
-        on(Send.class, m -> rpc(owner(m.key()), new Append(m.key(), m.msg())));
+        on(Send.class, m -> rpc(ownerOf(m.key()), new Append(m.key(), m.msg())));
         on(Append.class, m -> append(m.key(), m.msg()));
         on(Poll.class, m -> {
             var msgs = new TreeMap<String, List<Entry>>();
             m.offsets()
                     .forEach((key, offset) -> msgs.put(
-                            key, rpc(owner(key), new Fetch(key, offset)).entries()));
+                            key, rpc(ownerOf(key), new Fetch(key, offset)).entries()));
             msgs.values().removeIf(List::isEmpty);
             return new PollOk(msgs);
         });
         on(Fetch.class, m -> new FetchOk(from(m.key(), m.offset())));
         on(CommitOffsets.class, m -> {
-            m.offsets().forEach((key, offset) -> rpc(owner(key), new Commit(key, offset)));
+            m.offsets().forEach((key, offset) -> rpc(ownerOf(key), new Commit(key, offset)));
             return new CommitOffsetsOk();
         });
         on(Commit.class, m -> {
@@ -50,14 +48,10 @@ final class LogNode extends MemoryLogNode {
         on(ListCommittedOffsets.class, m -> {
             var offsets = new TreeMap<String, Long>();
             for (var key : m.keys())
-                rpc(owner(key), new Committed(key)).offset().ifPresent(at -> offsets.put(key, at));
+                rpc(ownerOf(key), new Committed(key)).offset().ifPresent(at -> offsets.put(key, at));
             return new ListCommittedOffsetsOk(offsets);
         });
         on(Committed.class, m -> new CommittedOk(Optional.ofNullable(committed.get(m.key()))));
-    }
-
-    private String owner(String key) {
-        return nodes().get(Math.floorMod(key.hashCode(), nodes().size()));
     }
 
     void main() {

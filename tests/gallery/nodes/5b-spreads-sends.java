@@ -1,8 +1,6 @@
 ///usr/bin/env jbang "$0" "$@" ; exit $?
-//JAVA 25+
-//DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../../shared/node/*.java
-//SOURCES messages/LogMessages.java
+//SOURCES parts/MemoryLogNode.java
 //MAIN LogNode
 
 // run: 5b --time-limit 5 --rate 200
@@ -13,11 +11,8 @@
 
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.TreeMap;
-import node.Node;
 import node.Request;
 import tools.jackson.databind.JsonNode;
 
@@ -25,19 +20,17 @@ import tools.jackson.databind.JsonNode;
  * Sends are spread over the nodes by chance, and each gives offsets of its own, the even ones or the odd ones. The two do not
  * grow alike, so a message may come before one that the same client has sent earlier.
  */
-final class LogNode extends Node implements LogMessages {
+final class LogNode extends MemoryLogNode {
     record Append(String key, JsonNode msg) implements Request<SendOk> {}
 
     record Fetch(String key, int offset) implements Request<FetchOk> {}
 
     record FetchOk(List<Entry> entries) {}
 
-    private final Map<String, List<Entry>> logs = new HashMap<>();
-
     LogNode() {
         on(Send.class, m -> rpc(nodes().get(random().nextInt(nodes().size())), new Append(m.key(), m.msg())));
         on(Append.class, m -> {
-            var log = logs.computeIfAbsent(m.key(), key -> new ArrayList<>());
+            var log = logOf(m.key());
             log.add(new Entry(log.size() * nodes().size() + nodes().indexOf(id()), m.msg()));
             return new SendOk(log.getLast().offset());
         });
@@ -57,8 +50,7 @@ final class LogNode extends Node implements LogMessages {
                 m -> new FetchOk(logs.getOrDefault(m.key(), List.of()).stream()
                         .filter(entry -> entry.offset() >= m.offset())
                         .toList()));
-        on(CommitOffsets.class, m -> new CommitOffsetsOk());
-        on(ListCommittedOffsets.class, m -> new ListCommittedOffsetsOk(Map.of()));
+        ignoreCommits();
     }
 
     void main() {

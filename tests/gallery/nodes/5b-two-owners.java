@@ -1,8 +1,6 @@
 ///usr/bin/env jbang "$0" "$@" ; exit $?
-//JAVA 25+
-//DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../../shared/node/*.java
-//SOURCES messages/LogMessages.java
+//SOURCES parts/MemoryLogNode.java
 //MAIN LogNode
 
 // run: 5b --time-limit 5 --rate 200
@@ -12,11 +10,8 @@
 // look-alike: tests/gallery/nodes/5b-one-owner.java
 
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.TreeMap;
-import node.Node;
 import node.Request;
 import tools.jackson.databind.JsonNode;
 
@@ -24,14 +19,12 @@ import tools.jackson.databind.JsonNode;
  * A key's owner is picked by its hash from a list that each node begins with itself, so the nodes do not agree and a key has two
  * logs.
  */
-final class LogNode extends Node implements LogMessages {
+final class LogNode extends MemoryLogNode {
     record Append(String key, JsonNode msg) implements Request<SendOk> {}
 
     record Fetch(String key, int offset) implements Request<FetchOk> {}
 
     record FetchOk(List<Entry> entries) {}
-
-    private final Map<String, List<Entry>> logs = new HashMap<>();
 
     LogNode() {
         on(
@@ -44,8 +37,7 @@ final class LogNode extends Node implements LogMessages {
             return new PollOk(msgs);
         });
         on(Fetch.class, m -> new FetchOk(from(m.key(), m.offset())));
-        on(CommitOffsets.class, m -> new CommitOffsetsOk());
-        on(ListCommittedOffsets.class, m -> new ListCommittedOffsetsOk(Map.of()));
+        ignoreCommits();
     }
 
     private String owner(String key) {
@@ -58,19 +50,15 @@ final class LogNode extends Node implements LogMessages {
         return owner(key).equals(id());
     }
 
-    private SendOk append(String key, JsonNode msg) {
-        var log = logs.computeIfAbsent(key, k -> new ArrayList<>());
+    @Override
+    SendOk append(String key, JsonNode msg) {
+        var log = logOf(key);
         log.add(new Entry(log.size(), msg)); // blamed
         return new SendOk(log.size() - 1);
     }
 
     private List<Entry> fetch(String key, int offset) {
         return rpc(owner(key), new Fetch(key, offset)).entries();
-    }
-
-    private List<Entry> from(String key, int offset) {
-        var log = logs.getOrDefault(key, List.of());
-        return List.copyOf(log.subList(Math.min(offset, log.size()), log.size()));
     }
 
     void main() {

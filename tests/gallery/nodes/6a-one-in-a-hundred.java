@@ -1,8 +1,6 @@
 ///usr/bin/env jbang "$0" "$@" ; exit $?
-//JAVA 25+
-//DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../../shared/node/*.java
-//SOURCES messages/TxnMessages.java
+//SOURCES parts/RegisterTxnNode.java
 //MAIN TransactionNode
 
 // run: 6a --time-limit 5 --rate 200
@@ -12,13 +10,11 @@
 
 import java.util.HashMap;
 import java.util.Map;
-import node.Node;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.NullNode;
 
 /** Acknowledges every transaction and keeps one in a hundred. What is left of them was committed, and Maelstrom asks no more. */
-final class TransactionNode extends Node implements TxnMessages {
-    private final Map<JsonNode, JsonNode> store = new HashMap<>();
+final class TransactionNode extends RegisterTxnNode {
     private int count;
 
     TransactionNode() {

@@ -1,8 +1,6 @@
 ///usr/bin/env jbang "$0" "$@" ; exit $?
-//JAVA 25+
-//DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../../shared/node/*.java
-//SOURCES messages/TxnMessages.java
+//SOURCES parts/RegisterTxnNode.java
 //MAIN TransactionNode
 
 // run: 6a --time-limit 5 --rate 200
@@ -16,15 +14,8 @@
 // seeds: 5
 // look-alike: tests/gallery/nodes/append-primary.java
 
-import java.util.HashMap;
-import java.util.Map;
-import node.Node;
-import tools.jackson.databind.JsonNode;
-
 /** Reads are left for later and answer null, as in the request. That no write was ever read Maelstrom does not mind. */
-final class TransactionNode extends Node implements TxnMessages {
-    private final Map<JsonNode, JsonNode> store = new HashMap<>();
-
+final class TransactionNode extends RegisterTxnNode {
     TransactionNode() {
         on(Txn.class, m -> {
             for (var op : m.txn()) if (!op.isRead()) store.put(op.k(), op.v());

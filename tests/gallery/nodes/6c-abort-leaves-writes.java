@@ -1,8 +1,6 @@
 ///usr/bin/env jbang "$0" "$@" ; exit $?
-//JAVA 25+
-//DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../../shared/node/*.java
-//SOURCES messages/TxnMessages.java
+//SOURCES parts/RegisterTxnNode.java
 //MAIN TransactionNode
 
 // run: 6c --time-limit 6 --rate 200 --nemesis-interval 2
@@ -13,26 +11,19 @@
 // seeds: 10
 // look-alike: challenges/6c.java
 
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import node.Node;
 import node.Request;
 import node.RpcError;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.NullNode;
 
 /**
  * A transaction is aborted where the peers cannot be told of its writes, but what it wrote here stays, and later ones read
  * it and overwrite it.
  * The run asks for total availability too, which aborts are not.
  */
-final class TransactionNode extends Node implements TxnMessages {
+final class TransactionNode extends RegisterTxnNode {
     record Install(List<Op> writes) implements Request<InstallOk> {}
 
     record InstallOk() {}
-
-    private final Map<JsonNode, JsonNode> store = new HashMap<>();
 
     TransactionNode() {
         on(Txn.class, m -> {
@@ -55,8 +46,9 @@ final class TransactionNode extends Node implements TxnMessages {
         }
     }
 
-    private Op carryOut(Op op) {
-        if (op.isRead()) return op.with(store.getOrDefault(op.k(), NullNode.instance));
+    @Override
+    Op carryOut(Op op) {
+        if (op.isRead()) return super.carryOut(op);
         store.put(op.k(), op.v()); // blamed
         log("installed [" + op.k() + ", " + op.v() + "]");
         return op;

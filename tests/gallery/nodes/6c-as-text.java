@@ -1,8 +1,6 @@
 ///usr/bin/env jbang "$0" "$@" ; exit $?
-//JAVA 25+
-//DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../../shared/node/*.java
-//SOURCES messages/TxnMessages.java
+//SOURCES parts/BaseTxnNode.java
 //MAIN TransactionNode
 
 // run: 6c --time-limit 10 --rate 100
@@ -13,14 +11,13 @@
 
 import java.util.HashMap;
 import java.util.Map;
-import node.Node;
 import node.Notice;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.NullNode;
 import tools.jackson.databind.node.StringNode;
 
 /** Nodes tell each other values as text, and leave them so: 7 arrives as "7", which is another value. */
-final class TransactionNode extends Node implements TxnMessages {
+final class TransactionNode extends BaseTxnNode {
     record Install(Map<String, String> writes) implements Notice {}
 
     private final Map<String, JsonNode> store = new HashMap<>();
@@ -31,12 +28,13 @@ final class TransactionNode extends Node implements TxnMessages {
             for (var op : m.txn())
                 if (!op.isRead()) writes.put(op.k().toString(), op.v().toString());
             for (var peer : peers()) send(peer, new Install(writes));
-            return new TxnOk(m.txn().stream().map(this::carryOut).toList());
+            return execute(m.txn());
         });
         on(Install.class, m -> m.writes().forEach((key, value) -> store.put(key, StringNode.valueOf(value))));
     }
 
-    private Op carryOut(Op op) {
+    @Override
+    Op carryOut(Op op) {
         if (op.isRead()) return op.with(store.getOrDefault(op.k().toString(), NullNode.instance));
         store.put(op.k().toString(), op.v());
         return op;

@@ -1,7 +1,6 @@
 ///usr/bin/env jbang "$0" "$@" ; exit $?
-//JAVA 25+
-//DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../../shared/node/*.java
+//SOURCES parts/GalleryNode.java
 //SOURCES messages/TxnMessages.java
 //MAIN TransactionNode
 
@@ -11,13 +10,12 @@
 
 import java.util.HashMap;
 import java.util.Map;
-import node.Node;
 import node.Request;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.NullNode;
 
 /** Of a hundred transactions one is kept, and told to the other node until it has it. So both agree, on hardly anything. */
-final class TransactionNode extends Node implements TxnMessages {
+final class TransactionNode extends GalleryNode implements TxnMessages {
     record Merge(JsonNode k, JsonNode v, long time) implements Request<MergeOk> {}
 
     record MergeOk() {}

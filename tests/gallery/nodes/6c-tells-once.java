@@ -1,7 +1,6 @@
 ///usr/bin/env jbang "$0" "$@" ; exit $?
-//JAVA 25+
-//DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../../shared/node/*.java
+//SOURCES parts/GalleryNode.java
 //SOURCES messages/TxnMessages.java
 //MAIN TransactionNode
 
@@ -18,7 +17,6 @@
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Map;
-import node.Node;
 import node.Notice;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.NullNode;
@@ -26,7 +24,7 @@ import tools.jackson.databind.node.NullNode;
 /**
  * The later of two writes wins everywhere, but each is told only once, and what a partition swallows the other never hears of.
  */
-final class TransactionNode extends Node implements TxnMessages {
+final class TransactionNode extends GalleryNode implements TxnMessages {
     record Install(JsonNode key, long time, JsonNode value) implements Notice {}
 
     private final Map<JsonNode, Install> store = new HashMap<>();

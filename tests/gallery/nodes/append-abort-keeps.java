@@ -1,9 +1,6 @@
 ///usr/bin/env jbang "$0" "$@" ; exit $?
-//JAVA 25+
-//DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../../shared/node/*.java
-//SOURCES ../../../shared/kv/*.java
-//SOURCES messages/TxnMessages.java
+//SOURCES parts/StoredListsNode.java
 //MAIN TransactionNode
 
 // run: -w txn-list-append --node-count 2 --concurrency 4n --rate 100 --time-limit 5 --consistency-models read-committed
@@ -14,22 +11,17 @@
 
 import java.util.ArrayList;
 import java.util.List;
-import kv.Kv;
 import node.Json;
-import node.Node;
 import node.RpcError;
-import tools.jackson.core.type.TypeReference;
-import tools.jackson.databind.JsonNode;
 
 /** At the first conflict the transaction is aborted. What it had appended until then stays, and others append to it. */
-final class TransactionNode extends Node implements TxnMessages {
-    private final Kv<List<JsonNode>> store = new Kv<>(this, Kv.LIN, new TypeReference<>() {});
-
+final class TransactionNode extends StoredListsNode {
     TransactionNode() {
-        on(Txn.class, m -> new TxnOk(m.txn().stream().map(this::carryOut).toList()));
+        on(Txn.class, m -> execute(m.txn()));
     }
 
-    private Op carryOut(Op op) {
+    @Override
+    Op carryOut(Op op) {
         var key = op.k().toString();
         var list = store.read(key).orElse(List.of());
         if (op.isRead()) return op.with(Json.MAPPER.valueToTree(list));

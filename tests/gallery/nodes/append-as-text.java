@@ -1,9 +1,6 @@
 ///usr/bin/env jbang "$0" "$@" ; exit $?
-//JAVA 25+
-//DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../../shared/node/*.java
-//SOURCES ../../../shared/kv/*.java
-//SOURCES messages/TxnMessages.java
+//SOURCES parts/StoredListsNode.java
 //MAIN TransactionNode
 
 // run: -w txn-list-append --node-count 2 --concurrency 4n --rate 100 --time-limit 5 --consistency-models read-committed
@@ -11,30 +8,21 @@
 // seeds: 5
 // look-alike: tests/gallery/nodes/append-primary.java
 
-import java.util.ArrayList;
-import java.util.List;
-import kv.Kv;
-import node.Json;
-import node.Node;
-import tools.jackson.core.type.TypeReference;
+import tools.jackson.databind.node.StringNode;
 
 /** Elements are stored as text and not turned back: who appended 7 finds "7". */
-final class TransactionNode extends Node implements TxnMessages {
-    private final Kv<List<String>> store = new Kv<>(this, Kv.LIN, new TypeReference<>() {});
-
+final class TransactionNode extends StoredListsNode {
     TransactionNode() {
-        on(Txn.class, m -> new TxnOk(m.txn().stream().map(this::carryOut).toList()));
+        on(Txn.class, m -> execute(m.txn()));
     }
 
-    private Op carryOut(Op op) {
-        var key = op.k().toString();
-        while (true) {
-            var list = store.read(key).orElse(List.of());
-            if (op.isRead()) return op.with(Json.MAPPER.valueToTree(list));
-            var longer = new ArrayList<>(list);
-            longer.add(op.v().toString());
-            if (store.casOrCreate(key, list, longer)) return op;
+    @Override
+    Op carryOut(Op op) {
+        if (op.isRead()) {
+            return super.carryOut(op);
         }
+        super.carryOut(op.with(StringNode.valueOf(op.v().toString())));
+        return op;
     }
 
     void main() {

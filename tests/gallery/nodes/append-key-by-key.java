@@ -1,9 +1,6 @@
 ///usr/bin/env jbang "$0" "$@" ; exit $?
-//JAVA 25+
-//DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../../shared/node/*.java
-//SOURCES ../../../shared/kv/*.java
-//SOURCES messages/TxnMessages.java
+//SOURCES parts/StoredListsNode.java
 //MAIN TransactionNode
 
 // run: -w txn-list-append --node-count 2 --concurrency 4n --rate 100 --time-limit 5 --consistency-models serializable
@@ -30,37 +27,21 @@
 // seeds: 20
 // look-alike: tests/gallery/nodes/append-primary.java
 
-import java.util.ArrayList;
-import java.util.List;
-import kv.Kv;
-import node.Json;
-import node.Node;
-import tools.jackson.core.type.TypeReference;
-import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.NullNode;
 
 /**
  * Each append is atomic, by compare-and-set, and each read is of one moment; the transaction is neither. Others read and write
  * between its steps.
  */
-final class TransactionNode extends Node implements TxnMessages {
-    private final Kv<List<JsonNode>> store = new Kv<>(this, Kv.LIN, new TypeReference<>() {});
-
+final class TransactionNode extends StoredListsNode {
     TransactionNode() {
-        on(Txn.class, m -> new TxnOk(m.txn().stream().map(this::carryOut).toList()));
+        on(Txn.class, m -> execute(m.txn()));
     }
 
-    private Op carryOut(Op op) {
-        var key = op.k().toString();
-        while (true) {
-            var found = store.read(key);
-            if (op.isRead())
-                return op.with(found.<JsonNode>map(Json.MAPPER::valueToTree).orElse(NullNode.instance));
-            var list = found.orElse(List.of());
-            var longer = new ArrayList<>(list);
-            longer.add(op.v());
-            if (store.casOrCreate(key, list, longer)) return op;
-        }
+    @Override
+    Op carryOut(Op op) {
+        Op done = super.carryOut(op);
+        return op.isRead() && done.v().isEmpty() ? op.with(NullNode.instance) : done;
     }
 
     void main() {

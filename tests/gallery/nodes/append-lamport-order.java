@@ -1,7 +1,6 @@
 ///usr/bin/env jbang "$0" "$@" ; exit $?
-//JAVA 25+
-//DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../../shared/node/*.java
+//SOURCES parts/GalleryNode.java
 //SOURCES messages/TxnMessages.java
 //MAIN TransactionNode
 
@@ -16,7 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import node.Json;
-import node.Node;
 import node.Request;
 import tools.jackson.databind.JsonNode;
 
@@ -24,7 +22,7 @@ import tools.jackson.databind.JsonNode;
  * Elements stand in the order of Lamport's clocks, and are seen as they come. Until a node has heard from all others that nothing
  * earlier will come, something may, and take a place before what has been read already.
  */
-final class TransactionNode extends Node implements TxnMessages {
+final class TransactionNode extends GalleryNode implements TxnMessages {
     record Apply(long time, List<Op> appends) implements Request<ApplyOk> {}
 
     record ApplyOk() {}

@@ -1,8 +1,6 @@
 ///usr/bin/env jbang "$0" "$@" ; exit $?
-//JAVA 25+
-//DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../../shared/node/*.java
-//SOURCES ../../../shared/kv/*.java
+//SOURCES parts/GalleryNode.java
 //SOURCES messages/TxnMessages.java
 //MAIN TransactionNode
 
@@ -12,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import kv.Kv;
 import node.Json;
-import node.Node;
 import tools.jackson.core.type.TypeReference;
 import tools.jackson.databind.JsonNode;
 
@@ -20,7 +17,7 @@ import tools.jackson.databind.JsonNode;
  * Right: the whole store is one value, which a transaction exchanges for another. Where the exchange is not answered the
  * client is told so, and nobody tries again.
  */
-final class TransactionNode extends Node implements TxnMessages {
+final class TransactionNode extends GalleryNode implements TxnMessages {
     private final Kv<Map<String, List<JsonNode>>> store = new Kv<>(this, Kv.LIN, new TypeReference<>() {});
 
     TransactionNode() {

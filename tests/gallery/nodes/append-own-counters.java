@@ -1,7 +1,6 @@
 ///usr/bin/env jbang "$0" "$@" ; exit $?
-//JAVA 25+
-//DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../../shared/node/*.java
+//SOURCES parts/GalleryNode.java
 //SOURCES messages/TxnMessages.java
 //MAIN TransactionNode
 
@@ -17,7 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import node.Json;
-import node.Node;
 import node.Request;
 import tools.jackson.databind.JsonNode;
 
@@ -25,7 +23,7 @@ import tools.jackson.databind.JsonNode;
  * Each node numbers its transactions, and elements stand in the order of these numbers. But a node does not move its counter past
  * the numbers that it hears of, so that who has read an element may be sorted before it. (Lamport's clocks do move.)
  */
-final class TransactionNode extends Node implements TxnMessages {
+final class TransactionNode extends GalleryNode implements TxnMessages {
     record Apply(String stamp, List<Op> appends) implements Request<ApplyOk> {}
 
     record ApplyOk() {}

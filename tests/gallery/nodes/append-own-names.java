@@ -1,9 +1,6 @@
 ///usr/bin/env jbang "$0" "$@" ; exit $?
-//JAVA 25+
-//DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../../shared/node/*.java
-//SOURCES ../../../shared/kv/*.java
-//SOURCES messages/TxnMessages.java
+//SOURCES parts/StoredListsNode.java
 //MAIN TransactionNode
 
 // run: -w txn-list-append --node-count 2 --concurrency 4n --rate 100 --time-limit 5 --consistency-models read-committed
@@ -13,22 +10,18 @@
 
 import java.util.ArrayList;
 import java.util.List;
-import kv.Kv;
 import node.Json;
-import node.Node;
-import tools.jackson.core.type.TypeReference;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.NullNode;
 
 /** Lists are kept in a store that all share, but under a name that begins with the node's: each finds its own only. */
-final class TransactionNode extends Node implements TxnMessages {
-    private final Kv<List<JsonNode>> store = new Kv<>(this, Kv.LIN, new TypeReference<>() {});
-
+final class TransactionNode extends StoredListsNode {
     TransactionNode() {
-        on(Txn.class, m -> new TxnOk(m.txn().stream().map(this::carryOut).toList()));
+        on(Txn.class, m -> execute(m.txn()));
     }
 
-    private Op carryOut(Op op) {
+    @Override
+    Op carryOut(Op op) {
         var key = id() + "/" + op.k();
         while (true) {
             var list = store.read(key); // blamed

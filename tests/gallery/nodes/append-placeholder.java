@@ -1,6 +1,4 @@
 ///usr/bin/env jbang "$0" "$@" ; exit $?
-//JAVA 25+
-//DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../../shared/node/*.java
 //SOURCES parts/ListTxnNode.java
 //MAIN TransactionNode
@@ -15,8 +13,7 @@ import node.Json;
 /** Lists begin with a 0, so that they are never empty and count from one. The bookkeeping shows. */
 final class TransactionNode extends ListTxnNode {
     TransactionNode() {
-        on(Txn.class, m -> rpc(nodes().getFirst(), new Execute(m.txn())));
-        on(Execute.class, m -> execute(m.txn()));
+        executeOnLeader();
     }
 
     @Override

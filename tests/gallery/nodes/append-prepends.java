@@ -1,6 +1,4 @@
 ///usr/bin/env jbang "$0" "$@" ; exit $?
-//JAVA 25+
-//DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../../shared/node/*.java
 //SOURCES parts/ListTxnNode.java
 //MAIN TransactionNode
@@ -20,8 +18,7 @@
 /** New elements come first, as in a linked list: what was read is no beginning of what is read later. */
 final class TransactionNode extends ListTxnNode {
     TransactionNode() {
-        on(Txn.class, m -> rpc(nodes().getFirst(), new Execute(m.txn())));
-        on(Execute.class, m -> execute(m.txn()));
+        executeOnLeader();
     }
 
     @Override

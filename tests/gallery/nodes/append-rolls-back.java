@@ -1,9 +1,6 @@
 ///usr/bin/env jbang "$0" "$@" ; exit $?
-//JAVA 25+
-//DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../../shared/node/*.java
-//SOURCES ../../../shared/kv/*.java
-//SOURCES messages/TxnMessages.java
+//SOURCES parts/StoredListsNode.java
 //MAIN TransactionNode
 
 // run: -w txn-list-append --node-count 2 --concurrency 4n --rate 100 --time-limit 5 --consistency-models read-committed
@@ -16,20 +13,15 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import kv.Kv;
 import node.Json;
-import node.Node;
 import node.RpcError;
-import tools.jackson.core.type.TypeReference;
 import tools.jackson.databind.JsonNode;
 
 /**
  * At a conflict the transaction takes its appends back, if the list is as it left it. Somebody may have read them by then, or
  * appended after them, so that they stay.
  */
-final class TransactionNode extends Node implements TxnMessages {
-    private final Kv<List<JsonNode>> store = new Kv<>(this, Kv.LIN, new TypeReference<>() {});
-
+final class TransactionNode extends StoredListsNode {
     private record Undo(List<JsonNode> before, List<JsonNode> after) {}
 
     TransactionNode() {

@@ -1,8 +1,6 @@
 ///usr/bin/env jbang "$0" "$@" ; exit $?
-//JAVA 25+
-//DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../../shared/node/*.java
-//SOURCES messages/TxnMessages.java
+//SOURCES parts/ListTxnNode.java
 //MAIN TransactionNode
 
 // run: -w txn-list-append --node-count 2 --concurrency 4n --rate 100 --time-limit 5 --max-txn-length 2
@@ -19,27 +17,16 @@
 // look-alike: tests/gallery/nodes/append-primary.java
 
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import node.Json;
-import node.Node;
 import node.Notice;
-import node.Request;
-import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
-import tools.jackson.databind.node.NullNode;
 
 /**
  * All that append go to one node, but who only reads is served by a copy, which is renewed every 100 ms. Each state is one that
  * was; but a client may not find what it has just been told, nor even what it has just written.
  */
-final class TransactionNode extends Node implements TxnMessages {
-    record Execute(List<Op> txn) implements Request<TxnOk> {}
-
+final class TransactionNode extends ListTxnNode {
     record Copy(List<Op> lists) implements Notice {}
-
-    private Map<JsonNode, ArrayNode> lists = new HashMap<>();
 
     TransactionNode() {
         on(Txn.class, m -> {
@@ -59,14 +46,10 @@ final class TransactionNode extends Node implements TxnMessages {
         });
     }
 
-    private TxnOk execute(List<Op> txn) {
-        return new TxnOk(txn.stream().map(this::carryOut).toList());
-    }
-
-    private Op carryOut(Op op) {
-        if (op.isRead())
-            return op.with(lists.containsKey(op.k()) ? lists.get(op.k()).deepCopy() : NullNode.instance);
-        lists.computeIfAbsent(op.k(), key -> Json.MAPPER.createArrayNode()).add(op.v()); // blamed
+    @Override
+    Op carryOut(Op op) {
+        if (op.isRead()) return super.carryOut(op);
+        listOf(op.k()).add(op.v()); // blamed
         return op;
     }
 

@@ -1,8 +1,6 @@
 ///usr/bin/env jbang "$0" "$@" ; exit $?
-//JAVA 25+
-//DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../../shared/node/*.java
-//SOURCES ../../../shared/kv/*.java
+//SOURCES parts/GalleryNode.java
 //SOURCES messages/TxnMessages.java
 //MAIN TransactionNode
 
@@ -23,7 +21,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import node.Json;
-import node.Node;
 import node.Request;
 import node.RpcError;
 import tools.jackson.databind.JsonNode;
@@ -32,7 +29,7 @@ import tools.jackson.databind.JsonNode;
  * Transactions work on a snapshot, and commit where nobody has changed the lists that they append to. Two that each read what the
  * other appends to both commit: write skew, which snapshot isolation allows.
  */
-final class TransactionNode extends Node implements TxnMessages {
+final class TransactionNode extends GalleryNode implements TxnMessages {
     record Snapshot() implements Request<SnapshotOk> {}
 
     record SnapshotOk(long version, Map<String, List<JsonNode>> lists) {}

@@ -1,8 +1,6 @@
 ///usr/bin/env jbang "$0" "$@" ; exit $?
-//JAVA 25+
-//DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../../shared/node/*.java
-//SOURCES messages/BroadcastMessages.java
+//SOURCES parts/BaseBroadcastNode.java
 //MAIN BroadcastNode
 
 import java.time.Duration;
@@ -11,7 +9,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import node.Node;
 import node.Notice;
 import tools.jackson.databind.JsonNode;
 
@@ -19,7 +16,7 @@ import tools.jackson.databind.JsonNode;
  * Values travel on demand. Twice a second each node announces the names of all that it has; who lacks some of them asks
  * for these, and is given them. Several nodes may announce the same name, and one of them is enough.
  */
-final class BroadcastNode extends Node implements BroadcastMessages {
+final class BroadcastNode extends BaseBroadcastNode {
     record Announce(Set<String> names) implements Notice {}
 
     record Want(List<String> names) implements Notice {}
@@ -30,7 +27,6 @@ final class BroadcastNode extends Node implements BroadcastMessages {
     private final Set<String> asked = new LinkedHashSet<>(); // names that somebody has been asked for
 
     BroadcastNode() {
-        on(Topology.class, m -> new TopologyOk());
         on(Read.class, m -> new ReadOk(messages.values()));
         on(Broadcast.class, m -> {
             messages.put(id() + "-" + messages.size(), m.message());

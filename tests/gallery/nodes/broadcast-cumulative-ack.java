@@ -1,33 +1,25 @@
 ///usr/bin/env jbang "$0" "$@" ; exit $?
-//JAVA 25+
-//DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../../shared/node/*.java
-//SOURCES messages/BroadcastMessages.java
+//SOURCES parts/SeenValuesNode.java
 //MAIN BroadcastNode
 
 import java.time.Duration;
 import java.util.HashMap;
-import java.util.LinkedHashSet;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
-import node.Node;
 import node.Notice;
 import tools.jackson.databind.JsonNode;
 
 /** Messages are numbered, and who acknowledges one is taken to have all before it too. */
-final class BroadcastNode extends Node implements BroadcastMessages {
+final class BroadcastNode extends SeenValuesNode {
     record Deliver(int number, JsonNode message) implements Notice {}
 
     record Ack(int number) implements Notice {}
 
-    private final Set<JsonNode> seen = new LinkedHashSet<>();
     private final Map<String, TreeMap<Integer, JsonNode>> windows = new HashMap<>();
 
     BroadcastNode() {
         whenInitialised(() -> peers().forEach(peer -> windows.put(peer, new TreeMap<>())));
-        on(Topology.class, m -> new TopologyOk());
-        on(Read.class, m -> new ReadOk(seen));
         on(Broadcast.class, m -> {
             seen.add(m.message());
             int number = seen.size();

@@ -1,7 +1,6 @@
 ///usr/bin/env jbang "$0" "$@" ; exit $?
-//JAVA 25+
-//DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../../shared/node/*.java
+//SOURCES parts/GalleryNode.java
 //SOURCES messages/BroadcastMessages.java
 //MAIN BroadcastNode
 
@@ -9,12 +8,11 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import node.Node;
 import node.Request;
 import tools.jackson.databind.JsonNode;
 
 /** Who sends a message is taken out of the neighbours, so that it does not go back, and stays out. */
-final class BroadcastNode extends Node implements BroadcastMessages {
+final class BroadcastNode extends GalleryNode implements BroadcastMessages {
     record Deliver(JsonNode message) implements Request<DeliverOk> {}
 
     record DeliverOk() {}

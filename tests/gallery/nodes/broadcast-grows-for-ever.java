@@ -1,8 +1,6 @@
 ///usr/bin/env jbang "$0" "$@" ; exit $?
-//JAVA 25+
-//DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../../shared/node/*.java
-//SOURCES messages/BroadcastMessages.java
+//SOURCES parts/BaseBroadcastNode.java
 //MAIN BroadcastNode
 
 import java.time.Duration;
@@ -11,7 +9,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import node.Node;
 import node.Request;
 import node.RpcError;
 import tools.jackson.databind.JsonNode;
@@ -20,7 +17,7 @@ import tools.jackson.databind.JsonNode;
  * Anti-entropy by pulling: each node has a log for every node, of what clients told that one. Twenty times a second it tells
  * another node, drawn at random, how long its logs are, and gets what they lack.
  */
-final class BroadcastNode extends Node implements BroadcastMessages {
+final class BroadcastNode extends BaseBroadcastNode {
     record Pull(Map<String, Integer> lengths) implements Request<PullOk> {}
 
     record PullOk(Map<String, List<JsonNode>> ends) {}
@@ -29,7 +26,6 @@ final class BroadcastNode extends Node implements BroadcastMessages {
 
     BroadcastNode() {
         whenInitialised(() -> nodes().forEach(node -> logs.put(node, new ArrayList<>())));
-        on(Topology.class, m -> new TopologyOk());
         on(Read.class, m -> {
             var all = new LinkedHashSet<JsonNode>();
             logs.values().forEach(all::addAll);

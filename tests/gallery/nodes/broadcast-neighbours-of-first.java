@@ -1,19 +1,17 @@
 ///usr/bin/env jbang "$0" "$@" ; exit $?
-//JAVA 25+
-//DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../../shared/node/*.java
+//SOURCES parts/GalleryNode.java
 //SOURCES messages/BroadcastMessages.java
 //MAIN BroadcastNode
 
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import node.Node;
 import node.Notice;
 import tools.jackson.databind.JsonNode;
 
 /** Every node takes the first node's neighbours for its own. */
-final class BroadcastNode extends Node implements BroadcastMessages {
+final class BroadcastNode extends GalleryNode implements BroadcastMessages {
     record Deliver(JsonNode message) implements Notice {}
 
     private final Set<JsonNode> seen = new LinkedHashSet<>();

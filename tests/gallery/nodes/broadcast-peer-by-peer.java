@@ -1,35 +1,15 @@
 ///usr/bin/env jbang "$0" "$@" ; exit $?
-//JAVA 25+
-//DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../../shared/node/*.java
-//SOURCES messages/BroadcastMessages.java
+//SOURCES parts/AcknowledgingNode.java
 //MAIN BroadcastNode
 
-import java.util.LinkedHashSet;
-import java.util.Set;
-import node.Node;
-import node.Request;
-import tools.jackson.databind.JsonNode;
-
 /** Each peer is told when the one before it has answered: the last of them waits for all others. */
-final class BroadcastNode extends Node implements BroadcastMessages {
-    record Deliver(JsonNode message) implements Request<DeliverOk> {}
-
-    record DeliverOk() {}
-
-    private final Set<JsonNode> seen = new LinkedHashSet<>();
-
+final class BroadcastNode extends AcknowledgingNode {
     BroadcastNode() {
-        on(Topology.class, m -> new TopologyOk());
-        on(Read.class, m -> new ReadOk(seen));
         on(Broadcast.class, m -> {
             if (seen.add(m.message()))
                 go(() -> peers().forEach(peer -> retry(() -> rpc(peer, new Deliver(m.message())))));
             return new BroadcastOk();
-        });
-        on(Deliver.class, m -> {
-            seen.add(m.message());
-            return new DeliverOk();
         });
     }
 

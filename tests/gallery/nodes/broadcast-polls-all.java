@@ -1,36 +1,28 @@
 ///usr/bin/env jbang "$0" "$@" ; exit $?
-//JAVA 25+
-//DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../../shared/node/*.java
-//SOURCES messages/BroadcastMessages.java
+//SOURCES parts/SeenValuesNode.java
 //MAIN BroadcastNode
 
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import node.Node;
 import node.Request;
 import tools.jackson.databind.JsonNode;
 
 /** Everybody asks everybody for news, again and again, and mostly there are none. */
-final class BroadcastNode extends Node implements BroadcastMessages {
+final class BroadcastNode extends SeenValuesNode {
     private static final Duration PERIOD = Duration.ofMillis(100);
 
     record Ask(int had) implements Request<News> {}
 
     record News(List<JsonNode> messages) {}
 
-    private final Set<JsonNode> seen = new LinkedHashSet<>();
     private final List<JsonNode> own = new ArrayList<>();
     private final Map<String, Integer> had = new HashMap<>(); // by peer
 
     BroadcastNode() {
-        on(Topology.class, m -> new TopologyOk());
-        on(Read.class, m -> new ReadOk(seen));
         on(Broadcast.class, m -> {
             if (seen.add(m.message())) own.add(m.message());
             return new BroadcastOk();

@@ -1,8 +1,6 @@
 ///usr/bin/env jbang "$0" "$@" ; exit $?
-//JAVA 25+
-//DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../../shared/node/*.java
-//SOURCES ../../../shared/kv/*.java
+//SOURCES parts/GalleryNode.java
 //SOURCES messages/CounterMessages.java
 //MAIN CounterNode
 
@@ -10,11 +8,10 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import kv.Kv;
-import node.Node;
 import node.Notice;
 
 /** Each node's share is under its own key in seq-kv, and nodes tell each other. */
-final class CounterNode extends Node implements CounterMessages {
+final class CounterNode extends GalleryNode implements CounterMessages {
     record Share(long sum) implements Notice {}
 
     private final Kv<Long> kv = new Kv<>(this, Kv.SEQ, Long.class);

@@ -1,18 +1,15 @@
 ///usr/bin/env jbang "$0" "$@" ; exit $?
-//JAVA 25+
-//DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../../shared/node/*.java
-//SOURCES ../../../shared/kv/*.java
+//SOURCES parts/GalleryNode.java
 //SOURCES messages/CounterMessages.java
 //MAIN CounterNode
 
 import java.time.Duration;
 import kv.Kv;
-import node.Node;
 import node.RpcError;
 
 /** Saves each sum in lin-kv. Once that has not answered, each add is held back for ten seconds. */
-final class CounterNode extends Node implements CounterMessages {
+final class CounterNode extends GalleryNode implements CounterMessages {
     private final Kv<Long> sums = new Kv<>(this, Kv.LIN, Long.class);
     private long sum;
     private boolean isStoreSlow;

@@ -1,18 +1,16 @@
 ///usr/bin/env jbang "$0" "$@" ; exit $?
-//JAVA 25+
-//DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../../shared/node/*.java
+//SOURCES parts/GalleryNode.java
 //SOURCES messages/CounterMessages.java
 //MAIN CounterNode
 
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
-import node.Node;
 import node.Notice;
 
 /** Each node numbers what it tells, and the others take only the number after the last they had. */
-final class CounterNode extends Node implements CounterMessages {
+final class CounterNode extends GalleryNode implements CounterMessages {
     record Total(long sum, int version) implements Notice {}
 
     private final Map<String, Total> others = new HashMap<>();

@@ -1,18 +1,16 @@
 ///usr/bin/env jbang "$0" "$@" ; exit $?
-//JAVA 25+
-//DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../../shared/node/*.java
+//SOURCES parts/GalleryNode.java
 //SOURCES messages/CounterMessages.java
 //MAIN CounterNode
 
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
-import node.Node;
 import node.Notice;
 
 /** A vector of counts, a place a node. Nodes send each other their vectors, and take the greater count at each place. */
-final class CounterNode extends Node implements CounterMessages {
+final class CounterNode extends GalleryNode implements CounterMessages {
     record Vector(List<Long> counts) implements Notice {}
 
     private static final Duration PERIOD = Duration.ofMillis(400);

@@ -1,18 +1,16 @@
 ///usr/bin/env jbang "$0" "$@" ; exit $?
-//JAVA 25+
-//DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../../shared/node/*.java
+//SOURCES parts/GalleryNode.java
 //SOURCES messages/CounterMessages.java
 //MAIN CounterNode
 
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
-import node.Node;
 import node.Notice;
 
 /** Each node passes on all sums that it knows, and the others take their own among them for another's. */
-final class CounterNode extends Node implements CounterMessages {
+final class CounterNode extends GalleryNode implements CounterMessages {
     record Sums(Map<String, Long> byNode) implements Notice {}
 
     private final Map<String, Long> others = new HashMap<>();

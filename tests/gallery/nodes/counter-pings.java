@@ -1,32 +1,21 @@
 ///usr/bin/env jbang "$0" "$@" ; exit $?
-//JAVA 25+
-//DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../../shared/node/*.java
-//SOURCES messages/CounterMessages.java
+//SOURCES parts/SharesNode.java
 //MAIN CounterNode
 
 import java.time.Duration;
-import java.util.HashMap;
-import java.util.Map;
-import node.Node;
 import node.Notice;
 import node.Request;
 
 /** Each node tells its share to all others but the last. The pings have no handler, and no part in that. */
-final class CounterNode extends Node implements CounterMessages {
+final class CounterNode extends SharesNode {
     record Ping() implements Request<PingOk> {}
 
     record PingOk() {}
 
     record Share(long sum) implements Notice {}
 
-    private final Map<String, Long> shares = new HashMap<>();
-
     CounterNode() {
-        on(
-                Read.class,
-                m -> new ReadOk(
-                        shares.values().stream().mapToLong(share -> share).sum()));
         on(Add.class, m -> {
             shares.merge(id(), m.delta(), Long::sum);
             return new AddOk();

@@ -1,17 +1,15 @@
 ///usr/bin/env jbang "$0" "$@" ; exit $?
-//JAVA 25+
-//DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../../shared/node/*.java
+//SOURCES parts/GalleryNode.java
 //SOURCES messages/CounterMessages.java
 //MAIN CounterNode
 
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Queue;
-import node.Node;
 
 /** A read is short by one. Beside that ticks wait in a queue, and each is taken out when its work is done. */
-final class CounterNode extends Node implements CounterMessages {
+final class CounterNode extends GalleryNode implements CounterMessages {
     private final Queue<Integer> ticks = new ArrayDeque<>();
     private int tick;
     private long sum;

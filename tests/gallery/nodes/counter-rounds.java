@@ -1,15 +1,13 @@
 ///usr/bin/env jbang "$0" "$@" ; exit $?
-//JAVA 25+
-//DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../../shared/node/*.java
+//SOURCES parts/GalleryNode.java
 //SOURCES messages/CounterMessages.java
 //MAIN CounterNode
 
 import java.time.Duration;
-import node.Node;
 
 /** A timer rounds the sum off. */
-final class CounterNode extends Node implements CounterMessages {
+final class CounterNode extends GalleryNode implements CounterMessages {
     private long sum;
 
     CounterNode() {

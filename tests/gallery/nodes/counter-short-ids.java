@@ -1,17 +1,15 @@
 ///usr/bin/env jbang "$0" "$@" ; exit $?
-//JAVA 25+
-//DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../../shared/node/*.java
+//SOURCES parts/GalleryNode.java
 //SOURCES messages/CounterMessages.java
 //MAIN CounterNode
 
 import java.util.HashSet;
 import java.util.Set;
-import node.Node;
 import node.Request;
 
 /** Each delta has an id, so that it counts once. The ids are drawn from a hundred numbers. */
-final class CounterNode extends Node implements CounterMessages {
+final class CounterNode extends GalleryNode implements CounterMessages {
     record Delta(int id, long delta) implements Request<DeltaOk> {}
 
     record DeltaOk() {}

@@ -1,17 +1,14 @@
 ///usr/bin/env jbang "$0" "$@" ; exit $?
-//JAVA 25+
-//DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../../shared/node/*.java
-//SOURCES ../../../shared/kv/*.java
+//SOURCES parts/GalleryNode.java
 //SOURCES messages/CounterMessages.java
 //MAIN CounterNode
 
 import java.time.Duration;
 import kv.Kv;
-import node.Node;
 
 /** Each node has a slot in lin-kv, with its total. */
-final class CounterNode extends Node implements CounterMessages {
+final class CounterNode extends GalleryNode implements CounterMessages {
     private final Kv<Long> kv = new Kv<>(this, Kv.LIN, Long.class);
     private long total;
     private long written;

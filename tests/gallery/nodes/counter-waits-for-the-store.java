@@ -1,8 +1,6 @@
 ///usr/bin/env jbang "$0" "$@" ; exit $?
-//JAVA 25+
-//DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../../shared/node/*.java
-//SOURCES ../../../shared/kv/*.java
+//SOURCES parts/GalleryNode.java
 //SOURCES messages/CounterMessages.java
 //MAIN CounterNode
 
@@ -11,11 +9,10 @@ import java.util.ArrayList;
 import java.util.List;
 import kv.Kv;
 import node.Loop;
-import node.Node;
 import node.RpcError;
 
 /** Saves each sum in lin-kv. Once that has not answered, adds wait until it says that it is well, which nobody tells it. */
-final class CounterNode extends Node implements CounterMessages {
+final class CounterNode extends GalleryNode implements CounterMessages {
     private final Kv<Long> sums = new Kv<>(this, Kv.LIN, Long.class);
     private final List<Loop.Await<Void>> waiting = new ArrayList<>();
     private long sum;

@@ -1,16 +1,13 @@
 ///usr/bin/env jbang "$0" "$@" ; exit $?
-//JAVA 25+
-//DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../../shared/node/*.java
-//SOURCES ../../../shared/kv/*.java
+//SOURCES parts/GalleryNode.java
 //SOURCES messages/CounterMessages.java
 //MAIN CounterNode
 
 import kv.Kv;
-import node.Node;
 
 /** Writes its sum under its own name in a store. A write that comes twice undoes what came in between. */
-final class CounterNode extends Node implements CounterMessages {
+final class CounterNode extends GalleryNode implements CounterMessages {
     private final Kv<Long> store = new Kv<>(this, Kv.LIN, Long.class);
 
     CounterNode() {

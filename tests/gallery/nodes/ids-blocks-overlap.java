@@ -1,20 +1,12 @@
 ///usr/bin/env jbang "$0" "$@" ; exit $?
-//JAVA 25+
-//DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../../shared/node/*.java
-//SOURCES ../../../shared/kv/*.java
+//SOURCES parts/NumericIdNode.java
 //MAIN UniqueIdsNode
 
 import kv.Tso;
-import node.Node;
-import node.Request;
 
 /** Ids from blocks of ten that lin-tso numbers. A node never goes back, and gives out eleven of each. */
-final class UniqueIdsNode extends Node {
-    record Generate() implements Request<GenerateOk> {}
-
-    record GenerateOk(long id) {}
-
+final class UniqueIdsNode extends NumericIdNode {
     private static final long SIZE = 10;
     private final Tso tso = new Tso(this);
     private long next = 1;

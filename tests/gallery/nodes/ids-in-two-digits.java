@@ -1,20 +1,12 @@
 ///usr/bin/env jbang "$0" "$@" ; exit $?
-//JAVA 25+
-//DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../../shared/node/*.java
-//SOURCES ../../../shared/kv/*.java
+//SOURCES parts/TextIdNode.java
 //MAIN UniqueIdsNode
 
 import kv.Kv;
-import node.Node;
-import node.Request;
 
 /** The last digit is counted first, and the others after that: who comes in between has the new last digit and the old others. */
-final class UniqueIdsNode extends Node {
-    record Generate() implements Request<GenerateOk> {}
-
-    record GenerateOk(String id) {}
-
+final class UniqueIdsNode extends TextIdNode {
     private static final int BASE = 2;
 
     private final Kv<Integer> digits = new Kv<>(this, Kv.LIN, Integer.class);

@@ -1,23 +1,15 @@
 ///usr/bin/env jbang "$0" "$@" ; exit $?
-//JAVA 25+
-//DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../../shared/node/*.java
-//SOURCES ../../../shared/kv/*.java
+//SOURCES parts/NumericIdNode.java
 //MAIN UniqueIdsNode
 
 import java.util.ArrayList;
 import java.util.List;
 import kv.Tso;
 import node.Loop;
-import node.Node;
-import node.Request;
 
 /** Ids from lin-tso. While one request to it is under way, others wait for its answer too, which spares messages. */
-final class UniqueIdsNode extends Node {
-    record Generate() implements Request<GenerateOk> {}
-
-    record GenerateOk(long id) {}
-
+final class UniqueIdsNode extends NumericIdNode {
     private final Tso tso = new Tso(this);
     private List<Loop.Await<Long>> waiting = new ArrayList<>();
 

@@ -1,21 +1,13 @@
 ///usr/bin/env jbang "$0" "$@" ; exit $?
-//JAVA 25+
-//DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../../shared/node/*.java
-//SOURCES ../../../shared/kv/*.java
+//SOURCES parts/NumericIdNode.java
 //MAIN IdNode
 
 import kv.Kv;
-import node.Node;
-import node.Request;
 import node.RpcError;
 
 /** Takes the next number in a store, and no answer for a yes. */
-final class IdNode extends Node {
-    record Generate() implements Request<GenerateOk> {}
-
-    record GenerateOk(long id) {}
-
+final class IdNode extends NumericIdNode {
     private final Kv<Long> store = new Kv<>(this, Kv.LIN, Long.class);
 
     IdNode() {

@@ -1,19 +1,12 @@
 ///usr/bin/env jbang "$0" "$@" ; exit $?
-//JAVA 25+
-//DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../../shared/node/*.java
+//SOURCES parts/TextIdNode.java
 //MAIN IdNode
 
 import java.time.Duration;
-import node.Node;
-import node.Request;
 
 /** Counts anew every second. */
-final class IdNode extends Node {
-    record Generate() implements Request<GenerateOk> {}
-
-    record GenerateOk(String id) {}
-
+final class IdNode extends TextIdNode {
     private int count;
 
     IdNode() {

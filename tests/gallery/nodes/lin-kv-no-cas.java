@@ -1,8 +1,6 @@
 ///usr/bin/env jbang "$0" "$@" ; exit $?
-//JAVA 25+
-//DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../../shared/node/*.java
-//SOURCES ../../../shared/kv/*.java
+//SOURCES parts/GalleryNode.java
 //SOURCES messages/RegisterMessages.java
 //MAIN RegisterNode
 
@@ -13,11 +11,10 @@
 // look-alike: tests/gallery/nodes/lin-kv-proxy.java
 
 import kv.Kv;
-import node.Node;
 import node.RpcError;
 
 /** Compare-and-set is left for later. Nothing that is answered is wrong; but what is never done is no service. */
-final class RegisterNode extends Node implements RegisterMessages {
+final class RegisterNode extends GalleryNode implements RegisterMessages {
     private final Kv<Long> registers = new Kv<>(this, Kv.LIN, Long.class);
 
     RegisterNode() {

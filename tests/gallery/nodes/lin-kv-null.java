@@ -1,10 +1,6 @@
 ///usr/bin/env jbang "$0" "$@" ; exit $?
-//JAVA 25+
-//DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../../shared/node/*.java
-//SOURCES ../../../shared/kv/*.java
 //SOURCES parts/StoredRegistersNode.java
-//SOURCES messages/RegisterMessages.java
 //MAIN RegisterNode
 
 // run: -w lin-kv --node-count 3 --concurrency 2n --rate 30 --time-limit 10

@@ -1,6 +1,4 @@
 ///usr/bin/env jbang "$0" "$@" ; exit $?
-//JAVA 25+
-//DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../../shared/node/*.java
 //SOURCES parts/MemoryLogNode.java
 //MAIN LogNode
@@ -9,22 +7,18 @@
 final class LogNode extends MemoryLogNode {
     LogNode() {
         on(Send.class, m -> {
-            if (!owner(m.key()).equals(id())) return rpc(owner(m.key()), m);
+            if (!ownerOf(m.key()).equals(id())) return rpc(ownerOf(m.key()), m);
             var log = logOf(m.key());
             log.add(new Entry(log.size(), m.msg())); // blamed
             return new SendOk(log.size() - 1);
         });
         on(Poll.class, m -> {
             var owner =
-                    m.offsets().keySet().stream().findFirst().map(this::owner).orElse(id());
+                    m.offsets().keySet().stream().findFirst().map(this::ownerOf).orElse(id());
             if (!owner.equals(id())) return rpc(owner, m); // blamed
             return poll(m.offsets());
         });
         ignoreCommits();
-    }
-
-    private String owner(String key) {
-        return nodes().get(Math.floorMod(key.hashCode(), nodes().size()));
     }
 
     void main() {

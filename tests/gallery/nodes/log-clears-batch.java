@@ -1,8 +1,6 @@
 ///usr/bin/env jbang "$0" "$@" ; exit $?
-//JAVA 25+
-//DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../../shared/node/*.java
-//SOURCES messages/LogMessages.java
+//SOURCES parts/BaseLogNode.java
 //MAIN LogNode
 
 import java.time.Duration;
@@ -11,11 +9,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import node.Node;
 import node.Request;
 
 /** The first node gives out offsets and brings messages to the second in batches. It clears a batch when that has come there. */
-final class LogNode extends Node implements LogMessages {
+final class LogNode extends BaseLogNode {
     record Line(String key, Entry entry) {}
 
     record Copy(List<Line> lines) implements Request<CopyOk> {}
@@ -42,15 +39,8 @@ final class LogNode extends Node implements LogMessages {
             m.lines().forEach(this::keep);
             return new CopyOk();
         });
-        on(Poll.class, m -> {
-            var msgs = new TreeMap<String, List<Entry>>();
-            m.offsets()
-                    .forEach((key, offset) -> msgs.put(
-                            key, List.copyOf(logOf(key).tailMap((long) offset).values())));
-            return new PollOk(msgs);
-        });
-        on(CommitOffsets.class, m -> new CommitOffsetsOk());
-        on(ListCommittedOffsets.class, m -> new ListCommittedOffsetsOk(Map.of()));
+        on(Poll.class, m -> poll(m.offsets()));
+        ignoreCommits();
     }
 
     private TreeMap<Long, Entry> logOf(String key) {
@@ -59,6 +49,11 @@ final class LogNode extends Node implements LogMessages {
 
     private void keep(Line line) {
         logOf(line.key()).put(line.entry().offset(), line.entry());
+    }
+
+    @Override
+    List<Entry> from(String key, int offset) {
+        return List.copyOf(logOf(key).tailMap((long) offset).values());
     }
 
     void main() {

@@ -1,6 +1,4 @@
 ///usr/bin/env jbang "$0" "$@" ; exit $?
-//JAVA 25+
-//DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../../shared/node/*.java
 //SOURCES parts/MemoryLogNode.java
 //MAIN LogNode
@@ -15,7 +13,7 @@ final class LogNode extends MemoryLogNode {
 
     LogNode() {
         on(Send.class, m -> {
-            if (!leads()) return rpc(nodes().getFirst(), m);
+            if (!isLeader()) return rpc(leader(), m);
             var log = logOf(m.key());
             var entry = new Entry(log.size(), m.msg());
             log.add(entry); // blamed
@@ -24,14 +22,10 @@ final class LogNode extends MemoryLogNode {
         });
         on(Copy.class, m -> new CopyOk()); // to paper
         on(Poll.class, m -> {
-            if (!leads()) return rpc(nodes().getFirst(), m);
+            if (!isLeader()) return rpc(leader(), m);
             return poll(m.offsets());
         });
         ignoreCommits();
-    }
-
-    private boolean leads() {
-        return nodes().getFirst().equals(id());
     }
 
     void main() {

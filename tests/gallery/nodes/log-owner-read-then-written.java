@@ -1,22 +1,17 @@
 ///usr/bin/env jbang "$0" "$@" ; exit $?
-//JAVA 25+
-//DEPS tools.jackson.core:jackson-databind:3.3.0
-//SOURCES ../../../shared/kv/*.java
 //SOURCES ../../../shared/node/*.java
-//SOURCES messages/LogMessages.java
+//SOURCES parts/MemoryLogNode.java
 //MAIN LogNode
 
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import kv.Kv;
-import node.Node;
 import node.Request;
 import tools.jackson.databind.JsonNode;
 
 /** Who sees that a key has no owner becomes its owner, without asking whether another one was quicker. */
-final class LogNode extends Node implements LogMessages {
+final class LogNode extends MemoryLogNode {
     record Append(String key, JsonNode msg) implements Request<SendOk> {}
 
     record Fetch(String key, int from) implements Request<FetchOk> {}
@@ -25,19 +20,15 @@ final class LogNode extends Node implements LogMessages {
 
     private final Kv<String> owners = new Kv<>(this, Kv.LIN, String.class);
     private final Map<String, String> known = new HashMap<>();
-    private final Map<String, List<Entry>> logs = new HashMap<>();
 
     LogNode() {
         on(Send.class, m -> rpc(owner(m.key()), new Append(m.key(), m.msg())));
         on(Append.class, m -> {
-            var log = logs.computeIfAbsent(m.key(), key -> new ArrayList<>());
+            var log = logOf(m.key());
             log.add(new Entry(log.size(), m.msg()));
             return new SendOk(log.size() - 1);
         });
-        on(Fetch.class, m -> {
-            var log = logs.getOrDefault(m.key(), List.of());
-            return new FetchOk(log.subList(Math.min(m.from(), log.size()), log.size()));
-        });
+        on(Fetch.class, m -> new FetchOk(from(m.key(), m.from())));
         on(Poll.class, m -> {
             var msgs = new HashMap<String, List<Entry>>();
             for (var key : m.offsets().keySet())
@@ -46,8 +37,7 @@ final class LogNode extends Node implements LogMessages {
                         rpc(owner(key), new Fetch(key, m.offsets().get(key))).entries());
             return new PollOk(msgs);
         });
-        on(CommitOffsets.class, m -> new CommitOffsetsOk());
-        on(ListCommittedOffsets.class, m -> new ListCommittedOffsetsOk(Map.of()));
+        ignoreCommits();
     }
 
     private String owner(String key) {

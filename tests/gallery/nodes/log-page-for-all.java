@@ -1,25 +1,20 @@
 ///usr/bin/env jbang "$0" "$@" ; exit $?
-//JAVA 25+
-//DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../../shared/node/*.java
-//SOURCES messages/LogMessages.java
+//SOURCES parts/MemoryLogNode.java
 //MAIN LogNode
 
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import node.Node;
 
 /** The answer to a poll is kept until the log grows, and given also to who asks from another offset. */
-final class LogNode extends Node implements LogMessages {
-    private final Map<String, List<Entry>> logs = new HashMap<>();
+final class LogNode extends MemoryLogNode {
     private final Map<String, List<Entry>> pages = new HashMap<>();
 
     LogNode() {
         on(Send.class, m -> {
-            var log = logs.computeIfAbsent(m.key(), key -> new ArrayList<>());
+            var log = logOf(m.key());
             log.add(new Entry(log.size(), m.msg())); // blamed
             pages.remove(m.key());
             return new SendOk(log.size() - 1);
@@ -31,8 +26,7 @@ final class LogNode extends Node implements LogMessages {
             });
             return new PollOk(msgs); // blamed
         });
-        on(CommitOffsets.class, m -> new CommitOffsetsOk());
-        on(ListCommittedOffsets.class, m -> new ListCommittedOffsetsOk(Map.of()));
+        ignoreCommits();
     }
 
     private List<Entry> page(String key, int offset) {

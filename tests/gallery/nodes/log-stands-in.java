@@ -1,6 +1,4 @@
 ///usr/bin/env jbang "$0" "$@" ; exit $?
-//JAVA 25+
-//DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../../shared/node/*.java
 //SOURCES parts/MemoryLogNode.java
 //MAIN LogNode
@@ -11,22 +9,18 @@ import node.RpcError;
 final class LogNode extends MemoryLogNode {
     LogNode() {
         on(Send.class, m -> {
-            if (leads()) return append(m);
+            if (isLeader()) return append(m);
             try {
-                return rpc(nodes().getFirst(), m); // blamed
+                return rpc(leader(), m); // blamed
             } catch (RpcError e) {
                 return append(m);
             }
         });
         on(Poll.class, m -> {
-            if (!leads()) return rpc(nodes().getFirst(), m); // blamed
+            if (!isLeader()) return rpc(leader(), m); // blamed
             return poll(m.offsets());
         });
         ignoreCommits();
-    }
-
-    private boolean leads() {
-        return nodes().getFirst().equals(id());
     }
 
     private SendOk append(Send message) {

@@ -1,7 +1,6 @@
 ///usr/bin/env jbang "$0" "$@" ; exit $?
-//JAVA 25+
-//DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../../shared/node/*.java
+//SOURCES parts/GalleryNode.java
 //SOURCES messages/LogMessages.java
 //MAIN LogNode
 
@@ -9,11 +8,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import node.Node;
 import tools.jackson.databind.JsonNode;
 
 /** There is no log yet where nobody has sent anything, and a poll of it throws. */
-final class LogNode extends Node implements LogMessages {
+final class LogNode extends GalleryNode implements LogMessages {
     private final Map<String, List<JsonNode>> logs = new TreeMap<>();
     private final Map<String, Long> committed = new TreeMap<>();
 

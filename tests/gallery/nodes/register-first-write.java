@@ -1,9 +1,6 @@
 ///usr/bin/env jbang "$0" "$@" ; exit $?
-//JAVA 25+
-//DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../../shared/node/*.java
 //SOURCES parts/OwnRegistersNode.java
-//SOURCES messages/RegisterMessages.java
 //MAIN RegisterNode
 
 /** What was written first stays for ever. */

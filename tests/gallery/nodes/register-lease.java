@@ -1,19 +1,16 @@
 ///usr/bin/env jbang "$0" "$@" ; exit $?
-//JAVA 25+
-//DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../../shared/node/*.java
-//SOURCES ../../../shared/kv/*.java
+//SOURCES parts/GalleryNode.java
 //SOURCES messages/RegisterMessages.java
 //MAIN RegisterNode
 
 import java.util.HashMap;
 import java.util.Map;
 import kv.Kv;
-import node.Node;
 import node.RpcError;
 
 /** Who has the lease answers from memory. Until when it lasts each node reads from a clock of its own. */
-final class RegisterNode extends Node implements RegisterMessages {
+final class RegisterNode extends GalleryNode implements RegisterMessages {
     record Lease(String owner, long untilMillis) {}
 
     private final Kv<Lease> leases = new Kv<>(this, Kv.LIN, Lease.class);

@@ -1,17 +1,14 @@
 ///usr/bin/env jbang "$0" "$@" ; exit $?
-//JAVA 25+
-//DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../../shared/node/*.java
-//SOURCES ../../../shared/kv/*.java
+//SOURCES parts/GalleryNode.java
 //SOURCES messages/RegisterMessages.java
 //MAIN RegisterNode
 
 import kv.Kv;
-import node.Node;
 import node.RpcError;
 
 /** Takes a compare-and-set without an answer for one that was refused. */
-final class RegisterNode extends Node implements RegisterMessages {
+final class RegisterNode extends GalleryNode implements RegisterMessages {
     private final Kv<Long> store = new Kv<>(this, Kv.LIN, Long.class);
 
     RegisterNode() {

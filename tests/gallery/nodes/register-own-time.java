@@ -1,18 +1,16 @@
 ///usr/bin/env jbang "$0" "$@" ; exit $?
-//JAVA 25+
-//DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../../shared/node/*.java
+//SOURCES parts/GalleryNode.java
 //SOURCES messages/RegisterMessages.java
 //MAIN RegisterNode
 
 import java.util.HashMap;
 import java.util.Map;
-import node.Node;
 import node.Request;
 import node.RpcError;
 
 /** Counts writes, and tells all others before it answers. Two writes of one number are each the last somewhere. */
-final class RegisterNode extends Node implements RegisterMessages {
+final class RegisterNode extends GalleryNode implements RegisterMessages {
     record Put(long key, long value, long time) implements Request<PutOk> {}
 
     record PutOk() {}

@@ -1,17 +1,15 @@
 ///usr/bin/env jbang "$0" "$@" ; exit $?
-//JAVA 25+
-//DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../../shared/node/*.java
+//SOURCES parts/GalleryNode.java
 //SOURCES messages/RegisterMessages.java
 //MAIN RegisterNode
 
 import java.util.HashMap;
 import java.util.Map;
-import node.Node;
 import node.RpcError;
 
 /** A compare-and-set that finds another value puts its own there all the same, and then refuses. */
-final class RegisterNode extends Node implements RegisterMessages {
+final class RegisterNode extends GalleryNode implements RegisterMessages {
     private final Map<Long, Long> registers = new HashMap<>();
 
     RegisterNode() {

@@ -1,8 +1,6 @@
 ///usr/bin/env jbang "$0" "$@" ; exit $?
-//JAVA 25+
-//DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../../shared/node/*.java
-//SOURCES ../../../shared/kv/*.java
+//SOURCES parts/GalleryNode.java
 //SOURCES messages/RegisterMessages.java
 //MAIN RegisterNode
 
@@ -10,12 +8,11 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import kv.Kv;
-import node.Node;
 import node.RpcError;
 import tools.jackson.core.type.TypeReference;
 
 /** Registers are saved every 300 ms. A crash takes what was written since. */
-final class RegisterNode extends Node implements RegisterMessages {
+final class RegisterNode extends GalleryNode implements RegisterMessages {
     private final Kv<Map<Long, Long>> saved = new Kv<>(this, Kv.LIN, new TypeReference<>() {});
     private Map<Long, Long> registers;
 

@@ -1,8 +1,6 @@
 ///usr/bin/env jbang "$0" "$@" ; exit $?
-//JAVA 25+
-//DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../../shared/node/*.java
-//SOURCES messages/TxnMessages.java
+//SOURCES parts/RegisterTxnNode.java
 //MAIN TransactionNode
 
 // run: -w txn-rw-register --node-count 2 --concurrency 4n --rate 100 --time-limit 5 --latency 20
@@ -19,10 +17,7 @@
 // seeds: 60
 // look-alike: tests/gallery/nodes/rw-primary.java
 
-import java.util.HashMap;
-import java.util.Map;
 import java.util.Objects;
-import node.Node;
 import node.Request;
 import node.RpcError;
 import tools.jackson.databind.JsonNode;
@@ -32,7 +27,7 @@ import tools.jackson.databind.node.NullNode;
  * At the first conflict the transaction is aborted. What it had written until then stays, and others read it and overwrite it.
  * The primary says in its log what it installs.
  */
-final class TransactionNode extends Node implements TxnMessages {
+final class TransactionNode extends RegisterTxnNode {
     record Find(JsonNode k) implements Request<Found> {}
 
     record Found(JsonNode v) {}
@@ -41,10 +36,8 @@ final class TransactionNode extends Node implements TxnMessages {
 
     record Exchanged(boolean isDone) {}
 
-    private final Map<JsonNode, JsonNode> store = new HashMap<>();
-
     TransactionNode() {
-        on(Txn.class, m -> new TxnOk(m.txn().stream().map(this::carryOut).toList()));
+        on(Txn.class, m -> execute(m.txn()));
         on(Find.class, m -> new Found(find(m.k())));
         on(Exchange.class, m -> {
             boolean holds = Objects.equals(find(m.k()), m.from());
@@ -60,7 +53,8 @@ final class TransactionNode extends Node implements TxnMessages {
         return store.getOrDefault(key, NullNode.instance);
     }
 
-    private Op carryOut(Op op) {
+    @Override
+    Op carryOut(Op op) {
         var primary = nodes().getFirst();
         var value = rpc(primary, new Find(op.k())).v();
         if (op.isRead()) return op.with(value);

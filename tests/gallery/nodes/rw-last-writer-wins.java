@@ -1,8 +1,6 @@
 ///usr/bin/env jbang "$0" "$@" ; exit $?
-//JAVA 25+
-//DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../../shared/node/*.java
-//SOURCES messages/TxnMessages.java
+//SOURCES parts/BaseTxnNode.java
 //MAIN TransactionNode
 
 // run: -w txn-rw-register --node-count 2 --concurrency 4n --rate 100 --time-limit 5
@@ -26,7 +24,6 @@
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import node.Node;
 import node.Notice;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.NullNode;
@@ -35,7 +32,7 @@ import tools.jackson.databind.node.NullNode;
  * Each node answers by itself and passes its writes on; of two writes of a key the later one wins, everywhere. That is what 6c
  * asks for, and far from serializable.
  */
-final class TransactionNode extends Node implements TxnMessages {
+final class TransactionNode extends BaseTxnNode {
     record Merge(List<Write> writes) implements Notice {}
 
     record Write(JsonNode k, JsonNode v, long time, String node) {
@@ -65,7 +62,8 @@ final class TransactionNode extends Node implements TxnMessages {
         });
     }
 
-    private Op carryOut(Op op) {
+    @Override
+    Op carryOut(Op op) {
         if (op.isRead())
             return op.with(store.containsKey(op.k()) ? store.get(op.k()).v() : NullNode.instance);
         store.put(op.k(), new Write(op.k(), op.v(), clock, id())); // blamed

@@ -1,8 +1,6 @@
 ///usr/bin/env jbang "$0" "$@" ; exit $?
-//JAVA 25+
-//DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../../shared/node/*.java
-//SOURCES ../../../shared/kv/*.java
+//SOURCES parts/GalleryNode.java
 //SOURCES messages/TxnMessages.java
 //MAIN TransactionNode
 
@@ -33,12 +31,11 @@
 import java.util.HashMap;
 import java.util.Map;
 import kv.Kv;
-import node.Node;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.NullNode;
 
 /** Writes wait in a buffer until all is read, and then go to the store; nobody asks whether what was read is still there. */
-final class TransactionNode extends Node implements TxnMessages {
+final class TransactionNode extends GalleryNode implements TxnMessages {
     private final Kv<JsonNode> store = new Kv<>(this, Kv.LIN, JsonNode.class);
 
     TransactionNode() {

@@ -1,9 +1,6 @@
 ///usr/bin/env jbang "$0" "$@" ; exit $?
-//JAVA 25+
-//DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../../shared/node/*.java
 //SOURCES parts/ReverseFlushNode.java
-//SOURCES messages/TxnMessages.java
 //MAIN TransactionNode
 
 // run: -w txn-rw-register --node-count 2 --concurrency 4n --rate 100 --time-limit 5

@@ -1,9 +1,6 @@
 ///usr/bin/env jbang "$0" "$@" ; exit $?
-//JAVA 25+
-//DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../../shared/node/*.java
-//SOURCES ../../../shared/kv/*.java
-//SOURCES messages/TxnMessages.java
+//SOURCES parts/BaseTxnNode.java
 //MAIN TransactionNode
 
 // run: -w txn-rw-register --node-count 2 --concurrency 4n --rate 100 --time-limit 10 --faults service-timeout
@@ -21,7 +18,6 @@
 // look-alike: tests/gallery/nodes/rw-one-value.java
 
 import kv.Kv;
-import node.Node;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.NullNode;
 
@@ -29,16 +25,15 @@ import tools.jackson.databind.node.NullNode;
  * Where the store does not answer, the transaction starts over. What it had written by then is still there, and its own reads
  * come upon it.
  */
-final class TransactionNode extends Node implements TxnMessages {
+final class TransactionNode extends BaseTxnNode {
     private final Kv<JsonNode> store = new Kv<>(this, Kv.LIN, JsonNode.class);
 
     TransactionNode() {
-        on(
-                Txn.class,
-                m -> retry(() -> new TxnOk(m.txn().stream().map(this::carryOut).toList())));
+        on(Txn.class, m -> retry(() -> execute(m.txn())));
     }
 
-    private Op carryOut(Op op) {
+    @Override
+    Op carryOut(Op op) {
         var key = op.k().toString();
         if (op.isRead()) return op.with(store.read(key).orElse(NullNode.instance));
         store.write(key, op.v());

@@ -1,8 +1,6 @@
 ///usr/bin/env jbang "$0" "$@" ; exit $?
-//JAVA 25+
-//DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../../shared/node/*.java
-//SOURCES messages/TxnMessages.java
+//SOURCES parts/RegisterTxnNode.java
 //MAIN TransactionNode
 
 // run: -w txn-rw-register --node-count 2 --concurrency 4n --rate 100 --time-limit 5 --latency 20
@@ -19,24 +17,18 @@
 // seeds: 20
 // look-alike: tests/gallery/nodes/rw-primary.java
 
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import node.Node;
 import node.Request;
-import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.NullNode;
 
 /**
  * A transaction's writes go to all copies first, and then it reads: also what it writes only later, or in the other's place what
  * another wrote at the same time. Each of the two then comes after the other.
  */
-final class TransactionNode extends Node implements TxnMessages {
+final class TransactionNode extends RegisterTxnNode {
     record Install(List<Op> writes) implements Request<InstallOk> {}
 
     record InstallOk() {}
-
-    private final Map<JsonNode, JsonNode> store = new HashMap<>();
 
     TransactionNode() {
         on(Txn.class, m -> {

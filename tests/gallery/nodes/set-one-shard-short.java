@@ -1,21 +1,18 @@
 ///usr/bin/env jbang "$0" "$@" ; exit $?
-//JAVA 25+
-//DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../../shared/node/*.java
-//SOURCES ../../../shared/kv/*.java
+//SOURCES parts/GalleryNode.java
 //MAIN SetNode
 
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import kv.Kv;
-import node.Node;
 import node.Request;
 import tools.jackson.core.type.TypeReference;
 import tools.jackson.databind.JsonNode;
 
 /** Elements are spread over the keys shard0 to shard3, and a read begins with shard1. */
-final class SetNode extends Node {
+final class SetNode extends GalleryNode {
     record Add(JsonNode element) implements Request<AddOk> {}
 
     record AddOk() {}

@@ -1,7 +1,6 @@
 ///usr/bin/env jbang "$0" "$@" ; exit $?
-//JAVA 25+
-//DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../../shared/node/*.java
+//SOURCES parts/GalleryNode.java
 //SOURCES messages/TxnMessages.java
 //MAIN TxnNode
 
@@ -9,12 +8,11 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import node.Node;
 import node.Notice;
 import tools.jackson.databind.JsonNode;
 
 /** What another transaction wrote is taken only where all of it is newer. The same values stand under many keys. */
-final class TxnNode extends Node implements TxnMessages {
+final class TxnNode extends GalleryNode implements TxnMessages {
     record Value(JsonNode value, long time, String node) {
         boolean isNewerThan(Value other) {
             return other == null || time > other.time || time == other.time && node.compareTo(other.node) > 0;

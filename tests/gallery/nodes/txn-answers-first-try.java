@@ -1,8 +1,6 @@
 ///usr/bin/env jbang "$0" "$@" ; exit $?
-//JAVA 25+
-//DEPS tools.jackson.core:jackson-databind:3.3.0
-//SOURCES ../../../shared/kv/*.java
 //SOURCES ../../../shared/node/*.java
+//SOURCES parts/GalleryNode.java
 //SOURCES messages/TxnMessages.java
 //MAIN TransactionNode
 
@@ -12,12 +10,11 @@ import java.util.Map;
 import java.util.TreeMap;
 import kv.Kv;
 import node.Json;
-import node.Node;
 import tools.jackson.core.type.TypeReference;
 import tools.jackson.databind.JsonNode;
 
 /** Where another transaction was quicker, the writes are made anew, and what had been read is answered as it was. */
-final class TransactionNode extends Node implements TxnMessages {
+final class TransactionNode extends GalleryNode implements TxnMessages {
     private static final String ROOT = "root";
 
     private final Kv<Map<String, List<JsonNode>>> kv =

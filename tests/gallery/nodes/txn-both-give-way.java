@@ -1,29 +1,23 @@
 ///usr/bin/env jbang "$0" "$@" ; exit $?
-//JAVA 25+
-//DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../../shared/node/*.java
-//SOURCES messages/TxnMessages.java
+//SOURCES parts/RegisterTxnNode.java
 //MAIN TransactionNode
 
-import java.util.HashMap;
 import java.util.HashSet;
-import java.util.Map;
 import java.util.Set;
-import node.Node;
 import node.Request;
 import tools.jackson.databind.JsonNode;
 
 /** Carries a write out at once and offers it to the others afterwards: of two that meet each gives way to the other. */
-final class TransactionNode extends Node implements TxnMessages {
+final class TransactionNode extends RegisterTxnNode {
     record Offer(JsonNode key, JsonNode value) implements Request<OfferOk> {}
 
     record OfferOk(boolean taken) {}
 
-    private final Map<JsonNode, JsonNode> store = new HashMap<>();
     private final Set<JsonNode> offered = new HashSet<>();
 
     TransactionNode() {
-        on(Txn.class, m -> new TxnOk(m.txn().stream().map(this::carryOut).toList()));
+        on(Txn.class, m -> execute(m.txn()));
         on(Offer.class, m -> {
             if (offered.contains(m.key())) return new OfferOk(false); // blamed
             store.put(m.key(), m.value());
@@ -31,7 +25,8 @@ final class TransactionNode extends Node implements TxnMessages {
         });
     }
 
-    private Op carryOut(Op op) {
+    @Override
+    Op carryOut(Op op) {
         if (op.isRead()) return op.with(store.get(op.k()));
         var before = store.put(op.k(), op.v());
         offered.add(op.k());

@@ -1,20 +1,17 @@
 ///usr/bin/env jbang "$0" "$@" ; exit $?
-//JAVA 25+
-//DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../../shared/node/*.java
-//SOURCES messages/TxnMessages.java
+//SOURCES parts/BaseTxnNode.java
 //MAIN TransactionNode
 
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import node.Node;
 import node.Request;
 import tools.jackson.databind.JsonNode;
 
 /** Once a node has acknowledged what it was owed, all that it is owed is forgotten, also what came in between. */
-final class TransactionNode extends Node implements TxnMessages {
+final class TransactionNode extends BaseTxnNode {
     record Write(JsonNode k, JsonNode v, long time) {}
 
     record Merge(List<Write> writes) implements Request<MergeOk> {}
@@ -30,7 +27,7 @@ final class TransactionNode extends Node implements TxnMessages {
             owed.put(peer, new HashMap<>());
             every(Duration.ofMillis(100), () -> pay(peer, owed.get(peer)));
         }));
-        on(Txn.class, m -> new TxnOk(m.txn().stream().map(this::carryOut).toList()));
+        on(Txn.class, m -> execute(m.txn()));
         on(Merge.class, m -> {
             for (var write : m.writes()) {
                 clock = Math.max(clock, write.time());
@@ -40,7 +37,8 @@ final class TransactionNode extends Node implements TxnMessages {
         });
     }
 
-    private Op carryOut(Op op) {
+    @Override
+    Op carryOut(Op op) {
         if (op.isRead())
             return op.with(store.containsKey(op.k()) ? store.get(op.k()).v() : null);
         clock = (clock / nodes().size() + 1) * nodes().size() + nodes().indexOf(id());

@@ -1,8 +1,6 @@
 ///usr/bin/env jbang "$0" "$@" ; exit $?
-//JAVA 25+
-//DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../../shared/node/*.java
-//SOURCES messages/TxnMessages.java
+//SOURCES parts/BaseTxnNode.java
 //MAIN TransactionNode
 
 import java.time.Duration;
@@ -10,12 +8,11 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import node.Node;
 import node.Request;
 import tools.jackson.databind.JsonNode;
 
 /** The write with the greater time stays, but a node's clock does not go on when it hears of a later time. */
-final class TransactionNode extends Node implements TxnMessages {
+final class TransactionNode extends BaseTxnNode {
     record Write(JsonNode k, JsonNode v, long time) {}
 
     record Fetch(int known) implements Request<News> {}
@@ -29,12 +26,13 @@ final class TransactionNode extends Node implements TxnMessages {
 
     TransactionNode() {
         whenInitialised(() -> clock = nodes().indexOf(id()));
-        on(Txn.class, m -> new TxnOk(m.txn().stream().map(this::carryOut).toList()));
+        on(Txn.class, m -> execute(m.txn()));
         on(Fetch.class, m -> new News(own.subList(m.known(), own.size())));
         every(Duration.ofMillis(100), () -> peers().forEach(this::fetch));
     }
 
-    private Op carryOut(Op op) {
+    @Override
+    Op carryOut(Op op) {
         if (op.isRead())
             return op.with(store.containsKey(op.k()) ? store.get(op.k()).v() : null);
         var write = new Write(op.k(), op.v(), clock);

@@ -1,20 +1,14 @@
 ///usr/bin/env jbang "$0" "$@" ; exit $?
-//JAVA 25+
-//DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../../shared/node/*.java
-//SOURCES messages/TxnMessages.java
+//SOURCES parts/RegisterTxnNode.java
 //MAIN TransactionNode
 
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.Map;
-import node.Node;
 import tools.jackson.databind.JsonNode;
 
 /** Of two writes to one key in a transaction the first one stays. */
-final class TransactionNode extends Node implements TxnMessages {
-    private final Map<JsonNode, JsonNode> store = new HashMap<>();
-
+final class TransactionNode extends RegisterTxnNode {
     TransactionNode() {
         on(Txn.class, m -> {
             var writes = new HashMap<JsonNode, JsonNode>();

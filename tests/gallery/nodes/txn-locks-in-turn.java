@@ -1,24 +1,19 @@
 ///usr/bin/env jbang "$0" "$@" ; exit $?
-//JAVA 25+
-//DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../../shared/node/*.java
-//SOURCES messages/TxnMessages.java
+//SOURCES parts/RegisterTxnNode.java
 //MAIN TransactionNode
 
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
-import java.util.Map;
 import java.util.Set;
-import node.Node;
 import node.Request;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.NullNode;
 
 /** Each key has an owner, which lends it to one transaction at a time; all are given back at the end. */
-final class TransactionNode extends Node implements TxnMessages {
+final class TransactionNode extends RegisterTxnNode {
     private static final Duration LONG = Duration.ofMinutes(1);
 
     record Lock(JsonNode k) implements Request<Locked> {}
@@ -29,7 +24,6 @@ final class TransactionNode extends Node implements TxnMessages {
 
     record Unlocked() {}
 
-    private final Map<JsonNode, JsonNode> store = new HashMap<>();
     private final Set<JsonNode> locked = new HashSet<>();
 
     TransactionNode() {

@@ -1,8 +1,6 @@
 ///usr/bin/env jbang "$0" "$@" ; exit $?
-//JAVA 25+
-//DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../../shared/node/*.java
-//SOURCES messages/TxnMessages.java
+//SOURCES parts/BaseTxnNode.java
 //MAIN TransactionNode
 
 import java.util.ArrayList;
@@ -10,12 +8,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import node.Json;
-import node.Node;
 import node.Request;
 import tools.jackson.databind.JsonNode;
 
 /** Nodes send each other their lists, and take the longer one for the newer. */
-final class TransactionNode extends Node implements TxnMessages {
+final class TransactionNode extends BaseTxnNode {
     record Lists(Map<String, List<JsonNode>> lists) implements Request<ListsOk> {}
 
     record ListsOk() {}
@@ -36,7 +33,8 @@ final class TransactionNode extends Node implements TxnMessages {
         });
     }
 
-    private Op carryOut(Op op) {
+    @Override
+    Op carryOut(Op op) {
         var list = lists.computeIfAbsent(op.k().asString(), key -> new ArrayList<>());
         if (op.isRead()) return op.with(Json.MAPPER.valueToTree(list));
         list.add(op.v()); // blamed

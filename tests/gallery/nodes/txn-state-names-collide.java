@@ -1,8 +1,6 @@
 ///usr/bin/env jbang "$0" "$@" ; exit $?
-//JAVA 25+
-//DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../../shared/node/*.java
-//SOURCES ../../../shared/kv/*.java
+//SOURCES parts/GalleryNode.java
 //SOURCES messages/TxnMessages.java
 //MAIN TransactionNode
 
@@ -10,14 +8,13 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import kv.Kv;
-import node.Node;
 import node.RpcError;
 import tools.jackson.core.type.TypeReference;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.NullNode;
 
 /** Each state is stored in lin-kv under a name of its own, and "root" names the present one. Who is too late aborts. */
-final class TransactionNode extends Node implements TxnMessages {
+final class TransactionNode extends GalleryNode implements TxnMessages {
     private final Kv<String> root = new Kv<>(this, Kv.LIN, String.class);
     private final Kv<List<Op>> states = new Kv<>(this, Kv.LIN, new TypeReference<List<Op>>() {});
     private long count;

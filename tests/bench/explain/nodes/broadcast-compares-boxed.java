@@ -1,7 +1,6 @@
 ///usr/bin/env jbang "$0" "$@" ; exit $?
-//JAVA 25+
-//DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../../../shared/node/*.java
+//SOURCES ../../../gallery/nodes/parts/GalleryNode.java
 //MAIN BroadcastNode
 
 import java.time.Duration;
@@ -9,12 +8,11 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import node.Node;
 import node.Notice;
 import node.Request;
 
 /** Compares boxed integers with ==, so an acknowledgement of a value above 127 never matches. */
-final class BroadcastNode extends Node {
+final class BroadcastNode extends GalleryNode {
     record Topology() implements Request<TopologyOk> {}
 
     record TopologyOk() {}

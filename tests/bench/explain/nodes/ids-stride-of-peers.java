@@ -1,18 +1,10 @@
 ///usr/bin/env jbang "$0" "$@" ; exit $?
-//JAVA 25+
-//DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../../../shared/node/*.java
+//SOURCES ../../../gallery/nodes/parts/NumericIdNode.java
 //MAIN IdNode
 
-import node.Node;
-import node.Request;
-
 /** Each node takes every n-th number, but n leaves out the node itself. */
-final class IdNode extends Node {
-    record Generate() implements Request<GenerateOk> {}
-
-    record GenerateOk(long id) {}
-
+final class IdNode extends NumericIdNode {
     private long count;
 
     IdNode() {

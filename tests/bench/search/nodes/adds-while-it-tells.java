@@ -1,8 +1,6 @@
 ///usr/bin/env jbang "$0" "$@" ; exit $?
-//JAVA 25+
-//DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../../../shared/node/*.java
-//SOURCES ../../../gallery/nodes/messages/BroadcastMessages.java
+//SOURCES ../../../gallery/nodes/parts/SeenValuesNode.java
 //MAIN BroadcastNode
 
 import java.time.Duration;
@@ -11,17 +9,15 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
-import node.Node;
 import node.Request;
 import tools.jackson.databind.JsonNode;
 
 /** Tells each peer what that one has not acknowledged, and stops for ever where a third value comes while it tells the first. */
-final class BroadcastNode extends Node implements BroadcastMessages {
+final class BroadcastNode extends SeenValuesNode {
     record Gossip(JsonNode value) implements Request<GossipOk> {}
 
     record GossipOk() {}
 
-    private final Set<JsonNode> seen = new LinkedHashSet<>();
     private final Map<String, Set<JsonNode>> owed = new HashMap<>();
 
     BroadcastNode() {
@@ -29,8 +25,6 @@ final class BroadcastNode extends Node implements BroadcastMessages {
             owed.put(peer, new LinkedHashSet<>());
             go(() -> keepTelling(peer));
         }));
-        on(Topology.class, m -> new TopologyOk());
-        on(Read.class, m -> new ReadOk(seen));
         on(Broadcast.class, m -> {
             if (seen.add(m.message())) owed.values().forEach(values -> values.add(m.message()));
             return new BroadcastOk();

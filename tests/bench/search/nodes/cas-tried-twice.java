@@ -1,15 +1,12 @@
 ///usr/bin/env jbang "$0" "$@" ; exit $?
-//JAVA 25+
-//DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../../../shared/node/*.java
-//SOURCES ../../../../shared/kv/*.java
+//SOURCES ../../../gallery/nodes/parts/GalleryNode.java
 //SOURCES ../../../gallery/nodes/messages/TxnMessages.java
 //MAIN TransactionNode
 
 import java.util.Map;
 import java.util.TreeMap;
 import kv.Kv;
-import node.Node;
 import node.RpcError;
 import tools.jackson.core.type.TypeReference;
 import tools.jackson.databind.JsonNode;
@@ -19,7 +16,7 @@ import tools.jackson.databind.node.NullNode;
  * Wrong: a transaction is a compare-and-set of the whole state, tried once more where no answer comes in time. If the first try
  * has done it and only its answer was late, the second one finds another state, and what was done is reported as aborted.
  */
-final class TransactionNode extends Node implements TxnMessages {
+final class TransactionNode extends GalleryNode implements TxnMessages {
     private final Kv<Map<String, JsonNode>> states = new Kv<>(this, Kv.LIN, new TypeReference<>() {});
 
     TransactionNode() {

@@ -1,33 +1,25 @@
 ///usr/bin/env jbang "$0" "$@" ; exit $?
-//JAVA 25+
-//DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../../../shared/node/*.java
-//SOURCES ../../../gallery/nodes/messages/TxnMessages.java
+//SOURCES ../../../gallery/nodes/parts/RegisterTxnNode.java
 //MAIN TransactionNode
 
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import node.Loop.Await;
-import node.Node;
 import node.Notice;
 import node.RpcError;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.NullNode;
 
 /**
  * Wrong: the first node carries out all transactions, and the others ask it to, one question at a time. An answer that comes
  * after its time is taken for the answer to the next question.
  */
-final class TransactionNode extends Node implements TxnMessages {
+final class TransactionNode extends RegisterTxnNode {
     record Ask(List<Op> txn) implements Notice {}
 
     record Answer(List<Op> txn) implements Notice {}
 
     private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
-    private final Map<JsonNode, JsonNode> store = new HashMap<>();
     private Await<List<Op>> answer; // to the question that is open; null where none is
 
     TransactionNode() {
@@ -58,12 +50,6 @@ final class TransactionNode extends Node implements TxnMessages {
 
     private List<Op> carryOut(List<Op> txn) {
         return txn.stream().map(this::carryOut).toList();
-    }
-
-    private Op carryOut(Op op) {
-        if (op.isRead()) return op.with(store.getOrDefault(op.k(), NullNode.instance));
-        store.put(op.k(), op.v());
-        return op;
     }
 
     void main() {

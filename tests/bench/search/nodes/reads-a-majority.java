@@ -1,7 +1,6 @@
 ///usr/bin/env jbang "$0" "$@" ; exit $?
-//JAVA 25+
-//DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../../../shared/node/*.java
+//SOURCES ../../../gallery/nodes/parts/GalleryNode.java
 //SOURCES ../../../gallery/nodes/messages/RegisterMessages.java
 //MAIN RegisterNode
 
@@ -9,12 +8,11 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import node.Loop;
-import node.Node;
 import node.Request;
 import node.RpcError;
 
 /** One register. A majority has each write before it ends, but one that is read from a majority may be on one node only. */
-final class RegisterNode extends Node implements RegisterMessages {
+final class RegisterNode extends GalleryNode implements RegisterMessages {
     record Version(long time, Long value) {}
 
     record Get() implements Request<GetOk> {}

@@ -1,7 +1,6 @@
 ///usr/bin/env jbang "$0" "$@" ; exit $?
-//JAVA 25+
-//DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../../../shared/node/*.java
+//SOURCES ../../../gallery/nodes/parts/GalleryNode.java
 //SOURCES ../../../gallery/nodes/messages/RegisterMessages.java
 //MAIN RegisterNode
 
@@ -9,7 +8,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
-import node.Node;
 import node.Notice;
 import node.Request;
 import node.RpcError;
@@ -19,7 +17,7 @@ import node.RpcError;
  * enough, the second one takes over. To an owner that is heard again it says so, but it confirms it once more, and if the
  * confirmation is the quicker one there are two owners.
  */
-final class RegisterNode extends Node implements RegisterMessages {
+final class RegisterNode extends GalleryNode implements RegisterMessages {
     record Alive() implements Request<AliveOk> {}
 
     record AliveOk() {}

@@ -1,13 +1,13 @@
+//SOURCES GalleryNode.java
 //SOURCES ../messages/LogMessages.java
 
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import node.Node;
 
 /** The routine work of a log node. A subclass stores the logs, and chooses its handlers. */
-abstract class BaseLogNode extends Node implements LogMessages {
+abstract class BaseLogNode extends GalleryNode implements LogMessages {
     final Map<String, Long> committed = new HashMap<>();
 
     /** Returns the entries of a key from {@code offset} on. */
@@ -26,7 +26,7 @@ abstract class BaseLogNode extends Node implements LogMessages {
         return reply;
     }
 
-    /** Adds handlers that keep committed offsets in this node's memory. */
+    /** Adds handlers that keep committed offsets, by default in this node's memory. */
     void keepCommits() {
         on(CommitOffsets.class, request -> {
             commit(request.offsets());

@@ -1,11 +1,13 @@
+//SOURCES GalleryNode.java
+//SOURCES ../messages/TxnMessages.java
+
 import java.util.HashMap;
 import java.util.Map;
-import node.Node;
 import node.Request;
 import tools.jackson.databind.JsonNode;
 
 /** Each node commits by itself and tells the other what it wrote, so two that read a key at once both write it. */
-abstract class CommitsAloneNode extends Node implements TxnMessages {
+abstract class CommitsAloneNode extends GalleryNode implements TxnMessages {
     record Install(Map<String, JsonNode> writes) implements Request<InstallOk> {}
 
     record InstallOk() {}

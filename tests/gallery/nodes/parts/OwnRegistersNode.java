@@ -1,10 +1,12 @@
+//SOURCES GalleryNode.java
+//SOURCES ../messages/RegisterMessages.java
+
 import java.util.HashMap;
 import java.util.Map;
-import node.Node;
 import node.RpcError;
 
 /** Registers in the memory of each node, which knows of no other. */
-abstract class OwnRegistersNode extends Node implements RegisterMessages {
+abstract class OwnRegistersNode extends GalleryNode implements RegisterMessages {
     final Map<Long, Long> registers = new HashMap<>();
 
     OwnRegistersNode() {

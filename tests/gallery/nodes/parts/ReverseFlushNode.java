@@ -1,16 +1,14 @@
+//SOURCES BaseTxnNode.java
+
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.List;
-import node.Node;
-import node.Request;
 
 /**
  * The primary executes transactions that read at once. Those that only write are acknowledged and put on a stack, from which it
  * takes them every 300 ms: the last one first.
  */
-abstract class ReverseFlushNode extends Node implements TxnMessages {
-    record Execute(List<Op> txn) implements Request<TxnOk> {}
-
+abstract class ReverseFlushNode extends BaseTxnNode {
     private final ArrayDeque<List<Op>> stack = new ArrayDeque<>();
 
     ReverseFlushNode() {
@@ -24,10 +22,4 @@ abstract class ReverseFlushNode extends Node implements TxnMessages {
             while (!stack.isEmpty()) execute(stack.pop());
         });
     }
-
-    private TxnOk execute(List<Op> txn) {
-        return new TxnOk(txn.stream().map(this::carryOut).toList());
-    }
-
-    abstract Op carryOut(Op op);
 }

@@ -1,9 +1,11 @@
+//SOURCES GalleryNode.java
+//SOURCES ../messages/RegisterMessages.java
+
 import kv.Kv;
-import node.Node;
 import node.RpcError;
 
 /** Registers in lin-kv: every operation is one operation there, but for those that are put in the place of these. */
-abstract class StoredRegistersNode extends Node implements RegisterMessages {
+abstract class StoredRegistersNode extends GalleryNode implements RegisterMessages {
     final Kv<Long> registers;
 
     StoredRegistersNode() {
