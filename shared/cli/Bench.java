@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;
 import java.nio.file.Files;
+import java.util.List;
 import picocli.AutoComplete;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -28,7 +29,14 @@ import sim.runtime.NodeEnded;
 @Command(
         name = "jbang",
         description = "Tests distributed systems in a deterministic simulator.",
-        subcommands = {
+        mixinStandardHelpOptions = true,
+        synopsisSubcommandLabel = "VERB")
+public final class Bench {
+    // Entries for a verb's list of exit codes.
+    static final String USAGE_TEXT = "64:bad command line: an unknown stage, file or option, or a value out of range";
+    static final String IO_ERROR_TEXT = "74:an output could not be written, for example because the disk is full";
+
+    private static final List<Class<?>> VERBS = List.of(
             StartCommand.class,
             TaskCommand.class,
             HintCommand.class,
@@ -52,14 +60,7 @@ import sim.runtime.NodeEnded;
             DistCommand.class,
             CompileNodeCommand.class,
             GenerateReferenceCommand.class,
-            AutoComplete.GenerateCompletion.class
-        },
-        mixinStandardHelpOptions = true,
-        synopsisSubcommandLabel = "VERB")
-public final class Bench {
-    // Entries for a verb's list of exit codes.
-    static final String USAGE_TEXT = "64:bad command line: an unknown stage, file or option, or a value out of range";
-    static final String IO_ERROR_TEXT = "74:an output could not be written, for example because the disk is full";
+            AutoComplete.GenerateCompletion.class);
 
     private Bench() {}
 
@@ -73,7 +74,7 @@ public final class Bench {
         exit.refuseOthers(stderr);
         Thread.setDefaultUncaughtExceptionHandler((thread, problem) -> tellUncaught(problem, stderr));
         try {
-            int exitCode = commandLine().setOut(stdout).setErr(stderr).execute(arguments);
+            int exitCode = commandLine(arguments).setOut(stdout).setErr(stderr).execute(arguments);
             stdout.flush();
             sink.problem().ifPresent(problem -> stderr.println("stdout cannot be written: " + problem));
             exit.with(sink.problem().isPresent() && exitCode == ExitCodes.PASS ? ExitCodes.IO_ERROR : exitCode);
@@ -112,8 +113,20 @@ public final class Bench {
         return ExitCodes.SOFTWARE;
     }
 
-    static CommandLine commandLine() {
+    /** Reading every verb's options takes longer than most commands do, so only the verbs that are needed are added. */
+    private static List<Class<?>> verbsFor(String... arguments) {
+        String name = arguments.length == 0 ? "" : arguments[0];
+        List<Class<?>> named = VERBS.stream()
+                .filter(verb -> verb.getAnnotation(Command.class).name().equals(name))
+                .toList();
+        boolean describesOtherVerbs = name.startsWith("generate-");
+        return named.isEmpty() || describesOtherVerbs ? VERBS : named;
+    }
+
+    /** Returns a parser for these arguments. Without any, it knows every verb. */
+    static CommandLine commandLine(String... arguments) {
         var bench = new CommandLine(new Bench());
+        verbsFor(arguments).forEach(bench::addSubcommand);
         withoutVersion(bench);
         var whole = number("whole number up to " + Integer.MAX_VALUE, Integer::valueOf);
         var fraction = number("number", Double::valueOf);
@@ -122,11 +135,10 @@ public final class Bench {
                 .registerConverter(Long.class, number("whole number up to " + Long.MAX_VALUE, Long::valueOf))
                 .registerConverter(double.class, fraction)
                 .registerConverter(Double.class, fraction);
-        bench.getSubcommands()
-                .get("generate-completion")
-                .getCommandSpec()
-                .usageMessage()
-                .hidden(true); // for shells
+        CommandLine completion = bench.getSubcommands().get("generate-completion");
+        if (completion != null) {
+            completion.getCommandSpec().usageMessage().hidden(true); // for shells
+        }
         return bench.setParameterExceptionHandler(Bench::explain)
                 .setExecutionExceptionHandler((problem, command, parsed) -> tell(problem, command.getErr()));
     }

@@ -28,7 +28,7 @@ public record Check(int exit, String out, String err) {
     public static Check run(String... arguments) {
         var out = new StringWriter();
         var err = new StringWriter();
-        int exit = Bench.commandLine()
+        int exit = Bench.commandLine(arguments)
                 .setDefaultValueProvider(Check::defaultValue)
                 .setOut(new PrintWriter(out))
                 .setErr(new PrintWriter(err))
