@@ -29,7 +29,7 @@
 //RUNTIME_OPTIONS -XX:-UseG1GC -XX:-UseSerialGC -XX:-UseShenandoahGC -XX:-UseZGC -XX:+UseParallelGC
 // Nearly all of a run's objects die young, and a large young generation only adds page faults and cache misses:
 //RUNTIME_OPTIONS -XX:NewRatio=15 -XX:+UseCompactObjectHeaders
-// Huge pages save a tenth of the time. Only Linux has the option, and it warns if the system has turned them off:
+// Huge pages make a large heap cheaper. Only Linux has the option, and it warns if the system has turned them off:
 //RUNTIME_OPTIONS -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Xlog:pagesize=off
 // Every stage has its own node classes, so the JIT compiler never rests. Inlining less halves its work:
 //RUNTIME_OPTIONS -XX:FreqInlineSize=100 -XX:InlineSmallCode=1000

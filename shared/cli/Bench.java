@@ -113,7 +113,7 @@ public final class Bench {
         return ExitCodes.SOFTWARE;
     }
 
-    /** Reading every verb's options takes longer than most commands do, so only the verbs that are needed are added. */
+    /** Returns the verbs that these arguments need. Picocli reads the options of each added verb by reflection. */
     private static List<Class<?>> verbsFor(String... arguments) {
         String name = arguments.length == 0 ? "" : arguments[0];
         List<Class<?>> named = VERBS.stream()

@@ -9,7 +9,7 @@ import java.util.function.Predicate;
  * usually does so in each of them, and finding out can take seconds.
  */
 public sealed interface StopRule {
-    /** From the earliest stop to the latest. */
+    /** The event that stops a check. Each constant allows more runs than the one before it. */
     enum When implements StopRule {
         RUN_FAILS,
         /** The other trials still run up to that seed, since an earlier seed or a worse anomaly is the one to explain. */
