@@ -1,6 +1,7 @@
 package cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static testing.Texts.assertContains;
 
@@ -64,6 +65,13 @@ final class StockJBangTest {
             warnsOf(
                     echo().replace("//JAVA 25+", "//JAVA " + other),
                     "FILE says //JAVA " + other + ", but this is Java " + ours + "; write //JAVA 25+");
+    }
+
+    @Test
+    void anInheritedMainMethodIsNotWarnedOf() {
+        var check = Check.shortly("tests/gallery/nodes/2-node-and-counter.java");
+        check.passes();
+        assertFalse(check.out().contains("jbang run fails"), check.out());
     }
 
     @Test

@@ -196,10 +196,8 @@ public record NodeSource(Path file, String text, Optional<CompiledNode> compiled
      */
     public String mainClass(Map<String, byte[]> classes) throws SourceProblem {
         if (classes.values().stream().noneMatch(NodeSource::extendsNode)) throw hasNoNode();
-        var withMain = classes.entrySet().stream()
-                .filter(type -> ClassFile.of().parse(type.getValue()).methods().stream()
-                        .anyMatch(method -> method.methodName().equalsString("main")))
-                .map(Map.Entry::getKey)
+        var withMain = classes.keySet().stream()
+                .filter(name -> declaresMain(classes.get(name)) || isNamedMain(name) && inheritsMain(name, classes))
                 .toList();
         var chosen = withMain.stream().filter(this::mayBeMain).toList();
         if (chosen.size() == 1) return chosen.getFirst();
@@ -219,6 +217,23 @@ public record NodeSource(Path file, String text, Optional<CompiledNode> compiled
         var loader = new GuardedLoader(guarded(classes, false), compiled);
         var type = loader.named(mainClass);
         if (Node.class.isAssignableFrom(type)) tryOut(loader, classes.keySet(), constructor(type));
+    }
+
+    private boolean isNamedMain(String className) {
+        return !directives("MAIN").isEmpty() && mayBeMain(className);
+    }
+
+    private static boolean declaresMain(byte[] classFile) {
+        return ClassFile.of().parse(classFile).methods().stream()
+                .anyMatch(method -> method.methodName().equalsString("main"));
+    }
+
+    private static boolean inheritsMain(String className, Map<String, byte[]> classes) {
+        return ClassFile.of().parse(classes.get(className)).superclass()
+                .map(parent -> parent.asInternalName().replace('/', '.'))
+                .filter(classes::containsKey)
+                .filter(parent -> declaresMain(classes.get(parent)) || inheritsMain(parent, classes))
+                .isPresent();
     }
 
     private SourceProblem hasNoNode() {

@@ -43,8 +43,4 @@ final class DeadlockNode extends MemoryLogNode {
     private ListCommittedOffsetsOk list(ListCommittedOffsets request) {
         return new ListCommittedOffsetsOk(committedOffsets(request.keys()));
     }
-
-    void main() {
-        serve();
-    }
 }

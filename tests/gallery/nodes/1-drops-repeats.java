@@ -27,8 +27,4 @@ final class EchoNode extends GalleryNode {
                         ? new EchoOk(m.echo())
                         : this.<EchoOk>promise().get());
     }
-
-    void main() {
-        serve();
-    }
 }

@@ -36,8 +36,4 @@ final class EchoNode extends GalleryNode {
             return new EchoOk(m.echo());
         });
     }
-
-    void main() {
-        serve();
-    }
 }

@@ -20,8 +20,4 @@ final class EchoNode extends GalleryNode {
     EchoNode() {
         on(Echo.class, m -> new EchoOk(m.echo()));
     }
-
-    void main() {
-        serve();
-    }
 }

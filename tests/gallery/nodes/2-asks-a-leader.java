@@ -24,8 +24,4 @@ final class UniqueIdsNode extends NumericIdNode {
                 m -> new GenerateOk(rpc(nodes().getFirst(), new Next()).id())); // blamed
         on(Next.class, m -> new NextOk(++last));
     }
-
-    void main() {
-        serve();
-    }
 }

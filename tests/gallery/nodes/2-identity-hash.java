@@ -16,8 +16,4 @@ final class UniqueIdsNode extends TextIdNode {
     UniqueIdsNode() {
         on(Generate.class, request -> new GenerateOk(id() + "-" + incarnation + "-" + counter++));
     }
-
-    void main() {
-        serve();
-    }
 }

@@ -22,8 +22,4 @@ final class UniqueIdsNode extends TextIdNode {
             return new GenerateOk(millis + "-" + counter);
         });
     }
-
-    void main() {
-        serve();
-    }
 }

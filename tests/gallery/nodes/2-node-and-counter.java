@@ -10,8 +10,4 @@ final class UniqueIdsNode extends TextIdNode {
     UniqueIdsNode() {
         on(Generate.class, m -> new GenerateOk(id() + "-" + ++counter));
     }
-
-    void main() {
-        serve();
-    }
 }

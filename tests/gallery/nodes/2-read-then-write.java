@@ -21,8 +21,4 @@ final class UniqueIdsNode extends NumericIdNode {
             return new GenerateOk(id);
         });
     }
-
-    void main() {
-        serve();
-    }
 }

@@ -32,8 +32,4 @@ final class BroadcastNode extends GalleryNode implements BroadcastMessages {
             return new BroadcastOk();
         });
     }
-
-    void main() {
-        serve();
-    }
 }

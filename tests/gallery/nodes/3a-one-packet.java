@@ -28,8 +28,4 @@ final class BroadcastNode extends BaseBroadcastNode {
             return new BroadcastOk();
         });
     }
-
-    void main() {
-        serve();
-    }
 }

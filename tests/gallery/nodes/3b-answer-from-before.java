@@ -39,8 +39,4 @@ final class BroadcastNode extends BaseBroadcastNode {
     private void send(String peer, JsonNode message) {
         go(() -> retry(() -> rpc(peer, new Deliver(message))));
     }
-
-    void main() {
-        serve();
-    }
 }

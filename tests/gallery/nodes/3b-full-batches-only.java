@@ -35,8 +35,4 @@ final class BroadcastNode extends SeenValuesNode {
             seen.addAll(m.messages());
         });
     }
-
-    void main() {
-        serve();
-    }
 }

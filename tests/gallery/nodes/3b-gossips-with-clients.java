@@ -25,8 +25,4 @@ final class BroadcastNode extends ReceivingNode {
             return new BroadcastOk();
         });
     }
-
-    void main() {
-        serve();
-    }
 }

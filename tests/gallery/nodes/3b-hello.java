@@ -23,8 +23,4 @@ final class BroadcastNode extends ReceivingNode {
             return new BroadcastOk();
         });
     }
-
-    void main() {
-        serve();
-    }
 }

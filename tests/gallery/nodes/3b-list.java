@@ -45,8 +45,4 @@ final class BroadcastNode extends GalleryNode implements BroadcastMessages {
         messages.add(message);
         if (isNew) for (var peer : neighbours) send(peer, new Deliver(message));
     }
-
-    void main() {
-        serve();
-    }
 }

@@ -55,8 +55,4 @@ final class BroadcastNode extends BaseBroadcastNode {
             archive.addAll(full);
         });
     }
-
-    void main() {
-        serve();
-    }
 }

@@ -18,8 +18,4 @@ final class BroadcastNode extends ReceivingNode {
             return new BroadcastOk();
         });
     }
-
-    void main() {
-        serve();
-    }
 }

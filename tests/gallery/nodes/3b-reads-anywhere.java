@@ -42,8 +42,4 @@ final class BroadcastNode extends BaseBroadcastNode {
             return new DeliverOk();
         });
     }
-
-    void main() {
-        serve();
-    }
 }

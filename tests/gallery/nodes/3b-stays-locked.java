@@ -37,8 +37,4 @@ final class BroadcastNode extends BaseBroadcastNode {
             return new BroadcastOk();
         });
     }
-
-    void main() {
-        serve();
-    }
 }

@@ -36,8 +36,4 @@ final class BroadcastNode extends SeenValuesNode {
             missing--;
         });
     }
-
-    void main() {
-        serve();
-    }
 }

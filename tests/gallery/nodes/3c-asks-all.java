@@ -18,8 +18,4 @@ final class BroadcastNode extends AcknowledgingNode {
             return new BroadcastOk();
         });
     }
-
-    void main() {
-        serve();
-    }
 }

@@ -33,8 +33,4 @@ final class BroadcastNode extends ReceivingNode {
             seen.addAll(rpc(peer, new Compare(seen.size())).messages()); // blamed
         });
     }
-
-    void main() {
-        serve();
-    }
 }

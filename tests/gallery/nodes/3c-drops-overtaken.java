@@ -39,8 +39,4 @@ final class BroadcastNode extends SeenValuesNode {
             return new DeliverOk(); // blamed
         });
     }
-
-    void main() {
-        serve();
-    }
 }

@@ -33,8 +33,4 @@ final class BroadcastNode extends BaseBroadcastNode {
             return new DeliverOk();
         });
     }
-
-    void main() {
-        serve();
-    }
 }

@@ -32,8 +32,4 @@ final class BroadcastNode extends SeenValuesNode {
             told = seen.size();
         });
     }
-
-    void main() {
-        serve();
-    }
 }

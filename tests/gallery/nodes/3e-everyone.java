@@ -17,8 +17,4 @@ final class BroadcastNode extends AcknowledgingNode {
             return new BroadcastOk();
         });
     }
-
-    void main() {
-        serve();
-    }
 }

@@ -26,8 +26,4 @@ final class CounterNode extends StoredSumNode {
             if (delta > 0 && store.casOrCreate("sum", sum, sum + delta)) unstored -= delta;
         });
     }
-
-    void main() {
-        serve();
-    }
 }

@@ -28,8 +28,4 @@ final class CounterNode extends StoredSumNode {
             }
         });
     }
-
-    void main() {
-        serve();
-    }
 }

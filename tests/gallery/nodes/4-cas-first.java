@@ -9,8 +9,4 @@ final class CounterNode extends StoredSumNode {
         on(Read.class, m -> new ReadOk(storedSum()));
         on(Add.class, m -> addWithCas(m.delta()));
     }
-
-    void main() {
-        serve();
-    }
 }

@@ -40,8 +40,4 @@ final class CounterNode extends GalleryNode implements CounterMessages {
             return new AddOk();
         });
     }
-
-    void main() {
-        serve();
-    }
 }

@@ -27,8 +27,4 @@ final class CounterNode extends StoredSumNode {
         long sum = storedSum();
         return store.casOrCreate("sum", sum, sum + delta); // blamed
     }
-
-    void main() {
-        serve();
-    }
 }

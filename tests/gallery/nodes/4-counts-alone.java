@@ -19,8 +19,4 @@ final class CounterNode extends GalleryNode implements CounterMessages {
         });
         on(Read.class, request -> new ReadOk(sum));
     }
-
-    void main() {
-        serve();
-    }
 }

@@ -30,8 +30,4 @@ final class CounterNode extends StoredSumNode {
             if (delta > 0 && store.casOrCreate("sum", sum, sum + delta)) unstored -= delta; // blamed
         });
     }
-
-    void main() {
-        serve();
-    }
 }

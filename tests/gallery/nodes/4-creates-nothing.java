@@ -23,8 +23,4 @@ final class CounterNode extends StoredSumNode {
             }
         });
     }
-
-    void main() {
-        serve();
-    }
 }

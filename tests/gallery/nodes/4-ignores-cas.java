@@ -18,8 +18,4 @@ final class CounterNode extends StoredSumNode {
             return new AddOk();
         });
     }
-
-    void main() {
-        serve();
-    }
 }

@@ -27,8 +27,4 @@ final class CounterNode extends SharesNode {
             for (var peer : peers()) send(peer, new Gossip(Map.copyOf(shares)));
         });
     }
-
-    void main() {
-        serve();
-    }
 }

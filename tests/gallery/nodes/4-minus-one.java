@@ -15,8 +15,4 @@ final class CounterNode extends StoredSumNode {
         on(Read.class, m -> new ReadOk(store.read("sum").orElse(-1L)));
         on(Add.class, m -> addWithCas(m.delta()));
     }
-
-    void main() {
-        serve();
-    }
 }

@@ -33,8 +33,4 @@ final class CounterNode extends GalleryNode implements CounterMessages {
             return new CountOk();
         });
     }
-
-    void main() {
-        serve();
-    }
 }

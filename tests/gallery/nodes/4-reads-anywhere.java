@@ -53,8 +53,4 @@ final class CounterNode extends GalleryNode implements CounterMessages {
             return total();
         }
     }
-
-    void main() {
-        serve();
-    }
 }

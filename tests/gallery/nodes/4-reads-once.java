@@ -35,8 +35,4 @@ final class CounterNode extends GalleryNode implements CounterMessages {
             return new ReadOk(sum);
         });
     }
-
-    void main() {
-        serve();
-    }
 }

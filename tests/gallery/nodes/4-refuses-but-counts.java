@@ -39,8 +39,4 @@ final class CounterNode extends SharesNode {
             throw new RpcError(RpcError.TEMPORARILY_UNAVAILABLE, peer + " cannot be reached");
         }
     }
-
-    void main() {
-        serve();
-    }
 }

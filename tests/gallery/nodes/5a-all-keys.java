@@ -9,8 +9,4 @@
 // look-alike: challenges/5a.java
 
 /** Each key of a poll is in the answer, with an empty list where nothing was ever sent: right, and Maelstrom fails on it. */
-final class LogNode extends OwnLogsNode {
-    void main() {
-        serve();
-    }
-}
+final class LogNode extends OwnLogsNode {}

@@ -16,8 +16,4 @@ final class LogNode extends OwnLogsNode {
     SendOk append(String key, JsonNode message) {
         return super.append(key, StringNode.valueOf(message.toString()));
     }
-
-    void main() {
-        serve();
-    }
 }

@@ -25,8 +25,4 @@ final class LogNode extends OwnLogsNode {
         offsets.replaceAll((key, offset) -> offset + 1);
         return offsets;
     }
-
-    void main() {
-        serve();
-    }
 }

@@ -14,8 +14,4 @@ import java.util.Map;
 final class LogNode extends OwnLogsNode {
     @Override
     void commit(Map<String, Long> offsets) {}
-
-    void main() {
-        serve();
-    }
 }

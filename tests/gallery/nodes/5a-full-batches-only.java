@@ -17,8 +17,4 @@ final class LogNode extends OwnLogsNode {
     List<Entry> from(List<Entry> log, int offset) {
         return super.from(log.subList(0, log.size() / BATCH * BATCH), offset);
     }
-
-    void main() {
-        serve();
-    }
 }

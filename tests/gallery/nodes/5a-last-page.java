@@ -19,8 +19,4 @@ final class LogNode extends OwnLogsNode {
     List<Entry> from(List<Entry> log, int offset) {
         return super.from(log, Math.max(offset, log.size() - 3));
     }
-
-    void main() {
-        serve();
-    }
 }

@@ -21,8 +21,4 @@ final class LogNode extends OwnLogsNode {
         keys.forEach(key -> offsets.put(key, (long) logOf(key).size()));
         return offsets;
     }
-
-    void main() {
-        serve();
-    }
 }

@@ -37,8 +37,4 @@ final class LogNode extends MemoryLogNode {
         for (int i = 0; i < 10; i++) log.add(new Entry(i, IntNode.valueOf(i + 1)));
         return log;
     }
-
-    void main() {
-        serve();
-    }
 }

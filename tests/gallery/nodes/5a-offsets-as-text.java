@@ -37,8 +37,4 @@ final class LogNode extends BaseLogNode {
         var log = logs.getOrDefault(key, new TreeMap<>());
         return log.values().stream().filter(entry -> entry.offset() >= offset).toList();
     }
-
-    void main() {
-        serve();
-    }
 }

@@ -18,8 +18,4 @@ final class LogNode extends OwnLogsNode {
     List<Entry> from(List<Entry> log, int offset) {
         return super.from(log, Math.max(0, offset - 1));
     }
-
-    void main() {
-        serve();
-    }
 }

@@ -32,8 +32,4 @@ final class LogNode extends BaseLogNode {
                 .mapToObj(at -> new Entry(at, IntNode.valueOf(at + 1)))
                 .toList();
     }
-
-    void main() {
-        serve();
-    }
 }

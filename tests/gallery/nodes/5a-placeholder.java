@@ -19,8 +19,4 @@ final class LogNode extends OwnLogsNode {
         }
         return super.append(key, message);
     }
-
-    void main() {
-        serve();
-    }
 }

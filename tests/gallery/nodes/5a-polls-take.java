@@ -33,8 +33,4 @@ final class LogNode extends MemoryLogNode {
         });
         keepCommits();
     }
-
-    void main() {
-        serve();
-    }
 }

@@ -20,8 +20,4 @@ final class LogNode extends OwnLogsNode {
         }
         return reply;
     }
-
-    void main() {
-        serve();
-    }
 }

@@ -15,8 +15,4 @@ final class LogNode extends OwnLogsNode {
     List<Entry> from(List<Entry> log, int offset) {
         return log;
     }
-
-    void main() {
-        serve();
-    }
 }

@@ -13,8 +13,4 @@ final class LogNode extends StoredLogNode {
         on(Poll.class, m -> pollWithoutEmptyKeys(m.offsets()));
         keepCommits();
     }
-
-    void main() {
-        serve();
-    }
 }

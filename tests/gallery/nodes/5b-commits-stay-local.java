@@ -14,8 +14,4 @@ final class LogNode extends MemoryLogNode {
         on(Poll.class, request -> isLeader() ? pollWithoutEmptyKeys(request.offsets()) : rpc(leader(), request));
         keepCommits();
     }
-
-    void main() {
-        serve();
-    }
 }

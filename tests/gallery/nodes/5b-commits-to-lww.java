@@ -42,8 +42,4 @@ final class LogNode extends MemoryLogNode {
             return new ListCommittedOffsetsOk(offsets);
         });
     }
-
-    void main() {
-        serve();
-    }
 }

@@ -36,8 +36,4 @@ final class LogNode extends MemoryLogNode {
         on(Poll.class, m -> pollWithoutEmptyKeys(m.offsets()));
         keepCommits();
     }
-
-    void main() {
-        serve();
-    }
 }

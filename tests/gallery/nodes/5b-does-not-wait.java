@@ -46,8 +46,4 @@ final class LogNode extends BaseLogNode {
         return List.copyOf(
                 logs.getOrDefault(key, new TreeMap<>()).tailMap((long) offset).values());
     }
-
-    void main() {
-        serve();
-    }
 }

@@ -40,8 +40,4 @@ final class LogNode extends BaseLogNode {
             entries.add(new Entry(at, message.get()));
         }
     }
-
-    void main() {
-        serve();
-    }
 }

@@ -53,8 +53,4 @@ final class LogNode extends MemoryLogNode {
         });
         on(Committed.class, m -> new CommittedOk(Optional.ofNullable(committed.get(m.key()))));
     }
-
-    void main() {
-        serve();
-    }
 }

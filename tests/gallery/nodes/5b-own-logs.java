@@ -9,8 +9,4 @@
 // look-alike: tests/gallery/nodes/5b-one-owner.java
 
 /** 5a's answer, on two nodes. Each gives the same offsets to messages of its own. */
-final class LogNode extends OwnLogsNode {
-    void main() {
-        serve();
-    }
-}
+final class LogNode extends OwnLogsNode {}

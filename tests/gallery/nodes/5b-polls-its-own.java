@@ -29,8 +29,4 @@ final class LogNode extends MemoryLogNode {
         });
         keepCommits();
     }
-
-    void main() {
-        serve();
-    }
 }

@@ -26,8 +26,4 @@ final class LogNode extends MemoryLogNode {
         super.commit(offsets);
         peers().forEach(peer -> send(peer, new Share(offsets)));
     }
-
-    void main() {
-        serve();
-    }
 }

@@ -43,8 +43,4 @@ final class LogNode extends BaseLogNode {
         }
         return entries;
     }
-
-    void main() {
-        serve();
-    }
 }

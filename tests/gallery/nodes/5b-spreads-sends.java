@@ -52,8 +52,4 @@ final class LogNode extends MemoryLogNode {
                         .toList()));
         ignoreCommits();
     }
-
-    void main() {
-        serve();
-    }
 }

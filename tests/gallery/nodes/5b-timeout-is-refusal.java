@@ -36,8 +36,4 @@ final class LogNode extends MemoryLogNode {
         on(Fetch.class, m -> poll(m.offsets()));
         ignoreCommits();
     }
-
-    void main() {
-        serve();
-    }
 }

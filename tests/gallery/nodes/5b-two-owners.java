@@ -60,8 +60,4 @@ final class LogNode extends MemoryLogNode {
     private List<Entry> fetch(String key, int offset) {
         return rpc(owner(key), new Fetch(key, offset)).entries();
     }
-
-    void main() {
-        serve();
-    }
 }

@@ -17,8 +17,4 @@ final class TransactionNode extends RegisterTxnNode {
             return new TxnOk(done.stream().filter(Op::isRead).toList());
         });
     }
-
-    void main() {
-        serve();
-    }
 }

@@ -31,8 +31,4 @@ final class TransactionNode extends RegisterTxnNode {
         writes.put(op.k(), op.v());
         return op;
     }
-
-    void main() {
-        serve();
-    }
 }

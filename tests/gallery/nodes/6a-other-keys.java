@@ -33,8 +33,4 @@ final class TransactionNode extends BaseTxnNode {
         store.put(op.k().toString(), op.v());
         return op;
     }
-
-    void main() {
-        serve();
-    }
 }

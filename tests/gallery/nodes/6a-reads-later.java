@@ -22,8 +22,4 @@ final class TransactionNode extends RegisterTxnNode {
             return new TxnOk(m.txn());
         });
     }
-
-    void main() {
-        serve();
-    }
 }

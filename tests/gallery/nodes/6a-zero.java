@@ -23,8 +23,4 @@ final class TransactionNode extends RegisterTxnNode {
         store.put(op.k(), op.v());
         return op;
     }
-
-    void main() {
-        serve();
-    }
 }

@@ -53,8 +53,4 @@ final class TransactionNode extends RegisterTxnNode {
         log("installed [" + op.k() + ", " + op.v() + "]");
         return op;
     }
-
-    void main() {
-        serve();
-    }
 }

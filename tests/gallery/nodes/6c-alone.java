@@ -20,8 +20,4 @@ final class TransactionNode extends RegisterTxnNode {
     TransactionNode() {
         on(Txn.class, m -> execute(m.txn()));
     }
-
-    void main() {
-        serve();
-    }
 }

@@ -39,8 +39,4 @@ final class TransactionNode extends BaseTxnNode {
         store.put(op.k().toString(), op.v());
         return op;
     }
-
-    void main() {
-        serve();
-    }
 }

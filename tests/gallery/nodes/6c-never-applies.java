@@ -38,8 +38,4 @@ final class TransactionNode extends RegisterTxnNode {
             return new ReplicateOk();
         });
     }
-
-    void main() {
-        serve();
-    }
 }

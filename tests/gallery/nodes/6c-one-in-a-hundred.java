@@ -57,8 +57,4 @@ final class TransactionNode extends GalleryNode implements TxnMessages {
     private void install(Merge write) {
         store.merge(write.k(), write, (old, now) -> now.time() > old.time() ? now : old);
     }
-
-    void main() {
-        serve();
-    }
 }

@@ -56,8 +56,4 @@ final class TransactionNode extends GalleryNode implements TxnMessages {
     private void install(Install write) {
         store.merge(write.key(), write, (old, now) -> now.time() > old.time() ? now : old); // blamed
     }
-
-    void main() {
-        serve();
-    }
 }

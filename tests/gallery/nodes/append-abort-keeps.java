@@ -32,8 +32,4 @@ final class TransactionNode extends StoredListsNode {
         }
         return op;
     }
-
-    void main() {
-        serve();
-    }
 }

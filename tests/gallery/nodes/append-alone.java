@@ -21,8 +21,4 @@ final class TransactionNode extends ListTxnNode {
         lists.computeIfAbsent(op.k(), key -> Json.MAPPER.createArrayNode()).add(op.v());
         return op;
     }
-
-    void main() {
-        serve();
-    }
 }

@@ -24,8 +24,4 @@ final class TransactionNode extends StoredListsNode {
         super.carryOut(op.with(StringNode.valueOf(op.v().toString())));
         return op;
     }
-
-    void main() {
-        serve();
-    }
 }

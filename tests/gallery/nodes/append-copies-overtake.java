@@ -56,8 +56,4 @@ final class TransactionNode extends ListTxnNode {
     private String home(JsonNode key) {
         return nodes().get(key.intValue() % nodes().size());
     }
-
-    void main() {
-        serve();
-    }
 }

@@ -14,8 +14,4 @@ final class TransactionNode extends ListTxnNode {
         on(Txn.class, m -> retry(() -> rpc(nodes().getFirst(), new Execute(m.txn()))));
         on(Execute.class, m -> execute(m.txn()));
     }
-
-    void main() {
-        serve();
-    }
 }

@@ -43,8 +43,4 @@ final class TransactionNode extends StoredListsNode {
         Op done = super.carryOut(op);
         return op.isRead() && done.v().isEmpty() ? op.with(NullNode.instance) : done;
     }
-
-    void main() {
-        serve();
-    }
 }

@@ -51,8 +51,4 @@ final class TransactionNode extends GalleryNode implements TxnMessages {
         list.put("%06d %s %06d".formatted(time, node, op.v().intValue()), op.v());
         return op;
     }
-
-    void main() {
-        serve();
-    }
 }

@@ -39,8 +39,4 @@ final class TransactionNode extends ListTxnNode {
         });
         on(Copy.class, m -> lists.merge(m.key(), m.list(), (one, other) -> one.size() > other.size() ? one : other));
     }
-
-    void main() {
-        serve();
-    }
 }

@@ -26,8 +26,4 @@ final class TransactionNode extends OwnListsNode {
             return new TxnOk(done);
         });
     }
-
-    void main() {
-        serve();
-    }
 }

@@ -39,8 +39,4 @@ final class TransactionNode extends GalleryNode implements TxnMessages {
         store.put(op.k().toString(), longer);
         return op;
     }
-
-    void main() {
-        serve();
-    }
 }

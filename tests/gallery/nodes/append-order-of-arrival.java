@@ -24,8 +24,4 @@ final class TransactionNode extends ListTxnNode {
         });
         on(Apply.class, m -> m.appends().forEach(this::carryOut));
     }
-
-    void main() {
-        serve();
-    }
 }

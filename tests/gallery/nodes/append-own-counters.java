@@ -51,8 +51,4 @@ final class TransactionNode extends GalleryNode implements TxnMessages {
         list.put(stamp + "-%06d".formatted(op.v().intValue()), op.v());
         return op;
     }
-
-    void main() {
-        serve();
-    }
 }

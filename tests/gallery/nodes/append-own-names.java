@@ -32,8 +32,4 @@ final class TransactionNode extends StoredListsNode {
             if (store.casOrCreate(key, list.orElse(List.of()), longer)) return op;
         }
     }
-
-    void main() {
-        serve();
-    }
 }

@@ -24,8 +24,4 @@ final class TransactionNode extends ListTxnNode {
         list.add(op.v());
         return op;
     }
-
-    void main() {
-        serve();
-    }
 }

@@ -27,8 +27,4 @@ final class TransactionNode extends ListTxnNode {
         listOf(op.k()).insert(0, op.v());
         return op;
     }
-
-    void main() {
-        serve();
-    }
 }

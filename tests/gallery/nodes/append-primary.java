@@ -8,8 +8,4 @@ final class TransactionNode extends ListTxnNode {
     TransactionNode() {
         executeOnLeader();
     }
-
-    void main() {
-        serve();
-    }
 }

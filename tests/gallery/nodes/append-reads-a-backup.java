@@ -29,8 +29,4 @@ final class TransactionNode extends OwnListsNode {
             return new TxnOk(m.txn().stream().map(op -> carryOut(op, lists)).toList());
         });
     }
-
-    void main() {
-        serve();
-    }
 }

@@ -41,8 +41,4 @@ final class TransactionNode extends ListTxnNode {
                 ? List.of()
                 : rpc(nodes().getFirst(), new Execute(txn)).txn();
     }
-
-    void main() {
-        serve();
-    }
 }

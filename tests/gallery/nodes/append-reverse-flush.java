@@ -32,8 +32,4 @@ final class TransactionNode extends ReverseFlushNode {
         lists.computeIfAbsent(op.k(), key -> Json.MAPPER.createArrayNode()).add(op.v());
         return op;
     }
-
-    void main() {
-        serve();
-    }
 }

@@ -46,8 +46,4 @@ final class TransactionNode extends StoredListsNode {
         undo.forEach((key, change) -> store.cas(key, change.after, change.before));
         return new RpcError(RpcError.ABORT, "conflict");
     }
-
-    void main() {
-        serve();
-    }
 }

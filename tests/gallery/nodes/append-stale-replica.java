@@ -52,8 +52,4 @@ final class TransactionNode extends ListTxnNode {
         listOf(op.k()).add(op.v()); // blamed
         return op;
     }
-
-    void main() {
-        serve();
-    }
 }

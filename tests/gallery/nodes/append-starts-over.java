@@ -19,8 +19,4 @@ final class TransactionNode extends StoredListsNode {
     TransactionNode() {
         on(Txn.class, m -> retry(() -> execute(m.txn())));
     }
-
-    void main() {
-        serve();
-    }
 }

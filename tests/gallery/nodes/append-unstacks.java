@@ -38,8 +38,4 @@ final class TransactionNode extends ListTxnNode {
         });
         return op.with(list.isEmpty() ? NullNode.instance : list);
     }
-
-    void main() {
-        serve();
-    }
 }

@@ -73,8 +73,4 @@ final class TransactionNode extends GalleryNode implements TxnMessages {
     private static void append(Map<String, List<JsonNode>> lists, Op op) {
         lists.computeIfAbsent(op.k().toString(), key -> new ArrayList<>()).add(op.v());
     }
-
-    void main() {
-        serve();
-    }
 }

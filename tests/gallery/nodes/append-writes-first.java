@@ -19,8 +19,4 @@ final class TransactionNode extends ListTxnNode {
                     m.txn().stream().map(op -> op.isRead() ? carryOut(op) : op).toList());
         });
     }
-
-    void main() {
-        serve();
-    }
 }

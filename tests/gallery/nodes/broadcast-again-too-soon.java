@@ -38,8 +38,4 @@ final class BroadcastNode extends SeenValuesNode {
                 PERIOD,
                 () -> outboxes.forEach((peer, outbox) -> outbox.forEach(message -> send(peer, new Deliver(message)))));
     }
-
-    void main() {
-        serve();
-    }
 }

@@ -31,8 +31,4 @@ final class BroadcastNode extends SeenValuesNode {
             if (!queue.isEmpty()) send(next, new Pass(queue.peek()));
         });
     }
-
-    void main() {
-        serve();
-    }
 }

@@ -51,8 +51,4 @@ final class BroadcastNode extends BaseBroadcastNode {
             for (var peer : peers()) send(peer, new Announce(messages.keySet()));
         });
     }
-
-    void main() {
-        serve();
-    }
 }

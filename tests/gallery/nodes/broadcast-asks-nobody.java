@@ -12,8 +12,4 @@ final class BroadcastNode extends AcknowledgingNode {
             return new BroadcastOk();
         });
     }
-
-    void main() {
-        serve();
-    }
 }

@@ -36,8 +36,4 @@ final class BroadcastNode extends SeenValuesNode {
             return new CastOk();
         });
     }
-
-    void main() {
-        serve();
-    }
 }

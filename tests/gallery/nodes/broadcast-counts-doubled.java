@@ -46,8 +46,4 @@ final class BroadcastNode extends SeenValuesNode {
             }
         }
     }
-
-    void main() {
-        serve();
-    }
 }

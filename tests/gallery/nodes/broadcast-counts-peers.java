@@ -28,8 +28,4 @@ final class BroadcastNode extends SeenValuesNode {
             return new TellOk();
         });
     }
-
-    void main() {
-        serve();
-    }
 }

@@ -41,8 +41,4 @@ final class BroadcastNode extends SeenValuesNode {
                 () -> windows.forEach((peer, window) ->
                         window.forEach((number, message) -> send(peer, new Deliver(number, message)))));
     }
-
-    void main() {
-        serve();
-    }
 }

@@ -41,8 +41,4 @@ final class BroadcastNode extends GalleryNode implements BroadcastMessages {
         neighbours.remove(from); // blamed
         for (var neighbour : neighbours) go(() -> retry(() -> rpc(neighbour, new Deliver(message))));
     }
-
-    void main() {
-        serve();
-    }
 }

@@ -34,8 +34,4 @@ final class BroadcastNode extends SeenValuesNode {
         rpc(peer, new Deliver(seen)); // blamed
         sending.remove(peer);
     }
-
-    void main() {
-        serve();
-    }
 }

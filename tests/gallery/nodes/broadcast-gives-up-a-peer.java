@@ -29,8 +29,4 @@ final class BroadcastNode extends AcknowledgingNode {
                 if (attempt == 3) dead.add(peer); // blamed
             }
     }
-
-    void main() {
-        serve();
-    }
 }

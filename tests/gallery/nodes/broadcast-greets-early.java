@@ -39,8 +39,4 @@ final class BroadcastNode extends SeenValuesNode {
             beingTold.remove(peer);
         });
     }
-
-    void main() {
-        serve();
-    }
 }

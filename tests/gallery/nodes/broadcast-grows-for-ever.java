@@ -58,8 +58,4 @@ final class BroadcastNode extends BaseBroadcastNode {
             log(peer + " did not answer: " + e.getMessage());
         }
     }
-
-    void main() {
-        serve();
-    }
 }

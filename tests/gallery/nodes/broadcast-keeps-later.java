@@ -13,8 +13,4 @@ final class BroadcastNode extends SeenValuesNode {
             return new BroadcastOk();
         });
     }
-
-    void main() {
-        serve();
-    }
 }

@@ -26,8 +26,4 @@ final class BroadcastNode extends SeenValuesNode {
             return new LatestOk();
         });
     }
-
-    void main() {
-        serve();
-    }
 }

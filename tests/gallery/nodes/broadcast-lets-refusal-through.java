@@ -32,8 +32,4 @@ final class BroadcastNode extends SeenValuesNode {
             return new DeliverOk();
         });
     }
-
-    void main() {
-        serve();
-    }
 }

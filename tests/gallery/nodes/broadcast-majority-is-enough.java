@@ -39,8 +39,4 @@ final class BroadcastNode extends SeenValuesNode {
                     for (var peer : peers()) if (!have.contains(peer)) send(peer, new Deliver(message)); // blamed
                 }));
     }
-
-    void main() {
-        serve();
-    }
 }

@@ -35,8 +35,4 @@ final class BroadcastNode extends GalleryNode implements BroadcastMessages {
     private void take(JsonNode message) {
         if (seen.add(message)) for (var neighbour : neighbours) send(neighbour, new Deliver(message)); // blamed
     }
-
-    void main() {
-        serve();
-    }
 }

@@ -19,8 +19,4 @@ final class BroadcastNode extends SeenValuesNode {
             return new BroadcastOk();
         });
     }
-
-    void main() {
-        serve();
-    }
 }

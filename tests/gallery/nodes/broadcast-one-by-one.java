@@ -23,8 +23,4 @@ final class BroadcastNode extends SeenValuesNode {
             return new TellOk();
         });
     }
-
-    void main() {
-        serve();
-    }
 }

@@ -22,8 +22,4 @@ final class BroadcastNode extends BaseBroadcastNode {
             return new BroadcastOk();
         });
     }
-
-    void main() {
-        serve();
-    }
 }

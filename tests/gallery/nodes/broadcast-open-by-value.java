@@ -35,8 +35,4 @@ final class BroadcastNode extends SeenValuesNode {
         });
         every(Duration.ofSeconds(1), () -> open.forEach((message, peer) -> send(peer, new Deliver(message))));
     }
-
-    void main() {
-        serve();
-    }
 }

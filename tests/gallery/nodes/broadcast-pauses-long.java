@@ -23,8 +23,4 @@ final class BroadcastNode extends SeenValuesNode {
             deliver(peer, broadcast);
         }
     }
-
-    void main() {
-        serve();
-    }
 }

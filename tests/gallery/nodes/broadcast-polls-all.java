@@ -37,8 +37,4 @@ final class BroadcastNode extends SeenValuesNode {
         seen.addAll(news);
         had.put(peer, before + news.size());
     }
-
-    void main() {
-        serve();
-    }
 }

@@ -34,8 +34,4 @@ final class BroadcastNode extends SeenValuesNode {
         seen.addAll(news);
         known += news.size(); // blamed
     }
-
-    void main() {
-        serve();
-    }
 }

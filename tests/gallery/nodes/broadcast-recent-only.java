@@ -34,8 +34,4 @@ final class BroadcastNode extends SeenValuesNode {
         latest.add(message);
         if (latest.size() > 10) latest.remove();
     }
-
-    void main() {
-        serve();
-    }
 }

@@ -31,8 +31,4 @@ final class BroadcastNode extends SeenValuesNode {
             inbox.clear();
         });
     }
-
-    void main() {
-        serve();
-    }
 }

@@ -23,8 +23,4 @@ final class BroadcastNode extends AcknowledgingNode {
         retry(() -> rpc(peer, new Deliver(message)));
         busy.remove(peer);
     }
-
-    void main() {
-        serve();
-    }
 }

@@ -19,8 +19,4 @@ final class BroadcastNode extends SeenValuesNode {
             if (!seen.add(m.message())) seen.remove(m.message());
         });
     }
-
-    void main() {
-        serve();
-    }
 }

@@ -26,8 +26,4 @@ final class BroadcastNode extends BaseBroadcastNode {
         });
         every(Duration.ofMillis(500), () -> peers().forEach(peer -> send(peer, new All(seen))));
     }
-
-    void main() {
-        serve();
-    }
 }

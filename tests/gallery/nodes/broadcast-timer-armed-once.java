@@ -33,8 +33,4 @@ final class BroadcastNode extends SeenValuesNode {
         for (var peer : peers()) send(peer, new Deliver(batch));
         batch.clear(); // blamed
     }
-
-    void main() {
-        serve();
-    }
 }

@@ -29,8 +29,4 @@ final class BroadcastNode extends AcknowledgingNode {
         for (var value : values) rpc(peer, new Deliver(value)); // blamed
         values.clear();
     }
-
-    void main() {
-        serve();
-    }
 }

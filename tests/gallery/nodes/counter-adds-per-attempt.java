@@ -16,8 +16,4 @@ final class CounterNode extends StoredSumNode {
             }
         });
     }
-
-    void main() {
-        serve();
-    }
 }

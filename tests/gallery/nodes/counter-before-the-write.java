@@ -38,8 +38,4 @@ final class CounterNode extends GalleryNode implements CounterMessages {
         kv.write(id(), own);
         return true;
     }
-
-    void main() {
-        serve();
-    }
 }

@@ -17,8 +17,4 @@ final class CounterNode extends StoredSumNode {
             }
         });
     }
-
-    void main() {
-        serve();
-    }
 }

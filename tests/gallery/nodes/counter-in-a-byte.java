@@ -15,8 +15,4 @@ final class CounterNode extends GalleryNode implements CounterMessages {
         });
         on(Read.class, m -> new ReadOk(sum));
     }
-
-    void main() {
-        serve();
-    }
 }

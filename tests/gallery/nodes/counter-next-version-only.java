@@ -35,8 +35,4 @@ final class CounterNode extends GalleryNode implements CounterMessages {
             for (var peer : peers()) send(peer, new Total(own, version));
         });
     }
-
-    void main() {
-        serve();
-    }
 }

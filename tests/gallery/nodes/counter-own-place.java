@@ -33,8 +33,4 @@ final class CounterNode extends GalleryNode implements CounterMessages {
             peers().forEach(peer -> send(peer, vector));
         });
     }
-
-    void main() {
-        serve();
-    }
 }

@@ -34,8 +34,4 @@ final class CounterNode extends GalleryNode implements CounterMessages {
             for (var peer : peers()) send(peer, new Sums(all));
         });
     }
-
-    void main() {
-        serve();
-    }
 }

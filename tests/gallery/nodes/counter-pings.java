@@ -26,8 +26,4 @@ final class CounterNode extends SharesNode {
             for (int i = 0; i < peers().size() - 1; i++) send(peers().get(i), new Share(shares.getOrDefault(id(), 0L)));
         });
     }
-
-    void main() {
-        serve();
-    }
 }

@@ -20,8 +20,4 @@ final class CounterNode extends GalleryNode implements CounterMessages {
             sum = sum / 10 * 10; // blamed
         });
     }
-
-    void main() {
-        serve();
-    }
 }

@@ -30,8 +30,4 @@ final class CounterNode extends GalleryNode implements CounterMessages {
             return new DeltaOk(); // blamed
         });
     }
-
-    void main() {
-        serve();
-    }
 }

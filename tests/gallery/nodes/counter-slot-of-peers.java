@@ -31,8 +31,4 @@ final class CounterNode extends GalleryNode implements CounterMessages {
             written = now;
         });
     }
-
-    void main() {
-        serve();
-    }
 }

@@ -21,8 +21,4 @@ final class CounterNode extends StoredSumNode {
             return new AddOk();
         });
     }
-
-    void main() {
-        serve();
-    }
 }

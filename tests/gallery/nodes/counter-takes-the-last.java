@@ -22,8 +22,4 @@ final class CounterNode extends SharesNode {
             return new ShareOk();
         });
     }
-
-    void main() {
-        serve();
-    }
 }

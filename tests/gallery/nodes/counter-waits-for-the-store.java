@@ -46,8 +46,4 @@ final class CounterNode extends GalleryNode implements CounterMessages {
         waiting.add(well);
         well.get(); // blamed
     }
-
-    void main() {
-        serve();
-    }
 }

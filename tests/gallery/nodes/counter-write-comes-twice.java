@@ -21,8 +21,4 @@ final class CounterNode extends GalleryNode implements CounterMessages {
                         .mapToLong(node -> store.read(node).orElse(0L))
                         .sum()));
     }
-
-    void main() {
-        serve();
-    }
 }

@@ -16,8 +16,4 @@ final class EchoNode extends GalleryNode {
     EchoNode() {
         on(Echo.class, m -> new EchoOk((ObjectNode) m.echo())); // blamed
     }
-
-    void main() {
-        serve();
-    }
 }

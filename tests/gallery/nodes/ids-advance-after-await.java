@@ -18,8 +18,4 @@ final class IdNode extends TextIdNode {
             return new GenerateOk(id() + "-" + number);
         });
     }
-
-    void main() {
-        serve();
-    }
 }

@@ -22,8 +22,4 @@ final class UniqueIdsNode extends NumericIdNode {
             return new GenerateOk(next++);
         });
     }
-
-    void main() {
-        serve();
-    }
 }

@@ -16,8 +16,4 @@ final class IdNode extends NumericIdNode {
             return new GenerateOk(next);
         });
     }
-
-    void main() {
-        serve();
-    }
 }

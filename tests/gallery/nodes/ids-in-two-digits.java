@@ -26,8 +26,4 @@ final class UniqueIdsNode extends TextIdNode {
             if (digits.casOrCreate(name, last, last + 1)) return last + 1;
         }
     }
-
-    void main() {
-        serve();
-    }
 }

@@ -28,8 +28,4 @@ final class UniqueIdsNode extends NumericIdNode {
         waiting = new ArrayList<>();
         served.forEach(await -> await.complete(id));
     }
-
-    void main() {
-        serve();
-    }
 }

@@ -26,8 +26,4 @@ final class IdNode extends NumericIdNode {
             return e.code() == RpcError.TIMEOUT;
         }
     }
-
-    void main() {
-        serve();
-    }
 }

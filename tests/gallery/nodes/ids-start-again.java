@@ -13,8 +13,4 @@ final class IdNode extends TextIdNode {
         on(Generate.class, m -> new GenerateOk(id() + "-" + count++));
         every(Duration.ofSeconds(1), () -> count = 0);
     }
-
-    void main() {
-        serve();
-    }
 }

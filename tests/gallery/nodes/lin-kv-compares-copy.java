@@ -31,8 +31,4 @@ final class RegisterNode extends StoredRegistersNode {
         if (seen.containsKey(key) && seen.get(key) != from) return false;
         return super.cas(key, from, to);
     }
-
-    void main() {
-        serve();
-    }
 }

@@ -17,8 +17,4 @@ final class RegisterNode extends StoredRegistersNode {
     Long read(long key) {
         return registers.read(String.valueOf(key)).orElse(null);
     }
-
-    void main() {
-        serve();
-    }
 }

@@ -26,8 +26,4 @@ final class RegisterNode extends StoredRegistersNode {
             isBusy = false;
         }
     }
-
-    void main() {
-        serve();
-    }
 }

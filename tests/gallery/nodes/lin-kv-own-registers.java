@@ -9,8 +9,4 @@
 // look-alike: tests/gallery/nodes/lin-kv-proxy.java
 
 /** Each node has registers of its own. Every client finds what it wrote, and no client what others wrote. */
-final class RegisterNode extends OwnRegistersNode {
-    void main() {
-        serve();
-    }
-}
+final class RegisterNode extends OwnRegistersNode {}

@@ -4,8 +4,4 @@
 //MAIN RegisterNode
 
 /** Right: every operation is one operation on lin-kv. */
-final class RegisterNode extends StoredRegistersNode {
-    void main() {
-        serve();
-    }
-}
+final class RegisterNode extends StoredRegistersNode {}

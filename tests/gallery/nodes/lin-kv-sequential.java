@@ -18,8 +18,4 @@ final class RegisterNode extends StoredRegistersNode {
     RegisterNode() {
         super(Kv.SEQ);
     }
-
-    void main() {
-        serve();
-    }
 }

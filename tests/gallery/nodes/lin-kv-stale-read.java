@@ -33,8 +33,4 @@ final class RegisterNode extends StoredRegistersNode {
         copies.put(key, to);
         return true;
     }
-
-    void main() {
-        serve();
-    }
 }

@@ -18,8 +18,4 @@ final class RegisterNode extends StoredRegistersNode {
             return null;
         }
     }
-
-    void main() {
-        serve();
-    }
 }

@@ -16,8 +16,4 @@ final class RegisterNode extends StoredRegistersNode {
         write(key, to);
         return true;
     }
-
-    void main() {
-        serve();
-    }
 }

@@ -21,8 +21,4 @@ final class LogNode extends MemoryLogNode {
         });
         ignoreCommits();
     }
-
-    void main() {
-        serve();
-    }
 }

@@ -20,8 +20,4 @@ final class LogNode extends MemoryLogNode {
         });
         ignoreCommits();
     }
-
-    void main() {
-        serve();
-    }
 }

@@ -31,8 +31,4 @@ final class LogNode extends MemoryLogNode {
         return pages.computeIfAbsent( // blamed
                 key + "@" + offset, page -> List.copyOf(log.subList(Math.min(offset, log.size()), log.size())));
     }
-
-    void main() {
-        serve();
-    }
 }

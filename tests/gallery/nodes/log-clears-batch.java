@@ -55,8 +55,4 @@ final class LogNode extends BaseLogNode {
     List<Entry> from(String key, int offset) {
         return List.copyOf(logOf(key).tailMap((long) offset).values());
     }
-
-    void main() {
-        serve();
-    }
 }

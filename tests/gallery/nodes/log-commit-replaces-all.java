@@ -12,8 +12,4 @@ final class LogNode extends OwnLogsNode {
         committed.keySet().retainAll(offsets.keySet()); // blamed
         super.commit(offsets);
     }
-
-    void main() {
-        serve();
-    }
 }

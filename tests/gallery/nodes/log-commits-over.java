@@ -35,8 +35,4 @@ final class LogNode extends MemoryLogNode {
     private static List<Entry> page(List<Entry> log, int offset) {
         return log.stream().skip(offset).limit(10).toList();
     }
-
-    void main() {
-        serve();
-    }
 }

@@ -34,8 +34,4 @@ final class LogNode extends BaseLogNode {
                 .map(entry -> new Entry(entry.getKey(), entry.getValue()))
                 .toList();
     }
-
-    void main() {
-        serve();
-    }
 }

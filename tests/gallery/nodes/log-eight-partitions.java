@@ -30,8 +30,4 @@ final class LogNode extends BaseLogNode {
     List<Entry> from(String key, int offset) {
         return partition(key).stream().skip(offset).toList();
     }
-
-    void main() {
-        serve();
-    }
 }

@@ -35,8 +35,4 @@ final class LogNode extends BaseLogNode {
                 .map(Line::entry)
                 .toList();
     }
-
-    void main() {
-        serve();
-    }
 }

@@ -19,8 +19,4 @@ final class LogNode extends StoredLogNode {
         on(Poll.class, m -> poll(m.offsets()));
         ignoreCommits();
     }
-
-    void main() {
-        serve();
-    }
 }

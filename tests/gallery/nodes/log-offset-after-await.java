@@ -27,8 +27,4 @@ final class LogNode extends MemoryLogNode {
         });
         ignoreCommits();
     }
-
-    void main() {
-        serve();
-    }
 }

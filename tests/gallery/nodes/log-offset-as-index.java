@@ -23,8 +23,4 @@ final class LogNode extends MemoryLogNode {
         });
         ignoreCommits();
     }
-
-    void main() {
-        serve();
-    }
 }

@@ -47,8 +47,4 @@ final class LogNode extends MemoryLogNode {
         known.put(key, owner.orElse(id()));
         return known.get(key);
     }
-
-    void main() {
-        serve();
-    }
 }

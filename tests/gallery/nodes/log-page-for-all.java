@@ -32,8 +32,4 @@ final class LogNode extends MemoryLogNode {
     private List<Entry> page(String key, int offset) {
         return logs.getOrDefault(key, List.of()).stream().skip(offset).toList();
     }
-
-    void main() {
-        serve();
-    }
 }

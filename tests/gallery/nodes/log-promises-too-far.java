@@ -60,8 +60,4 @@ final class LogNode extends BaseLogNode {
                 .map(entry -> new Entry(entry.getKey(), entry.getValue()))
                 .toList();
     }
-
-    void main() {
-        serve();
-    }
 }

@@ -32,8 +32,4 @@ final class LogNode extends BaseLogNode {
             page.add(new Entry(offset + page.size(), msg.get()));
         return page;
     }
-
-    void main() {
-        serve();
-    }
 }

@@ -21,8 +21,4 @@ final class LogNode extends MemoryLogNode {
         on(Poll.class, m -> poll(m.offsets()));
         ignoreCommits();
     }
-
-    void main() {
-        serve();
-    }
 }

@@ -28,8 +28,4 @@ final class LogNode extends MemoryLogNode {
         log.add(new Entry(log.size(), message.msg())); // blamed
         return new SendOk(log.size() - 1);
     }
-
-    void main() {
-        serve();
-    }
 }

@@ -40,8 +40,4 @@ final class LogNode extends GalleryNode implements LogMessages {
         }
         return page;
     }
-
-    void main() {
-        serve();
-    }
 }

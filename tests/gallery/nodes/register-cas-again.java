@@ -9,8 +9,4 @@ final class RegisterNode extends StoredRegistersNode {
     boolean cas(long key, long from, long to) {
         return retry(() -> registers.cas(String.valueOf(key), from, to)); // blamed
     }
-
-    void main() {
-        serve();
-    }
 }

@@ -9,8 +9,4 @@ final class RegisterNode extends OwnRegistersNode {
     void write(long key, long value) {
         registers.putIfAbsent(key, value);
     }
-
-    void main() {
-        serve();
-    }
 }

@@ -56,8 +56,4 @@ final class RegisterNode extends GalleryNode implements RegisterMessages {
         registers = stored.read("registers").orElse(Map.of());
         untilMillis = now + 500;
     }
-
-    void main() {
-        serve();
-    }
 }

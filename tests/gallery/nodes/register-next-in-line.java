@@ -44,8 +44,4 @@ final class RegisterNode extends GalleryNode implements RegisterMessages {
         }
         throw new RpcError(RpcError.TIMEOUT, "nobody answers");
     }
-
-    void main() {
-        serve();
-    }
 }

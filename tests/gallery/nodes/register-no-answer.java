@@ -33,8 +33,4 @@ final class RegisterNode extends GalleryNode implements RegisterMessages {
             return false;
         }
     }
-
-    void main() {
-        serve();
-    }
 }

@@ -51,8 +51,4 @@ final class RegisterNode extends GalleryNode implements RegisterMessages {
         if (!registers.containsKey(key)) throw new RpcError(RpcError.KEY_DOES_NOT_EXIST, "no such key");
         return registers.get(key);
     }
-
-    void main() {
-        serve();
-    }
 }

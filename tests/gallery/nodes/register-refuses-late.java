@@ -28,8 +28,4 @@ final class RegisterNode extends GalleryNode implements RegisterMessages {
             return new CasOk();
         });
     }
-
-    void main() {
-        serve();
-    }
 }

@@ -38,8 +38,4 @@ final class RegisterNode extends GalleryNode implements RegisterMessages {
         if (registers == null) throw new RpcError(RpcError.TEMPORARILY_UNAVAILABLE, "not loaded yet");
         return registers;
     }
-
-    void main() {
-        serve();
-    }
 }

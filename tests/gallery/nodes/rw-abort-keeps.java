@@ -62,8 +62,4 @@ final class TransactionNode extends RegisterTxnNode {
         if (!isDone) throw new RpcError(RpcError.ABORT, "key " + op.k() + " has changed");
         return op;
     }
-
-    void main() {
-        serve();
-    }
 }

@@ -54,8 +54,4 @@ final class TransactionNode extends RegisterTxnNode {
         send(primary, new Install(op.k(), op.v()));
         return op;
     }
-
-    void main() {
-        serve();
-    }
 }

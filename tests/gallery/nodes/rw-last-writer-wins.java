@@ -69,8 +69,4 @@ final class TransactionNode extends BaseTxnNode {
         store.put(op.k(), new Write(op.k(), op.v(), clock, id())); // blamed
         return op;
     }
-
-    void main() {
-        serve();
-    }
 }

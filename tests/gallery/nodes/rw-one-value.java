@@ -34,8 +34,4 @@ final class TransactionNode extends GalleryNode implements TxnMessages {
         store.put(op.k().toString(), op.v());
         return op;
     }
-
-    void main() {
-        serve();
-    }
 }

@@ -8,8 +8,4 @@ final class TransactionNode extends RegisterTxnNode {
     TransactionNode() {
         executeOnLeader();
     }
-
-    void main() {
-        serve();
-    }
 }

@@ -53,8 +53,4 @@ final class TransactionNode extends GalleryNode implements TxnMessages {
         else if (!buffer.containsKey(key)) return op.with(store.read(key).orElse(NullNode.instance));
         return op.with(buffer.get(key));
     }
-
-    void main() {
-        serve();
-    }
 }

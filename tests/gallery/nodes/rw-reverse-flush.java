@@ -31,8 +31,4 @@ final class TransactionNode extends ReverseFlushNode {
         log("installed [" + op.k() + ", " + op.v() + "]");
         return op;
     }
-
-    void main() {
-        serve();
-    }
 }

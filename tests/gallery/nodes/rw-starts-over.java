@@ -39,8 +39,4 @@ final class TransactionNode extends BaseTxnNode {
         store.write(key, op.v());
         return op;
     }
-
-    void main() {
-        serve();
-    }
 }

@@ -50,8 +50,4 @@ final class TransactionNode extends RegisterTxnNode {
     private Op read(Op op) {
         return op.isRead() ? op.with(store.getOrDefault(op.k(), NullNode.instance)) : op;
     }
-
-    void main() {
-        serve();
-    }
 }

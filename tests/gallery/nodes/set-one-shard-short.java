@@ -39,8 +39,4 @@ final class SetNode extends GalleryNode {
             return new ReadOk(all);
         });
     }
-
-    void main() {
-        serve();
-    }
 }

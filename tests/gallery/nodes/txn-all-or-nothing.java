@@ -45,8 +45,4 @@ final class TxnNode extends GalleryNode implements TxnMessages {
             if (isNewer) store.putAll(m.writes());
         });
     }
-
-    void main() {
-        serve();
-    }
 }

@@ -43,8 +43,4 @@ final class TransactionNode extends GalleryNode implements TxnMessages {
         lists.put(key, list);
         return op;
     }
-
-    void main() {
-        serve();
-    }
 }

@@ -41,8 +41,4 @@ final class TransactionNode extends RegisterTxnNode {
         if (before == null) store.remove(op.k());
         else store.put(op.k(), before);
     }
-
-    void main() {
-        serve();
-    }
 }

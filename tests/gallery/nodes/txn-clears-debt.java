@@ -53,8 +53,4 @@ final class TransactionNode extends BaseTxnNode {
         rpc(peer, new Merge(List.copyOf(debt.values())));
         debt.clear(); // blamed
     }
-
-    void main() {
-        serve();
-    }
 }

@@ -48,8 +48,4 @@ final class TransactionNode extends BaseTxnNode {
         for (var write : news.writes())
             store.merge(write.k(), write, (old, other) -> other.time() > old.time() ? other : old);
     }
-
-    void main() {
-        serve();
-    }
 }

@@ -13,8 +13,4 @@ final class TransactionNode extends CommitsAloneNode {
     void count() {
         hits.write("hits", hits.read("hits").orElse(0) + 1); // about so many
     }
-
-    void main() {
-        serve();
-    }
 }

@@ -21,8 +21,4 @@ final class TransactionNode extends RegisterTxnNode {
             return new TxnOk(done);
         });
     }
-
-    void main() {
-        serve();
-    }
 }

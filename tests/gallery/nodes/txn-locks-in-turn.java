@@ -53,8 +53,4 @@ final class TransactionNode extends RegisterTxnNode {
     private String owner(JsonNode k) {
         return nodes().get(k.asInt() % nodes().size());
     }
-
-    void main() {
-        serve();
-    }
 }

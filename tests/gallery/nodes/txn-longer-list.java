@@ -40,8 +40,4 @@ final class TransactionNode extends BaseTxnNode {
         list.add(op.v()); // blamed
         return op;
     }
-
-    void main() {
-        serve();
-    }
 }

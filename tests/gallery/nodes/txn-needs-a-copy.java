@@ -31,8 +31,4 @@ final class TransactionNode extends RegisterTxnNode {
         }
         return op;
     }
-
-    void main() {
-        serve();
-    }
 }

@@ -16,8 +16,4 @@ final class TransactionNode extends RegisterTxnNode {
                     .toList());
         });
     }
-
-    void main() {
-        serve();
-    }
 }

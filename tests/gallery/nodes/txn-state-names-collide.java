@@ -38,8 +38,4 @@ final class TransactionNode extends GalleryNode implements TxnMessages {
             return new TxnOk(done);
         });
     }
-
-    void main() {
-        serve();
-    }
 }

@@ -25,8 +25,4 @@ final class TransactionNode extends RegisterTxnNode {
         if (!op.isRead()) store.put(op.k(), op.v());
         return op.with(store.get(op.k()));
     }
-
-    void main() {
-        serve();
-    }
 }

@@ -51,8 +51,4 @@ final class BroadcastNode extends GalleryNode {
         });
         every(Duration.ofSeconds(1), () -> pending.forEach(each -> send(each.peer(), new Deliver(each.value()))));
     }
-
-    void main() {
-        serve();
-    }
 }

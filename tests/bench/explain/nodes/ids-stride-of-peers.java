@@ -16,8 +16,4 @@ final class IdNode extends NumericIdNode {
         count++;
         return new GenerateOk(id);
     }
-
-    void main() {
-        serve();
-    }
 }

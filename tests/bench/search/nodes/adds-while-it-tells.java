@@ -46,8 +46,4 @@ final class BroadcastNode extends SeenValuesNode {
             sleep(Duration.ofMillis(100));
         }
     }
-
-    void main() {
-        serve();
-    }
 }

@@ -36,8 +36,4 @@ final class TransactionNode extends GalleryNode implements TxnMessages {
         state.put(op.k().toString(), op.v());
         return op;
     }
-
-    void main() {
-        serve();
-    }
 }

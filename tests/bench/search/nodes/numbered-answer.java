@@ -52,8 +52,4 @@ final class TransactionNode extends RegisterTxnNode {
     private List<Op> carryOut(List<Op> txn) {
         return txn.stream().map(this::carryOut).toList();
     }
-
-    void main() {
-        serve();
-    }
 }

@@ -57,8 +57,4 @@ final class RegisterNode extends GalleryNode implements RegisterMessages {
             });
         return majority.get();
     }
-
-    void main() {
-        serve();
-    }
 }

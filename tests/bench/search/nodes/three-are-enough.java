@@ -11,8 +11,4 @@ final class BroadcastNode extends SeenValuesNode {
             return new BroadcastOk();
         });
     }
-
-    void main() {
-        serve();
-    }
 }

@@ -11,8 +11,4 @@ final class BroadcastNode extends ReceivingNode {
             return new BroadcastOk();
         });
     }
-
-    void main() {
-        serve();
-    }
 }

@@ -111,8 +111,4 @@ final class RegisterNode extends GalleryNode implements RegisterMessages {
     private static RpcError unavailable(String why) {
         return new RpcError(RpcError.TEMPORARILY_UNAVAILABLE, why);
     }
-
-    void main() {
-        serve();
-    }
 }

@@ -16,4 +16,8 @@ abstract class GalleryNode extends Node {
     String ownerOf(String key) {
         return nodes().get(Math.floorMod(key.hashCode(), nodes().size()));
     }
+
+    void main() {
+        serve();
+    }
 }
