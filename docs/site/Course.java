@@ -60,10 +60,8 @@ public final class Course {
                             page("index", "Introduction"),
                             page("setup", "Setup"),
                             page("workshop", "The workshop"),
-                            page("reading-a-run", "Reading a run"),
-                            page("report", "The report"),
-                            page("play", "Breaking a cluster by hand"),
-                            page("debugging", "Debugging a failure"))),
+                            page("reading-a-run", "Reading and debugging a run"),
+                            page("play", "Breaking a cluster by hand"))),
             new Part(
                     "Echo",
                     List.of(stage(
@@ -179,32 +177,24 @@ public final class Course {
                             page("networks-and-faults", "Networks and faults"),
                             page("consistency-models", "Consistency models"))),
             new Part(
-                    "Internals",
+                    "Guides",
                     List.of(
-                            page("the-kernel", "The kernel"),
-                            page("testing", "Testing your own protocol"),
-                            page("how-the-judge-works", "How the judge works"),
+                            page("the-kernel", "The kernel: writing a node"),
                             page("other-languages", "Other languages"),
+                            page("testing", "Testing your own protocol"),
+                            page("broker", "The broker"),
+                            page("judging-the-broker", "Judging the broker"),
+                            page("teaching", "Teaching a class"),
                             page("carrying-on", "Extending the project"))),
             new Part(
                     "Reference",
                     List.of(
-                            page("teaching", "Teaching a class"),
-                            page("commands", "Commands"),
-                            page("options", "Options"),
-                            page("workspace", "The workspace"),
-                            page("runs", "Seeds, faults and search"),
-                            page("histories", "Judging a history"),
-                            page("launcher", "The launcher"),
-                            page("broker", "The broker"),
-                            page("judging-the-broker", "Judging the broker"),
-                            page("results", "Result formats"),
+                            page("commands", "Commands and formats"),
+                            page("how-the-judge-works", "How the judge works"),
                             page("measured/scores", "Scores"),
-                            page("measured/three-judges", "Simulator and Maelstrom"),
-                            page("measured/capacity", "Capacity"),
-                            page("gallery", "The gallery"),
-                            page("glossary", "Glossary"),
-                            page("bibliography", "Bibliography"))));
+                            page("measured/figures", "Speed and accuracy"),
+                            page("gallery", "Gallery of bugs"),
+                            page("glossary", "Glossary"))));
 
     private static Entry stage(String id, String title, String asks, String teaches) {
         return new Entry(id, title, asks, teaches, Path.of("challenges", id + ".adoc"));
@@ -247,7 +237,8 @@ public final class Course {
      *
      * @throws Book.Refusal where one of them is none
      */
-    static List<Entry> named(Path root, List<String> names) {
+    static List<Entry> named(Path root, List<String> given) {
+        var names = given.stream().map(Redirects::currentName).toList();
         var chapters = written(root);
         for (var name : names)
             if (chapters.stream().noneMatch(chapter -> chapter.name().equals(name)))

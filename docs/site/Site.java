@@ -89,6 +89,7 @@ public final class Site {
             reports.link(page.getKey().source(), page.getValue());
             scenarios.embed(page.getKey().source(), page.getValue());
         }
+        files.putAll(Redirects.to(pages));
         files.putAll(reports.pages());
         files.putAll(scenarios.files());
         for (var page : pages.entrySet()) files.put(page.getKey().name() + ".html", bytes(page.getValue()));

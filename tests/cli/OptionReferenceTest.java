@@ -19,7 +19,7 @@ class OptionReferenceTest {
         assertEquals(
                 Files.readString(generated),
                 Files.readString(Path.of("docs/measured/options.adoc")),
-                "run ./jbang book --measure options");
+                "run ./jbang book --measure commands");
     }
 
     @Test
