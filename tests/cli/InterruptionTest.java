@@ -25,6 +25,7 @@ final class InterruptionTest {
     private Path folder;
 
     @Test
+    @Tag("long")
     void whatWasSeenByThenIsTold() throws IOException, InterruptedException {
         var node = Check.echoNode(folder, """
             new java.io.File("%s/it").mkdir();

@@ -24,6 +24,7 @@ import sim.fault.Fault;
 import testing.Runs;
 
 /** What the answers survive, and that the faults they survive did strike. */
+@Tag("long")
 class ChapterTest {
     static Stream<String> stages() {
         var hardened = Stream.of("3c", "3d", "3e", "4", "5c", "6b", "6c").map(stage -> stage + "-hardened");
@@ -53,7 +54,6 @@ class ChapterTest {
         return faults.stream().map(Fault::word).collect(Collectors.joining(","));
     }
 
-    @Tag("long")
     @ParameterizedTest
     @MethodSource("stages")
     void theAnswerSurvivesItsChapter(String stage) {

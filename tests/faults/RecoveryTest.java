@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 import node.Request;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -20,6 +21,7 @@ import sim.fault.Fault;
 import sim.fault.RandomFaults;
 
 /** What the broadcasting nodes of 3c to 3e do when faults are over. */
+@Tag("long")
 class RecoveryTest extends ScriptedCluster {
     private static final int VALUES = 20;
     private static final Set<Integer> ALL =

@@ -2,57 +2,26 @@
 //JAVA 25+
 //DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../../shared/node/*.java
-//SOURCES messages/LogMessages.java
+//SOURCES parts/MemoryLogNode.java
 //MAIN LogNode
 
 // run: 5a --time-limit 5 --rate 200
 // caught for: poll-skip
 // seeds: 5
 
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
-import node.Node;
 
-/**
- * A poll begins after what is committed, as a consumer does when it starts. But here the client says from where on, and
- * commits are of others as well: what they have seen it has not.
- */
-final class LogNode extends Node implements LogMessages {
-    private final Map<String, List<Entry>> logs = new HashMap<>();
-    private final Map<String, Long> committed = new HashMap<>();
-
+/** Starts every poll after the committed offset, so a client skips the messages that another client has committed. */
+final class LogNode extends MemoryLogNode {
     LogNode() {
-        on(Send.class, m -> {
-            var log = logs.computeIfAbsent(m.key(), key -> new ArrayList<>());
-            log.add(new Entry(log.size(), m.msg()));
-            return new SendOk(log.size() - 1);
-        });
-        on(Poll.class, m -> {
-            var msgs = new TreeMap<String, List<Entry>>();
-            m.offsets().forEach((key, offset) -> msgs.put(key, from(key, offset)));
-            return new PollOk(msgs);
-        });
-        on(CommitOffsets.class, m -> {
-            m.offsets().forEach((key, offset) -> committed.merge(key, offset, Math::max));
-            return new CommitOffsetsOk();
-        });
-        on(ListCommittedOffsets.class, m -> {
-            var offsets = new HashMap<>(committed);
-            offsets.keySet().retainAll(m.keys());
-            return new ListCommittedOffsetsOk(offsets);
-        });
+        on(Send.class, request -> append(request.key(), request.msg()));
+        on(Poll.class, request -> poll(request.offsets()));
+        keepCommits();
     }
 
-    private List<Entry> from(String key, int offset) {
-        var log = logs.getOrDefault(key, List.of());
+    @Override
+    List<Entry> from(String key, int offset) {
         int next = (int) Math.max(offset, committed.getOrDefault(key, -1L) + 1);
-        return log.subList(Math.min(next, log.size()), log.size());
-    }
-
-    void main() {
-        serve();
+        return super.from(key, next);
     }
 }

@@ -2,7 +2,7 @@
 //JAVA 25+
 //DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../../shared/node/*.java
-//SOURCES messages/LogMessages.java
+//SOURCES parts/MemoryLogNode.java
 //MAIN LogNode
 
 // run: 5b --time-limit 5 --rate 200 --faults loss
@@ -10,48 +10,21 @@
 // seeds: 10
 // look-alike: challenges/5b.java
 
-import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
-import node.Node;
 import node.Request;
 import tools.jackson.databind.JsonNode;
 
-/**
- * A send that the leader does not answer is passed on again. Where only the answer was lost the message is in the log twice.
- */
-final class LogNode extends Node implements LogMessages {
+/** Forwards a send again if the leader does not reply. If only the reply was lost, the log has the message twice. */
+final class LogNode extends MemoryLogNode {
     record Append(String key, JsonNode msg) implements Request<SendOk> {}
 
     record Fetch(Map<String, Integer> offsets) implements Request<PollOk> {}
 
-    private final Map<String, List<Entry>> logs = new HashMap<>();
-
     LogNode() {
-        on(Send.class, m -> retry(() -> rpc(nodes().getFirst(), new Append(m.key(), m.msg()))));
-        on(Append.class, m -> {
-            var log = logs.computeIfAbsent(m.key(), key -> new ArrayList<>());
-            log.add(new Entry(log.size(), m.msg()));
-            return new SendOk(log.size() - 1);
-        });
-        on(Poll.class, m -> rpc(nodes().getFirst(), new Fetch(m.offsets())));
-        on(Fetch.class, m -> {
-            var msgs = new TreeMap<String, List<Entry>>();
-            m.offsets().forEach((key, offset) -> msgs.put(key, from(key, offset)));
-            return new PollOk(msgs);
-        });
-        on(CommitOffsets.class, m -> new CommitOffsetsOk());
-        on(ListCommittedOffsets.class, m -> new ListCommittedOffsetsOk(Map.of()));
-    }
-
-    private List<Entry> from(String key, int offset) {
-        var log = logs.getOrDefault(key, List.of());
-        return log.subList(Math.min(offset, log.size()), log.size());
-    }
-
-    void main() {
-        serve();
+        on(Send.class, request -> retry(() -> rpc(nodes().getFirst(), new Append(request.key(), request.msg()))));
+        on(Append.class, request -> append(request.key(), request.msg()));
+        on(Poll.class, request -> rpc(nodes().getFirst(), new Fetch(request.offsets())));
+        on(Fetch.class, request -> poll(request.offsets()));
+        ignoreCommits();
     }
 }

@@ -15,9 +15,4 @@ final class HastyNode extends ElectionNode {
         super.startElection();
         leader = id();
     }
-
-    @Override
-    void main() {
-        serve();
-    }
 }

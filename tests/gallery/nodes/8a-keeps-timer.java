@@ -15,9 +15,4 @@ final class RestlessNode extends ElectionNode {
         role = Role.FOLLOWER;
         leader = sender;
     }
-
-    @Override
-    void main() {
-        serve();
-    }
 }

@@ -14,9 +14,4 @@ final class VainNode extends ElectionNode {
     void follow(String sender) {
         super.follow(id());
     }
-
-    @Override
-    void main() {
-        serve();
-    }
 }

@@ -16,9 +16,4 @@ final class StubbornNode extends ElectionNode {
             super.observeTerm(term);
         }
     }
-
-    @Override
-    void main() {
-        serve();
-    }
 }

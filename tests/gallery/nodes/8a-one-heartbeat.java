@@ -17,9 +17,4 @@ final class QuietNode extends ElectionNode {
 
     @Override
     void sendHeartbeat(String peer) {}
-
-    @Override
-    void main() {
-        serve();
-    }
 }

@@ -14,9 +14,4 @@ final class UnanimousNode extends ElectionNode {
     int majority() {
         return nodes().size();
     }
-
-    @Override
-    void main() {
-        serve();
-    }
 }
