@@ -24,6 +24,7 @@ public final class Condition {
 
     private static final class Deadline {
         private boolean hasPassed;
+        private boolean isAwaited = true;
     }
 
     private final Node node;
@@ -54,11 +55,13 @@ public final class Condition {
         requireLoop();
         if (timeout.isPositive() && !predicate.getAsBoolean()) {
             var deadline = new Deadline();
-            node.after(timeout, () -> {
+            var purpose = new TimerPurpose.ConditionTimeout(this, () -> deadline.isAwaited);
+            node.after(timeout, new TimerTask(purpose, () -> {
                 deadline.hasPassed = true;
                 signalAll();
-            });
+            }));
             await(() -> deadline.hasPassed || predicate.getAsBoolean());
+            deadline.isAwaited = false;
         }
         return predicate.getAsBoolean();
     }

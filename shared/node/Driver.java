@@ -19,6 +19,11 @@ public interface Driver {
     /** Runs {@code task} on the loop after {@code delay}. */
     void after(Duration delay, Runnable task);
 
+    /** The same for a timer that the node's own code has asked for. */
+    default void after(Duration delay, TimerPurpose purpose, Runnable task) {
+        after(delay, task);
+    }
+
     /** The node's wall clock. It may be wrong, and it may jump. */
     Instant now();
 

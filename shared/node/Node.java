@@ -114,7 +114,7 @@ public abstract class Node {
 
     /** Runs {@code task} again and again from the node's initialisation on, each time {@code period} after it last ended. */
     protected final void every(Duration period, Runnable task) {
-        whenInitialised(() -> driver.after(period, () -> {
+        whenInitialised(() -> driver.after(period, new TimerPurpose.Periodic(period), () -> {
             run(task);
             every(period, task);
         }));
@@ -126,7 +126,10 @@ public abstract class Node {
             long beganNanos = driver.loop().nanoTime();
             run(task);
             var rest = period.minusNanos(driver.loop().nanoTime() - beganNanos);
-            driver.after(rest.isNegative() ? Duration.ZERO : rest, () -> atMostEvery(period, task));
+            driver.after(
+                    rest.isNegative() ? Duration.ZERO : rest,
+                    new TimerPurpose.Periodic(period),
+                    () -> atMostEvery(period, task));
         }));
     }
 
@@ -221,7 +224,8 @@ public abstract class Node {
         long msgId = ++lastMsgId;
         var asked = new Pending(dest, request.getClass(), driver.loop().nanoTime(), promise());
         pending.put(msgId, asked);
-        driver.after(timeout, () -> {
+        var purpose = new TimerPurpose.RpcTimeout(dest, request.getClass(), () -> pending.containsKey(msgId));
+        driver.after(timeout, purpose, () -> {
             var open = pending.get(msgId); // capturing `asked` would keep the reply in memory until the timeout
             if (open == null) return;
             open.answer.fail(
@@ -260,7 +264,7 @@ public abstract class Node {
     /** Awaits the passing of {@code duration}. */
     public final void sleep(Duration duration) {
         Loop.Await<Void> passed = promise();
-        driver.after(duration, () -> passed.complete(null));
+        driver.after(duration, new TimerPurpose.Sleep(), () -> passed.complete(null));
         passed.get();
     }
 
@@ -276,7 +280,7 @@ public abstract class Node {
 
     /** The same once {@code delay} has passed, which begins now and not when this handler ends. */
     public final void after(Duration delay, Runnable task) {
-        driver.after(delay, () -> run(task));
+        driver.after(delay, TimerTask.purposeOf(task), () -> run(task));
     }
 
     /**

@@ -36,7 +36,8 @@ public final class ResettableTimer {
         generation++;
         isRunning = true;
         long deadline = generation;
-        node.after(delay, () -> fire(deadline));
+        var purpose = new TimerPurpose.Resettable(this, () -> deadline == generation);
+        node.after(delay, new TimerTask(purpose, () -> fire(deadline)));
     }
 
     /** Stops the timer. A task that has already begun is not interrupted. */

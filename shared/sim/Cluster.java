@@ -20,6 +20,7 @@ import sim.engine.SimulatedServer;
 import sim.engine.TimedTransport;
 import sim.engine.VirtualTime;
 import sim.event.Event;
+import sim.event.NodeTimer;
 import sim.event.Trace;
 import sim.fault.Act;
 import sim.fault.Effect;
@@ -257,6 +258,24 @@ public final class Cluster<N extends Node> {
         if (!offset.isZero()) {
             begin(Fault.CLOCK, new Effect.Clock(id, offset.toNanos()));
         }
+    }
+
+    /**
+     * Makes a node's next timer of this name due now. A {@code ResettableTimer} has the name of its field in the node.
+     *
+     * @throws IllegalArgumentException if no such timer is running. The message lists those that are.
+     */
+    public void fireTimer(String id, String timer) {
+        List<String> running = server(id).runningTimers().stream()
+                .map(NodeTimer::name)
+                .distinct()
+                .toList();
+        if (!running.contains(timer)) {
+            throw new IllegalArgumentException(id + " has no running timer \"" + timer + "\"; it has " + running);
+        }
+        var effect = new Effect.EarlyTimer(id, timer);
+        begin(Fault.CLOCK, effect);
+        endAll(effect::equals);
     }
 
     /** Applies the faults of a schedule as time passes. Its times count from now. */

@@ -29,6 +29,7 @@ record FaultCalls(JavaExpressions java) {
             case Effect.Crash(String node) -> call(".crash", start, end, node);
             case Effect.Pause(String node) -> call(".pause", start, end, node);
             case Effect.PowerLoss _ -> call(".powerLoss", start, end);
+            case Effect.EarlyTimer(String node, String timer) -> call(".fireTimer", start, node, timer);
             case Effect.Clock(String node, long nanos) -> call(".skewClock", start, end, node, Duration.ofNanos(nanos));
             default -> Optional.empty();
         };

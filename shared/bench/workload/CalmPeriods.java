@@ -25,7 +25,7 @@ public final class CalmPeriods {
     /** Returns the calm periods of at least {@code minLength}. The last one begins when all faults are over. */
     public static List<CalmPeriod> of(List<String> nodes, FaultSchedule schedule, Duration minLength) {
         List<FaultSchedule.Entry> faults = schedule.entries().stream()
-                .filter(entry -> entry.fault() != Fault.CLOCK && entry.fault() != Fault.DUPLICATION)
+                .filter(entry -> !(effect(entry) instanceof Effect.Clock) && entry.fault() != Fault.DUPLICATION)
                 .toList();
         var changes = new TreeSet<>(List.of(Duration.ZERO, FOREVER));
         for (FaultSchedule.Entry fault : faults) {

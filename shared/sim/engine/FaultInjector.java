@@ -43,6 +43,12 @@ public final class FaultInjector {
                 engine.server(id).pause();
             }
         });
+        if (act.effect() instanceof Effect.EarlyTimer(String node, String name)) {
+            engine.server(node).runningTimers().stream()
+                    .filter(timer -> timer.name().equals(name))
+                    .findFirst()
+                    .ifPresent(timer -> engine.loop().after(0, timer::fire));
+        }
     }
 
     /**

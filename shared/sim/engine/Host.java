@@ -56,17 +56,21 @@ abstract sealed class Host implements Driver, Endpoint permits NodeHost, ClientH
     @Override
     public void after(Duration delay, Runnable task) {
         requireOwnThread();
-        if (isDead()) {
-            return;
+        if (!isDead()) {
+            loop().after(TimeUnit.NANOSECONDS.convert(delay), prepareTimer(delay, task));
         }
+    }
+
+    /** Records that a timer is set, and returns what to run when it fires. */
+    Runnable prepareTimer(Duration delay, Runnable task) {
         recorder.scheduled(id, delay);
         Optional<Integer> setBy = recorder.runningTask();
         Runnable timerTask = recorder.isRecording() ? recorded(() -> recorder.woke(id, setBy), task) : task;
-        loop().after(TimeUnit.NANOSECONDS.convert(delay), () -> {
+        return () -> {
             if (!isStopped) {
                 dispatch(timerTask);
             }
-        });
+        };
     }
 
     private Runnable recorded(Runnable recordStart, Runnable task) {

@@ -3,11 +3,15 @@ package sim.engine;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
 import node.Json;
 import node.Loop;
 import node.Message;
 import node.Node;
 import node.Storage;
+import node.TimerPurpose;
+import sim.event.NodeTimer;
 import sim.fault.Aim;
 import sim.runtime.NodeEnvironment;
 import sim.runtime.NodeOutput;
@@ -19,6 +23,7 @@ final class NodeHost extends Host {
     private final NodeOutput.Lines output = new NodeOutput.Lines(this::logOutput, this::isDead);
     private final ScopedValue.Carrier bindings = environment.printingTo(output);
     private final WaitingHandlers waitingHandlers = new WaitingHandlers();
+    private final RunningTimers timers = new RunningTimers();
 
     /** The tasks that wait while the node is paused or slow, in the order of their arrival. */
     private final Deque<Runnable> backlog = new ArrayDeque<>();
@@ -95,9 +100,33 @@ final class NodeHost extends Host {
 
     @Override
     public void after(Duration delay, Runnable task) {
+        countTimer();
+        super.after(delay, task);
+    }
+
+    @Override
+    public void after(Duration delay, TimerPurpose purpose, Runnable task) {
+        requireOwnThread();
+        if (isDead() || !delay.isPositive()) {
+            after(delay, task);
+            return;
+        }
+        countTimer();
+        long delayNanos = TimeUnit.NANOSECONDS.convert(delay);
+        long dueNanos = loop().nanoTime() + Math.min(delayNanos, Long.MAX_VALUE / 2);
+        var timer = new NodeTimer(node, purpose, dueNanos, prepareTimer(delay, task));
+        timers.add(timer);
+        engine.recorder().timerSet(id, timer);
+        loop().after(delayNanos, timer::fire);
+    }
+
+    private void countTimer() {
         timersSet++;
         engine.limits().checkTimers(timersSet);
-        super.after(delay, task);
+    }
+
+    List<NodeTimer> runningTimers() {
+        return timers.byDeadline().toList();
     }
 
     /** The kernel would log a failed assertion and carry on, as it does with any exception. */

@@ -1,5 +1,8 @@
 package sim.engine;
 
+import java.util.List;
+import sim.event.NodeTimer;
+
 /**
  * One node under test, across its incarnations. Each backend has its own kind: an object in this JVM, or a process. A
  * server {@linkplain Network#attach attaches} itself to the network.
@@ -26,6 +29,11 @@ public interface Server {
     /** Whether the server keeps this message for its next incarnation if it arrives during a crash. */
     default boolean keepsWhileDown(Envelope envelope) {
         return false;
+    }
+
+    /** Returns the timers in the order of their deadlines. Those of a process are unknown. */
+    default List<NodeTimer> runningTimers() {
+        return List.of();
     }
 
     /** Logs an unfinished line of output. */

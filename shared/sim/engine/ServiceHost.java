@@ -11,6 +11,7 @@ record ServiceHost(Engine engine, String id, Service service) implements Endpoin
         Message request = envelope.message();
         engine.recorder().received(envelope.id(), request, id);
         Optional<Message> reply = service.answer(request);
+        engine.recorder().served(id, () -> service.stateAfter(request.body()));
         if (reply.isPresent()) {
             engine.network().send(Envelope.seal(reply.get()));
         } else {

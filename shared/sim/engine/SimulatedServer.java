@@ -1,9 +1,11 @@
 package sim.engine;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import node.Node;
+import sim.event.NodeTimer;
 import sim.fault.Aim;
 import sim.runtime.NodeEnded;
 import sim.runtime.NodeEnvironment;
@@ -83,5 +85,10 @@ public final class SimulatedServer<N extends Node> implements Server {
         if (host != null) {
             host.flushLog();
         }
+    }
+
+    @Override
+    public List<NodeTimer> runningTimers() {
+        return isUp() ? host.runningTimers() : List.of();
     }
 }

@@ -1,8 +1,10 @@
 package sim.event;
 
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import node.Message;
 import node.Node;
 import sim.fault.Act;
@@ -48,6 +50,12 @@ public interface Recorder {
 
     /** A node sets a timer. */
     default void scheduled(String node, Duration delay) {}
+
+    /** A node under test sets a timer that a fault can fire early. */
+    default void timerSet(String node, NodeTimer timer) {}
+
+    /** A service has handled a request, which may have changed these fields. */
+    default void served(String service, Supplier<Map<String, JsonNode>> fields) {}
 
     /** A timer starts a task on the calling thread, which lasts until {@link #ended}. */
     default void woke(String node, Optional<Integer> setBy) {}

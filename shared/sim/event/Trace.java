@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import node.Message;
 import node.Node;
 import node.RpcError;
@@ -30,7 +31,9 @@ public final class Trace implements Recorder {
     private record Task(int number, String node) {}
 
     private final List<Event> events = new ArrayList<>();
-    private final List<Consumer<Event>> subscribers = new ArrayList<>();
+    private final TimerLog timerLog = new TimerLog();
+    private final ServiceLog serviceLog = new ServiceLog();
+    private final List<Consumer<Event>> subscribers = new ArrayList<>(List.of(timerLog::observe));
     private final Set<String> servers = new HashSet<>(); // those that are objects in this JVM
     /** Values looked at in nodes' states; from then on it notes no more changes, since that would take minutes. */
     private static final long MOST_LOOKED = 30_000_000;
@@ -217,6 +220,28 @@ public final class Trace implements Recorder {
     /** Returns the fields that the nodes' constructors have set. These changes are not among the events. */
     public List<Event.Changed> initialFields() {
         return Collections.unmodifiableList(initialFields);
+    }
+
+    public TimerLog timerLog() {
+        return timerLog;
+    }
+
+    @Override
+    public void timerSet(String node, NodeTimer timer) {
+        if (looksIntoNodes) {
+            timerLog.add(node, timer, clock.getAsLong());
+        }
+    }
+
+    public ServiceLog serviceLog() {
+        return serviceLog;
+    }
+
+    @Override
+    public void served(String service, Supplier<Map<String, JsonNode>> fields) {
+        if (looksIntoNodes) {
+            serviceLog.update(runningTask().orElseThrow(), service, fields.get());
+        }
     }
 
     @Override

@@ -100,6 +100,11 @@ public record FaultSchedule(List<Entry> entries) {
         return with(new Interval(Fault.CLOCK, start, end, new Effect.Clock(node, offset.toNanos())));
     }
 
+    /** Fires a node's next timer of this name early, if one is running then. The cluster view shows the names. */
+    public FaultSchedule fireTimer(Duration time, String node, String timer) {
+        return with(new Interval(Fault.CLOCK, time, time, new Effect.EarlyTimer(node, timer)));
+    }
+
     /** Adds the loss of the first message that {@code src} sends to {@code dest} at {@code start} or later. */
     public FaultSchedule drop(Duration start, String src, String dest) {
         return onMessage(Fault.LOSS, start, src, dest);

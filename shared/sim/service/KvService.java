@@ -1,5 +1,6 @@
 package sim.service;
 
+import java.util.Map;
 import java.util.Optional;
 import node.RpcError;
 import tools.jackson.databind.JsonNode;
@@ -57,6 +58,12 @@ abstract class KvService implements Service {
         } catch (RpcError e) {
             return Optional.of(Service.body("error").put("code", e.code()).put("text", e.getMessage()));
         }
+    }
+
+    /** Returns the entry for a request's key, if there is one. */
+    static Map<String, JsonNode> entryFor(ObjectNode request, Map<JsonNode, JsonNode> values) {
+        JsonNode key = field(request, "key");
+        return values.containsKey(key) ? Map.of("values[" + key + "]", values.get(key)) : Map.of();
     }
 
     private static JsonNode field(ObjectNode request, String name) {

@@ -3,8 +3,10 @@ package sim.service;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Two replicas that exchange what they have now and then; of two writes the one with the later Lamport time wins. */
 public final class LwwKvService extends KvService {
@@ -88,5 +90,15 @@ public final class LwwKvService extends KvService {
         var replica = draw();
         new Cas(cas.key(), cas.from(), cas.to(), false).require(replica.value(cas.key()));
         replica.put(cas.key(), cas.to());
+    }
+
+    @Override
+    public Map<String, JsonNode> stateAfter(ObjectNode request) {
+        var state = new TreeMap<String, JsonNode>();
+        for (int i = 0; i < replicas.size(); i++) {
+            String replica = "replica" + i;
+            replicas.get(i).versions.forEach((key, version) -> state.put(replica + "[" + key + "]", version.value));
+        }
+        return state;
     }
 }

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Sequential: all operations have one order, each client's own in it, but a client may be far behind. The last 32 states can
@@ -92,5 +93,10 @@ public final class SeqKvService extends KvService {
         changes.push(new Change(key, newest.put(key, value)));
         if (changes.size() >= STATES_KEPT) changes.removeLast();
         positions.put(client, ++newestState);
+    }
+
+    @Override
+    public Map<String, JsonNode> stateAfter(ObjectNode request) {
+        return entryFor(request, newest);
     }
 }

@@ -1,8 +1,10 @@
 package sim.service;
 
+import java.util.Map;
 import java.util.Optional;
 import node.Json;
 import node.Message;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -26,6 +28,11 @@ public interface Service {
             body.set("in_reply_to", request.body().get("msg_id")); // null where it has none, and still sent
             return new Message(request.dest(), request.src(), body);
         });
+    }
+
+    /** Returns, by name, the parts of the state that a request may have changed. The cluster view shows them. */
+    default Map<String, JsonNode> stateAfter(ObjectNode request) {
+        return Map.of();
     }
 
     /** A body of nothing but its type. */

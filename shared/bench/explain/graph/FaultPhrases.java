@@ -39,6 +39,7 @@ public final class FaultPhrases {
             case Effect.Pause(String node) -> node + " is paused";
             case Effect.Crash(String node) -> node + " crashes";
             case Effect.PowerLoss _ -> "power loss: all nodes crash";
+            case Effect.EarlyTimer(String node, String timer) -> node + "'s timer \"" + timer + "\" fires early";
             case Effect.Clock(String node, long offsetNanos) ->
                 node + "'s clock is " + Phrases.time(Math.abs(offsetNanos)) + (offsetNanos > 0 ? " ahead" : " behind");
         };
@@ -63,6 +64,7 @@ public final class FaultPhrases {
             case Effect.Pause(String node) -> node + " resumes";
             case Effect.Crash(String node) -> node + " restarts";
             case Effect.PowerLoss _ -> "all nodes restart";
+            case Effect.EarlyTimer early -> early.node() + "'s timers run normally again";
             case Effect.Clock clock -> clock.node() + "'s clock is correct again";
         };
     }
@@ -90,7 +92,7 @@ public final class FaultPhrases {
         };
     }
 
-    /** Returns {@code n0 | n1 n2} if the partition makes two groups, and otherwise the links that are down. */
+    /** Returns {@code n0 | n1 n2} if the partition makes separate groups, and otherwise the links that are down. */
     private static String sides(Cut cut) {
         return groups(cut).orElseGet(() -> brokenLinks(cut));
     }
@@ -98,9 +100,10 @@ public final class FaultPhrases {
     private static Optional<String> groups(Cut cut) {
         var others = new TreeSet<>(cut.deafTo().keySet());
         cut.deafTo().values().forEach(others::addAll);
-        if (others.isEmpty()) {
-            return Optional.empty();
-        }
+        return others.isEmpty() ? Optional.empty() : groups(cut, others);
+    }
+
+    private static Optional<String> groups(Cut cut, TreeSet<String> others) {
         var first = others.first();
         var group = others.stream()
                 .filter(node -> !cut.separates(first, node) && !cut.separates(node, first))
@@ -108,7 +111,11 @@ public final class FaultPhrases {
         group.forEach(others::remove);
         boolean isComplete =
                 group.stream().allMatch(a -> others.stream().allMatch(b -> cut.separates(a, b) && cut.separates(b, a)));
-        return isComplete ? Optional.of(String.join(" ", group) + " | " + String.join(" ", others)) : Optional.empty();
+        if (!isComplete) {
+            return Optional.empty();
+        }
+        String rest = others.isEmpty() ? "" : groups(cut, new TreeSet<>(others)).orElse(String.join(" ", others));
+        return Optional.of(String.join(" ", group) + (rest.isEmpty() ? "" : " | " + rest));
     }
 
     private static String brokenLinks(Cut cut) {
