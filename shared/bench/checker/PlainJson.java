@@ -18,6 +18,15 @@ public final class PlainJson {
         return json instanceof Integer number ? Long.valueOf(number) : ofRareType(json);
     }
 
+    /** Saved tests call this for values that have no literal in Java. */
+    public static Object parse(String json) {
+        return of(Json.MAPPER.readValue(json, Object.class));
+    }
+
+    public static String write(Object value) {
+        return Json.MAPPER.writeValueAsString(value);
+    }
+
     private static Object ofRareType(Object json) {
         return switch (json) {
             case BigInteger number when number.bitLength() < Long.SIZE -> number.longValue();

@@ -22,7 +22,7 @@ public final class JsonActions {
             throw new IllegalArgumentException("one of " + notation.names());
         }
         try {
-            Object value = json.isBlank() ? null : PlainJson.of(Json.MAPPER.readValue(json, Object.class));
+            Object value = json.isBlank() ? null : PlainJson.parse(json);
             return notation.read(Op.Type.INVOKE, name, value, Map.of());
         } catch (JacksonException e) {
             throw new IllegalArgumentException("valid JSON", e);

@@ -1,7 +1,10 @@
 package bench.regression;
 
+import bench.checker.PlainJson;
 import bench.support.UserError;
 import java.lang.reflect.RecordComponent;
+import java.math.BigDecimal;
+import java.math.BigInteger;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -18,6 +21,8 @@ import java.util.stream.Stream;
 final class JavaExpressions {
     private static final long NANOS_PER_MILLI = 1_000_000;
     private static final long NANOS_PER_SECOND = 1_000_000_000;
+
+    private record JsonValue(String json) {}
 
     private final Map<String, String> typesBySimpleName = new HashMap<>();
     private final SortedSet<String> staticImports = new TreeSet<>();
@@ -71,6 +76,7 @@ final class JavaExpressions {
             case Integer _, Double _, Boolean _ -> value.toString();
             case Duration duration -> duration(duration.toNanos());
             case Enum<?> constant -> type(constant.getDeclaringClass()) + "." + constant.name();
+            case JsonValue(String json) -> call(type(PlainJson.class) + ".parse", json);
             case Record record -> call("new " + type(record.getClass()), components(record));
             case List<?> list -> call(type(List.class) + ".of", list.toArray());
             case Set<?> set -> type(Set.class) + ".of" + sorted(set);
@@ -131,11 +137,24 @@ final class JavaExpressions {
         var values = new ArrayList<>();
         for (RecordComponent component : record.getClass().getRecordComponents()) {
             try {
-                values.add(component.getAccessor().invoke(record));
+                Object value = component.getAccessor().invoke(record);
+                values.add(component.getType() == Object.class ? asJsonIfNeeded(value) : value);
             } catch (ReflectiveOperationException e) {
                 throw new UserError("a test cannot construct " + record.getClass() + "; make it public");
             }
         }
         return values.toArray();
+    }
+
+    /** JSON keeps what {@code List.of} and {@code Map.of} would not: nulls, and the order of an object's fields. */
+    private static Object asJsonIfNeeded(Object value) {
+        if (value instanceof List
+                || value instanceof Map
+                || value instanceof BigDecimal
+                || value instanceof BigInteger) {
+            String json = PlainJson.write(value);
+            return value.equals(PlainJson.parse(json)) ? new JsonValue(json) : value;
+        }
+        return value;
     }
 }

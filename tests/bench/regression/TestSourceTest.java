@@ -2,6 +2,7 @@ package bench.regression;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import bench.edn.JsonActions;
 import bench.run.Arguments;
 import bench.run.Script;
 import bench.run.Simulation;
@@ -15,6 +16,7 @@ import bench.workload.Options;
 import bench.workload.Workloads;
 import java.lang.reflect.Method;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -30,6 +32,9 @@ class TestSourceTest {
     @Test
     void actionsOfEveryWorkload() throws Exception {
         var values = new ArrayList<Object>(List.of("\"quoted\" \\u000a \r\n\0331 é", Long.MIN_VALUE));
+        for (String json : List.of("1.5", "1e400", "99999999999999999999", "[1,null]", "{\"b\":null,\"a\":[0.1]}")) {
+            values.add(JsonActions.read(Workloads.named("broadcast").notation(), "broadcast", json));
+        }
         for (String name : Workloads.names()) {
             Options options = Arguments.parse("--concurrency 2n --workload " + name, List.of());
             values.addAll(Script.draw(Workloads.named(name), options, 1, 20).cues());
@@ -52,7 +57,7 @@ class TestSourceTest {
                     Simulation.run(nodes, trial.workload(), trial, 1).faults().entries());
         }
         entries.forEach(entry -> unseen.remove(entry.fault()));
-        var faults = new FaultSchedule(entries);
+        var faults = new FaultSchedule(entries).fireTimer(Duration.ofMillis(5), "n0", "every 50 ms");
         String calls = faults.entries().stream().map(new FaultCalls(java)::of).collect(Collectors.joining("\n"));
 
         assertEquals(EnumSet.noneOf(Fault.class), unseen);
