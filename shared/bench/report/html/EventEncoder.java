@@ -18,6 +18,7 @@ import java.util.TreeMap;
 import node.Message;
 import sim.event.Event;
 import sim.event.Place;
+import sim.event.ServiceLog;
 import sim.event.Trace;
 import sim.fault.Act;
 import sim.fault.Cut;
@@ -31,6 +32,7 @@ final class EventEncoder {
     private record RequestId(String from, String to, long msgId) {}
 
     private final List<Event> trace;
+    private final ServiceLog serviceLog;
     private final Pool<String> texts;
     private final Operations operations;
     private final StateChanges changes;
@@ -53,8 +55,9 @@ final class EventEncoder {
     /** The step of a reply that the kernel has sent for the running handler, and that has no source line yet. */
     private int unplacedReply = NONE;
 
-    EventEncoder(History<?> history, List<Event> trace, long startNanos, Operations operations, Pool<String> texts) {
-        this.trace = trace;
+    EventEncoder(History<?> history, Trace recorded, long startNanos, Operations operations, Pool<String> texts) {
+        this.trace = recorded.events();
+        this.serviceLog = recorded.serviceLog();
         this.texts = texts;
         this.operations = operations;
         this.changes = new StateChanges(texts);
@@ -67,9 +70,12 @@ final class EventEncoder {
             if (steps.size() > stepsBefore) {
                 stepsByEvent[index] = steps.size() - 1;
             }
+            if (trace.get(index) instanceof Event.Received request) {
+                addServiceChanges(request);
+            }
         }
         for (Op<?> line : history.ops()) {
-            if (!tracedLines.get(line.index())) {
+            if (!tracedLines.get(line.index()) && operations.ofLine(line.index()) != NONE) {
                 encodeUntraced(line);
             }
         }
@@ -128,6 +134,12 @@ final class EventEncoder {
             default -> {
                 // The other events connect tasks to each other, which the report does not show.
             }
+        }
+    }
+
+    private void addServiceChanges(Event.Received request) {
+        for (ServiceLog.Change change : serviceLog.changesOf(request.task())) {
+            add(Kind.CHANGE, request, request.node(), changes.add(change), NONE);
         }
     }
 
@@ -208,7 +220,11 @@ final class EventEncoder {
     }
 
     private long micros(Event event) {
-        return Math.floorDiv(event.timeNanos() - startNanos, NANOS_PER_MICRO);
+        return micros(event.timeNanos());
+    }
+
+    private long micros(long nanos) {
+        return Math.floorDiv(nanos - startNanos, NANOS_PER_MICRO);
     }
 
     private int endpoint(String name) {
@@ -245,6 +261,18 @@ final class EventEncoder {
     List<RunData.InitialField> initialFields(Trace recorded) {
         return recorded.initialFields().stream()
                 .map(field -> changes.initial(endpoint(field.node()), field))
+                .toList();
+    }
+
+    List<RunData.Timer> timers(Trace recorded) {
+        return recorded.timerLog().periods().stream()
+                .map(timer -> new RunData.Timer(
+                        endpoint(timer.node()),
+                        texts.add(timer.name()),
+                        timer.isResettable(),
+                        micros(timer.setNanos()),
+                        micros(timer.dueNanos()),
+                        timer.endNanos().isPresent() ? micros(timer.endNanos().getAsLong()) : null))
                 .toList();
     }
 

@@ -55,12 +55,12 @@ public final class HtmlReport {
 
     private static RunData encode(ReportedRun run, long startNanos) {
         Outcome outcome = run.outcome();
-        List<Event> trace = run.trace().map(Trace::events).orElse(List.of());
+        Trace trace = run.trace().orElseGet(Trace::new);
         var pool = new Pool<String>();
         var operations = new Operations(outcome.history(), pool);
         var events = new EventEncoder(outcome.history(), trace, startNanos, operations, pool);
-        List<RunData.InitialField> initialFields =
-                run.trace().map(events::initialFields).orElse(List.of());
+        List<RunData.InitialField> initialFields = events.initialFields(trace);
+        List<RunData.Timer> timers = events.timers(trace);
         OptionalInt maxLength = TextBudget.maxLength(pool.values(), TEXT_BUDGET_CHARS);
         List<String> texts = pool.values().stream()
                 .map(text -> TextBudget.cut(text, maxLength.orElse(Integer.MAX_VALUE)))
@@ -84,6 +84,7 @@ public final class HtmlReport {
                 events.faults(),
                 initialFields,
                 events.changes(),
+                timers,
                 events.places(),
                 run.sources().stream().map(HtmlReport::source).toList(),
                 run.trace().isEmpty() ? outcome.log() : List.of(),

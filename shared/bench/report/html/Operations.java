@@ -22,6 +22,9 @@ final class Operations {
     Operations(History<?> history, Pool<String> texts) {
         for (Operation<?> operation : history.operations()) {
             Op<?> invocation = operation.invocation();
+            if (invocation.index() >= history.finalPhase() && invocation.f().equals("crash")) {
+                continue; // This is no fault. It only opens a fresh client for a log's final polls.
+            }
             Op<?> completion = operation.completion();
             byLine.put(invocation.index(), operations.size());
             int result = NONE;

@@ -37,7 +37,12 @@ public final class ReportPage {
             "player-controls.js",
             "flights.js",
             "cluster-layout.js",
+            "cluster-colours.js",
+            "cluster-labels.js",
             "cluster-map.js",
+            "cluster-message.js",
+            "cluster-timers.js",
+            "cluster-logs.js",
             "cluster-fields.js",
             "cluster-view.js");
 

@@ -33,6 +33,7 @@ record RunData(
         List<Fault> faults,
         List<InitialField> initialFields,
         List<Change> changes,
+        List<Timer> timers,
         List<SourceLine> places,
         List<Source> sources,
         List<String> log,
@@ -129,7 +130,7 @@ record RunData(
     record InitialField(int node, int name, List<Integer> elements, boolean isCollection) {}
 
     /**
-     * A change to a field of a node. A collection is stored as an edit, because its size may grow with the run.
+     * A change to a field of a server. A collection is stored as an edit, because its size may grow with the run.
      *
      * @param field a text
      * @param before the previous value, unless it is the one that the field's last change left
@@ -148,6 +149,13 @@ record RunData(
 
     @JsonFormat(shape = JsonFormat.Shape.ARRAY)
     record Element(int position, int text) {}
+
+    /**
+     * @param name a text
+     * @param end when it stopped running, or null if the run ended first
+     */
+    @JsonFormat(shape = JsonFormat.Shape.ARRAY)
+    record Timer(int node, int name, boolean isResettable, long set, long due, Long end) {}
 
     record SourceLine(String file, int line) {}
 

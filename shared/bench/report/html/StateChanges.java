@@ -9,8 +9,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import sim.event.Event;
+import sim.event.ServiceLog;
 
-/** Encodes the changes to the nodes' fields. */
+/** Encodes the changes to the servers' fields. */
 final class StateChanges {
     private record Field(String node, String name) {}
 
@@ -36,6 +37,11 @@ final class StateChanges {
                     case List<?> _ -> new RunData.Change(field, initial, NONE, edit(before, after));
                     default -> new RunData.Change(field, initial, text(change.after()), null);
                 });
+        return changes.size() - 1;
+    }
+
+    int add(ServiceLog.Change change) {
+        changes.add(new RunData.Change(texts.add(change.field()), null, text(change.value()), null));
         return changes.size() - 1;
     }
 

@@ -1,7 +1,8 @@
-// Shows each node's fields. Collections are rows of cells that line up from node to node.
+// Shows each server's fields. Collections are rows of cells that line up from node to node.
 
 const MAX_MAIN_FIELDS = 10;
-const MAX_MAP_ENTRIES = 6;
+const MAX_MAP_ENTRIES = 8;
+const MAX_LOGS = 3;
 const MAX_CELLS = 12;
 const MAX_CELLS_IN_CROWD = 6;
 const CELL_LENGTH = 11;
@@ -12,6 +13,11 @@ const BEATS_HIGHLIGHTED = 1;
 /** @typedef {FieldState & {name: string}} NamedField */
 
 /**
+ * A node or a service at one time. One that is down has no fields.
+ * @typedef {{name: string, time: number, condition: string, fields: NamedField[]}} ServerState
+ */
+
+/**
  * Returns "logs" for the map entry "logs[k1].size".
  * @param {string} name
  */
@@ -20,16 +26,23 @@ function declaredName(name) {
 }
 
 /**
- * Returns the declared names of a run's fields, and those that are shown at first: the node's own fields and the
- * collections of its parts. If those are few, the other fields of its parts are shown too.
+ * Returns the declared names of the nodes' fields, and those that are shown at first: the node's own fields and the
+ * logs of its parts, or else their collections. If those are few, the other fields of its parts are shown too.
  * @param {Run} run
  */
 function surveyFields(run) {
   const isCollection = new Map(run.initialFields.map(field => [field.name, field.isCollection]));
-  run.changes.forEach(change => isCollection.set(change.field, isCollection.get(change.field) || change.edit !== null));
+  for (const { kind, endpoint, subject } of run.events) {
+    if (kind === "CHANGE" && run.endpoints[endpoint].role === "node") {
+      const { field, edit } = run.changes[subject];
+      isCollection.set(field, isCollection.get(field) || edit !== null);
+    }
+  }
   const fields = [...isCollection].map(([text, isList]) => ({ name: declaredName(run.texts[text]), isList }));
   const all = [...new Set(fields.map(({ name }) => name))];
-  const main = [...new Set(fields.filter(({ name, isList }) => isList || !name.includes(".")).map(({ name }) => name))];
+  const lists = fields.filter(({ isList }) => isList).map(({ name }) => name);
+  const logs = lists.filter(name => LOG_NAME.test(name));
+  const main = [...new Set([...logs, ...all.filter(name => !name.includes(".") || logs.length === 0 && lists.includes(name))])];
   return { all, main: (all.length <= MAX_MAIN_FIELDS ? all : main).slice(0, MAX_MAIN_FIELDS) };
 }
 
@@ -40,6 +53,15 @@ function surveyFields(run) {
  */
 function isWithin(name, chosen) {
   return name === chosen || name.startsWith(`${chosen}.`) || name.startsWith(`${chosen}[`);
+}
+
+/**
+ * Whether a field is the node's own, and holds what looks like an enum constant, such as "LEADER".
+ * @param {string} name
+ * @param {string} value
+ */
+function isRole(name, value) {
+  return /^\w+$/.test(name) && ENUM_CONSTANT.test(value);
 }
 
 /**
@@ -65,6 +87,18 @@ function cellText(text) {
   return abbreviate(shown, CELL_LENGTH);
 }
 
+/**
+ * Returns the texts that a change adds to a collection or a log.
+ * @param {Run} run
+ * @param {Change} change
+ */
+function addedElements(run, { field, value, edit }) {
+  if (edit) {
+    return edit.added.map(([, text]) => text);
+  }
+  return logOf({ name: run.texts[field], isCollection: false }) === "" ? [] : [value];
+}
+
 class ClusterFields {
   #collator = new Intl.Collator("en", { numeric: true });
 
@@ -73,45 +107,90 @@ class ClusterFields {
     this.run = run;
     this.states = new NodeStates(run);
     this.nodes = run.endpointsWith("node");
+    this.services = run.changes.length > 0 ? run.endpointsWith("service") : [];
+    this.palette = new Palette([
+      ...run.initialFields.flatMap(field => field.isCollection ? field.elements : []),
+      ...run.changes.flatMap(change => addedElements(run, change)),
+    ]);
+    this.logs = new ClusterLogs(run, this.palette);
     this.maxCells = this.nodes.length <= MAX_ROOMY_NODES ? MAX_CELLS : MAX_CELLS_IN_CROWD;
   }
 
   /**
-   * Returns the value of a node's first field that looks like an enum constant, such as "LEADER".
+   * Returns a node's role, or "" if it has none.
    * @param {number} node
    * @param {number} moment
    */
   roleOf(node, moment) {
-    const values = this.#fieldsOf(node, moment)
-      .filter(field => !field.isCollection && /^\w+$/.test(field.name))
-      .map(field => this.run.texts[field.elements[0]]);
-    return values.find(value => ENUM_CONSTANT.test(value)) ?? "";
+    const { texts } = this.run;
+    const role = this.#fieldsOf(node, moment).find(field => !field.isCollection && isRole(field.name, texts[field.elements[0]]));
+    return role ? texts[role.elements[0]] : "";
   }
 
   /**
-   * Returns a row for each node.
+   * Returns a table for each of the logs that changed last, and a row with the other fields of each server.
    * @param {Player} player
-   * @param {string[]} chosen the fields to show
+   * @param {string[]} chosen the nodes' fields to show
    */
-  rows(player, chosen) {
-    const faults = this.run.faultsAt(player.index);
-    const shown = this.nodes.map(node => this.#select(this.#fieldsOf(node, player.index), chosen));
+  draw(player, chosen) {
+    if (this.states.at(this.nodes[0], player.index) === null) {
+      return { tables: [], rows: [element("p", {}, "The state is too large to record from here on.")] };
+    }
+    const nodes = this.nodes.map(node => this.#stateOf(node, player.index));
+    const logs = this.#latestLogs(nodes, chosen);
+    const shown = nodes.map(node => this.#select(node.fields.filter(field => !logs.includes(logOf(field))), chosen));
     const lists = shown.flatMap(({ fields }) => fields.filter(field => field.isCollection));
-    const nameWidth = Math.min(14, Math.max(0, ...lists.map(list => list.name.length)));
-
-    return this.nodes.map((node, position) => {
-      const name = this.run.name(node);
-      const condition = conditionOf(name, faults);
-      const { fields, omitted } = condition === "down" ? { fields: [], omitted: 0 } : shown[position];
-      return element("div", { class: "node-row", "data-node": name, style: `--name-width: ${nameWidth}ch` },
-        element("b", {}, name),
-        element("div", { class: "node-fields" },
-          condition !== "" && element("em", {}, condition),
-          this.states.at(node, player.index) === null && "too large to record",
-          fields.filter(field => !field.isCollection).map(field => this.#scalar(field, player)),
-          fields.filter(field => field.isCollection).map(field => this.#list(field, lists, player)),
-          omitted > 0 && element("span", { class: "field-name" }, `and ${formatCount(omitted)} more`)));
+    const nodeRows = nodes.map((node, position) => this.#row(node, shown[position], lists, player));
+    const serviceRows = this.services.map(service => {
+      const state = this.#stateOf(service, player.index);
+      const names = new Set(state.fields.map(field => declaredName(field.name)));
+      return this.#row(state, this.#select(state.fields, [...names]), [], player);
     });
+    return { tables: logs.map(name => this.logs.table(name, nodes)), rows: [...serviceRows, ...nodeRows] };
+  }
+
+  /**
+   * @param {ServerState[]} nodes
+   * @param {string[]} chosen
+   */
+  #latestLogs(nodes, chosen) {
+    const names = nodes.flatMap(node => node.fields)
+      .filter(field => logOf(field) !== "" && chosen.some(name => isWithin(field.name, name)))
+      .sort((a, b) => b.changed - a.changed)
+      .map(logOf);
+    return [...new Set(names)].slice(0, MAX_LOGS).sort(this.#collator.compare);
+  }
+
+  /**
+   * @param {ServerState} server
+   * @param {{fields: NamedField[], omitted: number}} selection
+   * @param {NamedField[]} lists those of all nodes
+   * @param {Player} player
+   */
+  #row({ name, time, condition }, { fields, omitted }, lists, player) {
+    const nameWidth = Math.min(14, Math.max(0, ...lists.map(list => list.name.length)));
+    /** @type {(field: NamedField, kind: string) => Attributes} */
+    const attributes = (field, kind) =>
+      ({ class: isFresh(field, player) ? `${kind} fresh` : kind, ...stateFieldAttributes(name, field.name, time) });
+    return element("div", { class: "node-row", "data-node": name, style: `--name-width: ${nameWidth}ch` },
+      element("b", {}, name),
+      element("div", { class: "node-fields" },
+        condition !== "" && element("em", {}, condition),
+        fields.filter(field => !field.isCollection).map(field => this.#scalar(field, attributes(field, "field"))),
+        fields.filter(field => field.isCollection).map(field => this.#list(field, lists, attributes(field, "field-list"))),
+        omitted > 0 && element("span", { class: "field-name" }, `and ${formatCount(omitted)} more`)));
+  }
+
+  /**
+   * @param {number} server
+   * @param {number} moment
+   * @returns {ServerState}
+   */
+  #stateOf(server, moment) {
+    const name = this.run.name(server);
+    const condition = conditionOf(name, this.run.faultsAt(moment));
+    const fields = condition === "down" ? [] : this.#fieldsOf(server, moment);
+    return { name, time: this.run.time(moment), condition, fields };
   }
 
   /**
@@ -139,12 +218,12 @@ class ClusterFields {
 
   /**
    * @param {NamedField} field
-   * @param {Player} player
+   * @param {Attributes} attributes
    */
-  #scalar(field, player) {
+  #scalar(field, attributes) {
     const value = this.run.texts[field.elements[0]];
     const compact = value.replace(/"(\w+)":/g, "$1:");
-    return element("span", { class: isFresh(field, player) ? "field fresh" : "field", title: value },
+    return element("span", { ...attributes, title: value },
       element("span", { class: "field-name" }, field.name), " ", abbreviate(compact, VALUE_LENGTH));
   }
 
@@ -152,18 +231,18 @@ class ClusterFields {
    * Shows the same positions as the longest list of this name does, unless this list ends before them.
    * @param {NamedField} field
    * @param {NamedField[]} lists those of all nodes
-   * @param {Player} player
+   * @param {Attributes} attributes
    */
-  #list(field, lists, player) {
+  #list(field, lists, attributes) {
     const { texts } = this.run;
     const namesakes = lists.filter(list => list.name === field.name).map(list => list.elements);
     const commonStart = Math.max(0, ...namesakes.map(elements => elements.length - this.maxCells));
     const start = Math.min(commonStart, field.elements.length);
     const lengths = namesakes.flatMap(elements => elements.slice(commonStart).map(text => cellText(texts[text]).length));
     const width = Math.max(1, ...lengths);
-    const cells = field.elements.slice(start).map(text => tinted(
-      element("span", { class: "cell", title: texts[text] }, cellText(texts[text])), texts[text]));
-    return element("div", { class: isFresh(field, player) ? "field-list fresh" : "field-list" },
+    const cells = field.elements.slice(start).map(text => withHue(
+      element("span", { class: "cell", title: texts[text] }, cellText(texts[text])), this.palette.hueOf(text)));
+    return element("div", attributes,
       element("span", { class: "field-name", title: field.name }, field.name),
       element("span", { class: "cells", style: `--cell-width: ${width}ch` },
         start > 0 && element("span", { class: "field-name", title: "Earlier elements" }, `${formatCount(start)} +`),

@@ -21,12 +21,12 @@ class ClusterLayout {
     this.isRoomy = this.nodes.length <= MAX_ROOMY_NODES;
 
     const count = this.nodes.length;
-    const ring = this.isRoomy ? 112 : 156;
-    const radius = this.isRoomy ? 25 : Math.min(16, 2.7 * ring / count);
+    const ring = this.isRoomy ? 118 : 156;
+    const radius = this.isRoomy ? 30 : Math.min(16, 2.7 * ring / count);
     this.nodes.forEach((node, position) => {
       const angle = 2 * Math.PI * position / count - (count <= 2 ? Math.PI : Math.PI / 2);
       const spot = { ...polar(count === 1 ? 0 : ring, angle), radius };
-      const outside = count <= 2 ? { x: spot.x, y: -85 } : polar(this.isRoomy ? 182 : 191, angle);
+      const outside = count <= 2 ? { x: spot.x, y: -85 } : polar(this.isRoomy ? 188 : 191, angle);
       this.#servers.set(node, spot);
       this.#clients.set(node, { ...outside, radius: this.isRoomy ? CLIENT_RADIUS : CLIENT_RADIUS / 2 });
     });

@@ -1,10 +1,10 @@
 // Draws the servers, their links, the faults and the messages at one moment.
 
 const MAX_DRAWN_MESSAGES = 300;
-const MAX_LABELLED_MESSAGES = 12;
-const MESSAGE_LABEL_LENGTH = 24;
-const LABEL_PITCH = 14;
-const LABEL_CHARACTER_WIDTH = 6.6;
+const MAX_LABELLED_MESSAGES = 40;
+const TAP_RADIUS = 14;
+const TIMER_RING_GAP = 4;
+const CLIENT_LABEL_WIDTH = 40;
 /** More lines would hide everything else. The nodes' outlines still show the sides of a partition. */
 const MAX_DRAWN_LINKS = 60;
 /** A node has no colour in its initial role. Red is for faults. */
@@ -12,6 +12,7 @@ const ROLE_HUES = [90, 150, 250, 310];
 
 class ClusterMap {
   #network = svgElement("g");
+  #timers = svgElement("g");
   #messages = svgElement("g");
   #reducedMotion = matchMedia("(prefers-reduced-motion: reduce)");
 
@@ -19,6 +20,8 @@ class ClusterMap {
   constructor(run) {
     this.run = run;
     this.layout = new ClusterLayout(run);
+    const types = run.messages.filter(message => !run.involvesClient(message)).map(message => message.type);
+    this.palette = new Palette(types);
     const constants = run.texts.filter(text => ENUM_CONSTANT.test(text));
     const initial = run.initialFields.map(field => run.texts[field.elements[0]]);
     this.roles = constants.filter(constant => !initial.includes(constant)).sort();
@@ -28,7 +31,7 @@ class ClusterMap {
       viewBox: this.layout.viewBox,
       role: "img",
       "aria-label": `${counted(this.layout.nodes.length, "node")}, and the messages between them`,
-    }, this.#network, this.#messages);
+    }, this.#network, this.#timers, this.#messages);
   }
 
   /**
@@ -91,55 +94,68 @@ class ClusterMap {
     const name = this.run.name(node);
     const circle = svgElement("circle", { cx: x, cy: y, r: radius });
     const rank = this.roles.indexOf(role);
-    const status = condition || role.toLowerCase();
+    const status = this.layout.isRoomy ? condition || role.toLowerCase() : "";
     const classes = ["server", condition && "troubled", condition === "down" && "down", isInMinority && "cut-off"];
     return svgElement("g", { class: classes.filter(Boolean).join(" "), "data-node": name },
       rank >= 0 ? withHue(circle, ROLE_HUES[rank % ROLE_HUES.length]) : circle,
-      svgElement("text", { x, y, class: "server-name" }, abbreviate(name, 6)),
-      this.layout.isRoomy && svgElement("text", { x, y: y + radius + 10, class: "haloed" }, status));
+      svgElement("text", { x, y: status ? y - 9 : y, class: "server-name" }, abbreviate(name, 6)),
+      svgElement("text", { x, y: y + 7, class: "status" }, status));
+  }
+
+  /**
+   * Draws a ring around each node that has a resettable timer, such as an election timeout. It shrinks as time passes.
+   * @param {RunTimer[]} timers those that are running, the next one first
+   * @param {number} time
+   */
+  drawTimers(timers, time) {
+    setChildren(this.#timers, this.layout.nodes.map(node => {
+      const timer = timers.find(each => each.node === node && each.isResettable);
+      const { x, y, radius } = this.layout.spot(node);
+      return timer !== undefined && svgElement("circle", {
+        class: "timer-ring",
+        r: radius + TIMER_RING_GAP,
+        transform: `translate(${x} ${y}) rotate(-90)`,
+        pathLength: 1,
+        "stroke-dasharray": `${fractionLeft(timer, time)} 1`,
+      });
+    }));
   }
 
   /** @param {Flight[]} flights */
   drawMessages(flights) {
-    const { nodes, services, isRoomy } = this.layout;
-    const labels = [...nodes, ...services].map(server => this.layout.spot(server)).flatMap(({ x, y, radius }) =>
-      (isRoomy && this.roles.length > 0 ? [y, y + radius + 10] : [y]).map(line => ({ x, y: line, width: 2 * radius })));
-    setChildren(this.#messages, flights.slice(-MAX_DRAWN_MESSAGES).map(({ id, progress, isDropped }) => {
+    const drawn = flights.slice(-MAX_DRAWN_MESSAGES);
+    const points = drawn.map(({ id, progress }) => {
+      const { from, to } = this.run.messages[id];
+      const shownProgress = this.#reducedMotion.matches ? HALFWAY : progress;
+      return pointBetween(this.layout.spot(from, to), this.layout.spot(to, from), shownProgress);
+    });
+    const labels = new MessageLabels(this.#obstacles(), points);
+    setChildren(this.#messages, drawn.map(({ id, isDropped }, position) => {
       const message = this.run.messages[id];
-      const from = this.layout.spot(message.from, message.to);
-      const to = this.layout.spot(message.to, message.from);
-      const point = pointBetween(from, to, this.#reducedMotion.matches ? HALFWAY : progress);
+      const point = points[position];
       const place = `translate(${point.x} ${point.y})`;
-      const text = describeMessage(this.run, message);
       const shape = isDropped
         ? svgElement("path", { d: "M-6-6 6 6M6-6-6 6", transform: place })
         : svgElement("path", { d: "M8 0-6 6-3 0-6-6Z", transform: `${place} rotate(${point.degrees})` });
-      return svgElement("g", { class: isDropped ? "flight dropped" : "flight", "data-message": id },
-        svgElement("title", {}, text),
-        tinted(shape, this.run.texts[message.type]),
-        flights.length <= MAX_LABELLED_MESSAGES && placeLabel(abbreviate(text, MESSAGE_LABEL_LENGTH), point, labels));
+      const flight = svgElement("g", { class: isDropped ? "flight dropped" : "flight", "data-message": id },
+        svgElement("circle", { r: TAP_RADIUS, transform: place }),
+        shape,
+        flights.length <= MAX_LABELLED_MESSAGES && labels.place(message, this.run.texts[message.type], point));
+      return this.run.involvesClient(message) ? flight : withHue(flight, this.palette.hueOf(message.type));
     }));
   }
-}
 
-/**
- * Returns a label near a point, unless it would cover one that has been placed already.
- * @param {string} text
- * @param {Point} point
- * @param {(Point & {width: number})[]} placed
- */
-function placeLabel(text, point, placed) {
-  const width = text.length * LABEL_CHARACTER_WIDTH;
-  const x = clamp(point.x, (width - MAP_WIDTH) / 2, (MAP_WIDTH - width) / 2);
-  const neighbours = placed.filter(other => 2 * Math.abs(other.x - x) < other.width + width);
-  const y = [-1, 1, -2, 2]
-    .map(lines => point.y + lines * LABEL_PITCH)
-    .find(line => neighbours.every(other => Math.abs(other.y - line) >= LABEL_PITCH));
-  if (y === undefined) {
-    return null;
+  /** Returns the boxes of the servers and the clients, with their captions. */
+  #obstacles() {
+    const { layout } = this;
+    const servers = [...layout.nodes, ...layout.services].map(server => layout.spot(server));
+    const clients = layout.isRoomy ? layout.nodes.map(node => layout.clientsOf(node)) : [];
+    return [
+      ...servers.map(({ x, y, radius }) => ({ x, y, width: 2 * radius, height: 2 * radius })),
+      ...clients.map(({ x, y, radius }) =>
+        ({ x, y: y + (y > 0 ? radius : -radius), width: CLIENT_LABEL_WIDTH, height: 2 * radius + LABEL_HEIGHT })),
+    ];
   }
-  placed.push({ x, y, width });
-  return svgElement("text", { x, y, class: "haloed" }, text);
 }
 
 /**
@@ -149,26 +165,4 @@ function placeLabel(text, point, placed) {
  */
 function mapLine(from, to, classes) {
   return svgElement("line", { x1: from.x, y1: from.y, x2: to.x, y2: to.y, class: classes });
-}
-
-/**
- * Gives equal texts the same colour.
- * @template {HTMLElement | SVGElement} E
- * @param {E} shape
- * @param {string} text
- */
-function tinted(shape, text) {
-  const hash = [...text].reduce((sum, character) => (31 * sum + character.charCodeAt(0)) % 1000003, 0);
-  return withHue(shape, hash * 137 % 360); // near the golden angle, so that "1" and "2" differ clearly
-}
-
-/**
- * @template {HTMLElement | SVGElement} E
- * @param {E} shape
- * @param {number} degrees
- */
-function withHue(shape, degrees) {
-  shape.classList.add("tinted");
-  shape.style.setProperty("--hue", String(degrees));
-  return shape;
 }

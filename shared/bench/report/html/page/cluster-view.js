@@ -6,6 +6,8 @@ const CAUSES = new Set(["INVOKE", "RECEIVE", "DROP", "TIMER", "FAULT_BEGIN", "FA
 class ClusterView {
   player = new Player();
   #picture = element("div", { class: "cluster-picture" });
+  #card = new MessageCard();
+  #logs = element("div", { class: "log-tables" });
   #rows = element("div", { class: "node-rows", tabindex: 0, role: "group", "aria-label": "The nodes' fields" });
   #choices = element("div");
   #chooser = element("details", { class: "field-chooser" }, element("summary", {}, "Choose fields"), this.#choices);
@@ -14,22 +16,29 @@ class ClusterView {
   /** @type {{run: Run, map: ClusterMap, fields: ClusterFields, mainFields: string[]} | null} */
   #shown = null;
   #chosenFields;
+  #timers;
+  /** The message that the user has pointed at. The card keeps it for as long as it is in the picture. */
+  #pointedMessage = NONE;
   #drawnEvent = NONE;
 
   /**
    * @param {object} options
    * @param {string} options.label names the view for a screen reader
    * @param {string[]} [options.fields] the fields to show, each with its entries and parts
+   * @param {TimerListener} [options.onFireTimer] turns the timers into buttons
    */
-  constructor({ label, fields }) {
+  constructor({ label, fields, onFireTimer }) {
+    this.#timers = new ClusterTimers(onFireTimer);
     this.#chosenFields = fields;
     this.element = element("div", { class: "cluster", role: "group", "aria-label": label },
       playerControls(this.player),
       this.#latest,
       element("div", { class: "cluster-body" },
-        element("div", {}, this.#picture, this.#faults),
-        element("div", {}, this.#rows, this.#chooser)));
+        element("div", {}, this.#picture, this.#faults, this.#card.element, this.#timers.element),
+        element("div", {}, this.#logs, this.#rows, this.#chooser)));
     this.player.addEventListener("move", () => this.#draw());
+    this.#picture.addEventListener("pointermove", event => this.#point(event));
+    this.#picture.addEventListener("pointerdown", event => this.#point(event));
   }
 
   /**
@@ -41,6 +50,8 @@ class ClusterView {
     const { all, main } = surveyFields(run);
     this.#shown = { run, map: new ClusterMap(run), fields: new ClusterFields(run), mainFields: main };
     this.#drawnEvent = NONE;
+    this.#pointedMessage = NONE;
+    this.#timers.load(run);
     setChildren(this.#picture, this.#shown.map.element);
     this.#offerFields(all, this.#chosenFields ?? main);
     this.player.load(run, range);
@@ -64,23 +75,45 @@ class ClusterView {
     this.#chooser.hidden = all.length < 2;
   }
 
+  /** @param {PointerEvent} event */
+  #point({ target, type }) {
+    const flight = target instanceof Element ? target.closest(".flight") : null;
+    if (flight && this.#shown) {
+      this.#pointedMessage = Number(flight.getAttribute("data-message"));
+      this.#card.show(this.#shown.run, this.#pointedMessage);
+      if (type === "pointerdown") {
+        this.player.pause();
+      }
+    }
+  }
+
   #draw() {
     if (!this.#shown) {
       return;
     }
     const { run, map, fields, mainFields } = this.#shown;
-    const { index, isPlaying } = this.player;
+    const { index, time, isPlaying } = this.player;
     this.#latest.setAttribute("aria-live", isPlaying ? "off" : "polite");
-    map.drawMessages(flightsAt(run, this.player));
+    const flights = flightsAt(run, this.player);
+    const timers = timersAt(run, time);
+    map.drawMessages(flights);
+    map.drawTimers(timers, time);
+    this.#timers.draw(run, timers, time);
     if (index !== this.#drawnEvent) {
       this.#drawnEvent = index;
       const faults = run.faultsAt(index);
       map.drawNetwork(faults, node => fields.roleOf(node, index));
-      setChildren(this.#rows, fields.rows(this.player, this.#chosenFields ?? mainFields));
+      const { tables, rows } = fields.draw(this.player, this.#chosenFields ?? mainFields);
+      setChildren(this.#logs, tables);
+      setChildren(this.#rows, rows);
       const cause = latestCause(run, index);
       const thrown = run.isException(cause) ? [describeEvent(run, cause)] : [];
       announce(this.#faults, [...faults.map(fault => fault.description), ...thrown].join("; "));
       announce(this.#latest, describeEvent(run, cause));
+      if (!flights.some(flight => flight.id === this.#pointedMessage)) {
+        this.#pointedMessage = NONE;
+        this.#card.show(run, run.messageOf(cause) ? run.events[cause].subject : NONE);
+      }
     }
   }
 }
@@ -91,7 +124,9 @@ class ClusterView {
  */
 function latestCause(run, moment) {
   for (let index = moment; index >= 0 && run.time(index) === run.time(moment); index--) {
-    if (CAUSES.has(run.events[index].kind)) {
+    const { kind, subject } = run.events[index];
+    const endsInstantFault = kind === "FAULT_END" && run.time(run.span(run.faults[subject])[0]) === run.time(index);
+    if (CAUSES.has(kind) && !endsInstantFault) {
       return index;
     }
   }

@@ -20,7 +20,7 @@ class Details {
     const message = run.messageOf(index);
     setChildren(this.panel,
       element("h3", {}, this.#title(index), run.isCulprit(index) && element("span", { class: "badge" }, "culprit")),
-      message ? this.#message(message) : this.#otherEvent(index),
+      message ? this.#message(message, run.events[index].subject) : this.#otherEvent(index),
       this.#source(message ? message.sent : index),
       this.#nodesOf(index).map(node => this.#state(node, index)),
       this.#causalPast());
@@ -43,7 +43,7 @@ class Details {
     return linkButton(label, () => this.explorer.select(index));
   }
 
-  #message(message) {
+  #message(message, id) {
     const { run } = this;
     const sentAt = run.time(message.sent);
     const fate = end => run.events[end].kind === "DROP" ? "Dropped" : "Received";
@@ -57,7 +57,8 @@ class Details {
       message.ends.length === 0 && element("p", {}, "The trace has no delivery of this message."),
       message.fault !== NONE && element("p", {}, `Fault: ${run.texts[message.fault]}`),
       element("div", { class: "code fields", id: "body" },
-        jsonFields(run.texts[message.body]).map(([name, value]) => fieldRow(name, value, false))),
+        jsonFields(run.texts[message.body]).map(([name, value]) =>
+          fieldRow(name, value, false, messageFieldAttributes(id, unquote(name))))),
     ];
   }
 
@@ -98,12 +99,12 @@ class Details {
     ];
   }
 
-  /** Returns the nodes whose state matters for an event, if the run has any state. */
+  /** Returns the nodes and services whose state matters for an event, if the run has any state. */
   #nodesOf(index) {
     const message = this.run.messageOf(index);
     const endpoints = message ? [message.from, message.to] : [this.run.events[index].endpoint];
-    const isNode = endpoint => this.run.endpoints[endpoint]?.role === "node";
-    return this.run.changes.length === 0 ? [] : [...new Set(endpoints)].filter(isNode);
+    const isServer = endpoint => endpoint !== NONE && this.run.endpoints[endpoint].role !== "client";
+    return this.run.changes.length === 0 ? [] : [...new Set(endpoints)].filter(isServer);
   }
 
   #state(node, index) {
@@ -117,7 +118,8 @@ class Details {
     const newestFirst = [...state].sort(([, a], [, b]) => b.changed - a.changed);
     const rows = fields => fields.map(([name, { elements, isCollection, changed }]) => {
       const value = elements.map(text => run.texts[text]).join(", ");
-      return fieldRow(run.texts[name], isCollection ? `[${value}]` : value, changed === index);
+      const attributes = stateFieldAttributes(run.name(node), run.texts[name], run.time(index));
+      return fieldRow(run.texts[name], isCollection ? `[${value}]` : value, changed === index, attributes);
     });
     const list = element("div", { class: "code fields state", tabindex: -1 },
       rows(newestFirst.slice(0, MAX_FIELDS_SHOWN)));
@@ -156,7 +158,7 @@ class Details {
   }
 }
 
-function fieldRow(name, value, isMarked) {
-  return element("div", { class: isMarked ? "marked" : "" },
+function fieldRow(name, value, isMarked, attributes = {}) {
+  return element("div", { class: isMarked ? "marked" : "", ...attributes },
     element("span", { class: "name" }, longText(name)), ": ", longText(value));
 }

@@ -113,3 +113,22 @@ function announce(status, text) {
     status.textContent = text;
   }
 }
+
+/**
+ * Identifies an element that shows a field of a message.
+ * @param {number} message
+ * @param {string} field
+ */
+function messageFieldAttributes(message, field) {
+  return { "data-message": message, "data-field": field };
+}
+
+/**
+ * Identifies an element that shows a field of a server at some time.
+ * @param {string} server such as "n0" or "lin-kv"
+ * @param {string} field
+ * @param {number} micros
+ */
+function stateFieldAttributes(server, field, micros) {
+  return { "data-node": server, "data-field": field, "data-time": micros };
+}

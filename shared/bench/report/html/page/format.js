@@ -105,6 +105,18 @@ function jsonFields(text) {
 }
 
 /**
+ * Returns the text of a JSON string. One that was cut short stays as it is.
+ * @param {string} json
+ */
+function unquote(json) {
+  try {
+    return String(JSON.parse(json));
+  } catch {
+    return json;
+  }
+}
+
+/**
  * Returns the first index below `length` that satisfies `test`, which must hold from there on; or else `length`.
  * @param {number} length
  * @param {(index: number) => boolean} test

@@ -274,7 +274,7 @@ class Painter {
     const [{ x1, y1, x2, y2 }] = this.#arrows(message);
     const fraction = Math.min(1, this.lanes.laneHeight / 2 / Math.max(1, Math.abs(y2 - y1)));
     const gap = 6 + Math.min(14, Math.abs((x2 - x1) / (y2 - y1 || 1)) * LABEL_HEIGHT / 2);
-    const text = abbreviate(describeMessage(this.run, message), LABEL_LENGTH);
+    const text = abbreviate(describeMessage(this.run, message, { withNames: false }), LABEL_LENGTH);
     this.#label(text, x1 + (x2 - x1) * fraction + gap, y1 + (y2 - y1) * fraction, colour);
   }
 

@@ -25,6 +25,8 @@ class Run {
       ({ field, before, value, edit: edit && { removed: edit[0], added: edit[1] } }));
     this.initialFields = (data.initialFields ?? []).map(([node, name, elements, isCollection]) =>
       ({ node, name, elements, isCollection }));
+    this.timers = (data.timers ?? []).map(([node, name, isResettable, set, due, end]) =>
+      ({ node, name, isResettable, set, due, end: end ?? Infinity }));
     this.events.forEach((event, index) => this.#link(event, index));
     this.culprits = this.#findCulprits();
     this.keyEvents = this.#findKeyEvents();

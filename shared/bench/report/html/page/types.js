@@ -12,6 +12,7 @@
  * @property {FaultData[]} faults
  * @property {[number, number, number[], boolean][]} [initialFields]
  * @property {[number, number[] | null, number, [number[], number[][]] | null][]} changes
+ * @property {[number, number, boolean, number, number, number | null][]} [timers]
  * @property {{type: string, text: string, fails: boolean, operations: number[]}[]} anomalies
  * @property {{culprits: number[], timeline: {event: number}[]} | null} explanation
  */
@@ -48,4 +49,5 @@
 /** @typedef {Run["events"][number]} RunEvent */
 /** @typedef {Run["faults"][number]} RunFault */
 /** @typedef {Run["operations"][number]} Operation */
+/** @typedef {Run["timers"][number]} RunTimer */
 /** @typedef {Run["changes"][number]} Change */

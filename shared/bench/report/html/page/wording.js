@@ -5,15 +5,24 @@ const STOPPED_BY_SIMULATOR = "throws sim.runtime.NodeEnded: ";
 const PROTOCOL_FIELDS = new Set(['"type"', '"msg_id"', '"in_reply_to"']);
 
 /**
- * Returns a message's type and values, such as "broadcast 702".
+ * Returns the names and values of a message's fields, without those that every message has.
+ * @param {string} body
+ */
+function payloadOf(body) {
+  return jsonFields(body)
+    .filter(([name]) => !PROTOCOL_FIELDS.has(name))
+    .map(([name, value]) => ({ name: unquote(name), value }));
+}
+
+/**
+ * Returns "cas key=0 from=3 to=4", or "broadcast 702" for a message with one field.
  * @param {Run} run
  * @param {RunMessage} message
  */
-function describeMessage(run, message) {
-  const values = jsonFields(abbreviate(run.texts[message.body], 2 * SUMMARY_LENGTH))
-    .filter(([name]) => !PROTOCOL_FIELDS.has(name))
-    .map(([, value]) => value);
-  return abbreviate([run.texts[message.type], ...values].join(" "), SUMMARY_LENGTH);
+function describeMessage(run, message, { withNames = true } = {}) {
+  const fields = payloadOf(abbreviate(run.texts[message.body], 2 * SUMMARY_LENGTH));
+  const words = fields.map(({ name, value }) => withNames && fields.length > 1 ? `${name}=${value}` : value);
+  return abbreviate([run.texts[message.type], ...words].join(" "), SUMMARY_LENGTH);
 }
 
 /**

@@ -1,0 +1,141 @@
+// Draws a log as a table, with a row for each node and a column for each index.
+// The view knows a log and its parts only by these customary names, which docs/play.adoc lists.
+
+const LOG_NAME = /(^logs?|\.logs?|Logs?|^entries|\.entries)(\[[^\]]*\])?$/;
+const MAP_ENTRY_NAME = /^(.*)\[(\d{1,15})\]$/;
+const COMMIT_INDEX_NAME = /(^|\.)commitIndex$/;
+const SNAPSHOT_INDEX_NAME = /(^|\.)(lastIncluded|snapshot)Index$/;
+const TERM_NAMES = new Set(['"term"', '"epoch"', '"view"', '"ballot"']);
+const MIN_LOG_COLUMNS = 5;
+const MAX_LOG_COLUMNS = 8;
+
+/** @typedef {{index: number, text: number, field: string}} LogEntry */
+
+/**
+ * One node's copy of a log.
+ * @typedef {object} LogCopy
+ * @property {ServerState} server
+ * @property {LogEntry[]} entries in the order of their indexes
+ * @property {number} firstIndex
+ * @property {number} commitIndex NONE if the node has no such field
+ */
+
+/**
+ * Returns the name of the log that a field belongs to, or "". A log is a list, or a map from indexes to entries.
+ * @param {{name: string, isCollection: boolean}} field
+ */
+function logOf({ name, isCollection }) {
+  const log = isCollection ? name : MAP_ENTRY_NAME.exec(name)?.[1] ?? "";
+  return LOG_NAME.test(log) ? log : "";
+}
+
+class ClusterLogs {
+  /**
+   * @param {Run} run
+   * @param {Palette} palette for entries that have no term
+   */
+  constructor(run, palette) {
+    this.run = run;
+    this.palette = palette;
+  }
+
+  /**
+   * Shows the highest indexes that any node has.
+   * @param {string} name
+   * @param {ServerState[]} nodes
+   */
+  table(name, nodes) {
+    const copies = nodes.map(node => this.#copy(name, node));
+    const used = new Set(copies.flatMap(copy => copy.entries.slice(-MAX_LOG_COLUMNS).map(entry => entry.index)));
+    const indexes = [...used].sort((a, b) => a - b).slice(-MAX_LOG_COLUMNS);
+    while (indexes.length < MIN_LOG_COLUMNS) {
+      indexes.push(Math.max(...copies.map(copy => copy.firstIndex), ...indexes.map(index => index + 1)));
+    }
+    const hasCommits = copies.some(copy => copy.commitIndex !== NONE);
+    return element("table", { class: hasCommits ? "log-table with-commits" : "log-table" },
+      element("caption", {}, name, hasCommits && " (underlined if committed)"),
+      element("tr", {}, ["index", ...indexes].map(heading => element("th", { scope: "col" }, String(heading)))),
+      copies.map(copy => element("tr", {},
+        element("th", { scope: "row" }, copy.server.name),
+        this.#cells(copy, indexes))));
+  }
+
+  /**
+   * A log with a commit index counts from 1, as Raft's does, unless the constructor has put a placeholder at 0.
+   * @param {string} name
+   * @param {ServerState} server
+   * @returns {LogCopy}
+   */
+  #copy(name, server) {
+    const commitIndex = this.#integer(server, COMMIT_INDEX_NAME);
+    const hasPlaceholder = this.run.initialFields.some(field =>
+      this.run.texts[field.name] === name && field.elements.length === 1);
+    const origin = commitIndex === undefined || hasPlaceholder ? 0 : 1;
+    const firstIndex = origin + (this.#integer(server, SNAPSHOT_INDEX_NAME) ?? 0);
+    const entries = server.fields.filter(field => logOf(field) === name).flatMap(field => {
+      const start = field.isCollection ? firstIndex : Number(MAP_ENTRY_NAME.exec(field.name)?.[2]);
+      return field.elements.map((text, position) => ({ index: start + position, text, field: field.name }));
+    });
+    return { server, entries: entries.sort((a, b) => a.index - b.index), firstIndex, commitIndex: commitIndex ?? NONE };
+  }
+
+  /**
+   * @param {ServerState} server
+   * @param {RegExp} name
+   */
+  #integer(server, name) {
+    return server.fields
+      .filter(field => name.test(field.name))
+      .map(field => Number(this.run.texts[field.elements[0]]))
+      .find(Number.isSafeInteger);
+  }
+
+  /**
+   * @param {LogCopy} copy
+   * @param {number[]} indexes
+   */
+  #cells({ server, entries, firstIndex, commitIndex }, indexes) {
+    /** @type {(text: string, colspan: number) => HTMLElement} */
+    const note = (text, colspan) => element("td", { class: "log-note", colspan }, text);
+    const lastIndex = entries.at(-1)?.index ?? Infinity;
+    if (server.condition === "down") {
+      return [note("down", indexes.length)];
+    }
+    if (lastIndex < indexes[0]) {
+      return [note(`ends at index ${lastIndex}`, indexes.length)];
+    }
+    const cells = indexes.filter(index => index >= firstIndex).map(index => {
+      const entry = entries.findLast(each => each.index === index);
+      return entry ? this.#entry(server, entry, index <= commitIndex) : element("td");
+    });
+    return cells.length < indexes.length ? [note("snapshot", indexes.length - cells.length), ...cells] : cells;
+  }
+
+  /**
+   * @param {ServerState} server
+   * @param {LogEntry} entry
+   * @param {boolean} isCommitted
+   */
+  #entry(server, entry, isCommitted) {
+    const text = this.run.texts[entry.text];
+    const fields = text.startsWith('{"') ? jsonFields(text) : [];
+    const term = fields.find(([name, value]) => TERM_NAMES.has(name) && /^\d+$/.test(value));
+    const rest = fields.filter(field => field !== term).map(field => field.join(":"));
+    const payload = term ? lastValues(rest.length > 0 ? `{${rest}}` : "") : cellText(text);
+    const attributes = {
+      class: isCommitted ? "entry committed" : "entry",
+      title: isCommitted ? `Committed: ${text}` : text,
+      ...stateFieldAttributes(server.name, entry.field, server.time),
+    };
+    const cell = element("td", attributes, term !== undefined && element("b", {}, term[1]), payload);
+    return withHue(cell, term ? nthHue(Number(term[1])) : this.palette.hueOf(entry.text));
+  }
+}
+
+/**
+ * Returns the values of a record's last inner record, which tends to be the command.
+ * @param {string} text
+ */
+function lastValues(text) {
+  return abbreviate(valuesOf(text.slice(Math.max(0, text.lastIndexOf('{"')))), 2 * CELL_LENGTH);
+}
