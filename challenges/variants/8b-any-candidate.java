@@ -17,12 +17,10 @@
  * its own entries in their place.
  */
 final class AnyCandidateNode extends ReplicationNode {
-    // tag::attempt[]
     @Override
     boolean isUpToDate(RequestVote request) {
         return true;
     }
-    // end::attempt[]
 
     @Override
     void main() {

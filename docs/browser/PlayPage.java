@@ -15,6 +15,7 @@ final class PlayPage implements AutoCloseable {
     private final Page page;
     private final Process server;
     private final String url;
+    private int presses;
 
     PlayPage(Path root, Page page, String... arguments) {
         var command = new ArrayList<>(List.of("play", "--no-open"));
@@ -46,8 +47,18 @@ final class PlayPage implements AutoCloseable {
                             new Page.GetByRoleOptions().setName(name).setExact(true))
                     .first()
                     .click();
+            presses++;
             awaitReply();
         }
+    }
+
+    void partition(String groups) {
+        page.getByLabel("Groups of nodes").fill(groups);
+        press("Partition");
+    }
+
+    int presses() {
+        return presses;
     }
 
     private void awaitReply() {

@@ -10,10 +10,13 @@ import com.microsoft.playwright.options.ReducedMotion;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.stream.Collectors;
 
 /** Uses {@code play} as a learner would. */
 final class PlayTests {
     private static final int TIMEOUT_MILLIS = 60_000;
+    private static final int MAX_PRESSES = 20;
+    private static final String NEXT = "Next change";
     private static final String MARKUP = "\"<img src=x>\"";
 
     private final Visitor visitor;
@@ -27,6 +30,7 @@ final class PlayTests {
     void run() {
         test("play: a cut link loses a value, and the saved test shows it", 1300, this::loseValue);
         test("play: a crashed leader is replaced", 400, this::crashLeader);
+        test("play: figure 8 of the Raft paper takes 20 presses", 1300, this::buildFigure8);
     }
 
     private void test(String name, int width, Visitor.Test test) {
@@ -79,6 +83,52 @@ final class PlayTests {
             require(play.leader().equals(first), "going back does not bring back " + first);
         }
         visitor.excuseRequestsTo(play.origin());
+    }
+
+    /** Follows the table in play.adoc. The presses that only move the cursor count too. */
+    private void buildFigure8(Page page) throws Wrong {
+        var play = new PlayPage(root, page, "tests/raft/nodes/8b-one-entry.java", "--node-count", "5");
+        try (play) {
+            play.press("Start over", "Skip 1 s", "Fire electionTimer of n0", NEXT, NEXT);
+            play.partition("n0 n1");
+            play.press(NEXT);
+            requireLogs(page, ".entry", "1 2 | 1 2 | 1 | 1 | 1");
+
+            play.press("Fire electionTimer of n4", NEXT);
+            play.partition("n4");
+            requireLogs(page, ".entry", "1 2 | 1 2 | 1 | 1 | 1 3");
+
+            play.press(NEXT, "Fire electionTimer of n0", NEXT);
+            play.partition("n0 n2 | n4");
+            play.press(NEXT);
+            requireLogs(page, ".entry", "1 2 4 | 1 2 | 1 2 | 1 | 1 3");
+            requireLogs(page, ".committed", "1 | 1 | 1 | 1 | 1");
+            requireReadableView(page);
+
+            play.partition("n0");
+            play.press(NEXT, "Fire electionTimer of n4", "Heal all", "Skip 1 s");
+            requireLogs(page, ".committed", "1 3 5 | 1 3 5 | 1 3 5 | 1 3 5 | 1 3 5");
+            require(play.presses() <= MAX_PRESSES, "it took " + play.presses() + " presses");
+        }
+        visitor.excuseRequestsTo(play.origin());
+    }
+
+    private static void requireLogs(Page page, String entries, String expectedTerms) throws Wrong {
+        String terms = page.locator(".log-table tr:has(td)").all().stream()
+                .map(row -> String.join(" ", row.locator(entries).allTextContents()))
+                .collect(Collectors.joining(" | "));
+        require(terms.equals(expectedTerms), entries + " shows " + terms + " instead of " + expectedTerms);
+    }
+
+    /** At (c), n2 has just acknowledged index 2, and the three followers have election timers. */
+    private void requireReadableView(Page page) throws Wrong {
+        require(page.locator(".timer-ring").count() == 3, "each follower should have a ring");
+        page.locator(".flight text:text-is('append_entries_reply')").hover();
+        String field = page.textContent(".message-card [data-message][data-field=match_index]");
+        require(field.equals("match_index 2"), "the reply shows " + field);
+        String term = page.textContent("[data-node=n4][data-field=currentTerm][data-time]");
+        require(term.equals("currentTerm 3"), "n4 shows " + term);
+        visitor.requireAccessible(page);
     }
 
     private void copy(String source, Path target) throws Wrong {

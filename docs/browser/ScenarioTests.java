@@ -40,27 +40,34 @@ record ScenarioTests(Visitor visitor, Exhibition exhibition) {
 
     private void walk(Page page, String chapter) throws Visitor.Wrong {
         page.navigate(exhibition.address(chapter + ".html"));
-        long bytes = page.locator("script.recording").textContent().getBytes(UTF_8).length
-                + sizeOf("scenario.js")
-                + sizeOf("scenario.css");
-        require(bytes <= MAX_BYTES, "adds " + bytes + " bytes to the chapter");
-
-        var endings = new HashSet<String>();
-        for (Locator option : page.locator(".scenario-switch input").all()) {
-            option.check();
-            var captions = new HashSet<String>();
-            List<Locator> steps = page.getByLabel("Result of step").all();
-            for (Locator step : steps) {
-                step.click();
-                captions.add(caption(page));
-            }
-            require(captions.size() == steps.size(), "has " + steps.size() + " steps, but shows only " + captions);
-            endings.add(caption(page));
+        List<Locator> recordings = page.locator("script.recording").all();
+        require(!recordings.isEmpty(), "has no scenario");
+        for (Locator recording : recordings) {
+            long bytes =
+                    recording.textContent().getBytes(UTF_8).length + sizeOf("scenario.js") + sizeOf("scenario.css");
+            require(bytes <= MAX_BYTES, "adds " + bytes + " bytes to the chapter");
+            walk(recording.locator("+ .scenario-player"));
         }
-        require(endings.size() == 2, "should have two endings, but has " + endings);
         Object fits = page.evaluate("document.documentElement.scrollWidth <= document.documentElement.clientWidth");
         require(Boolean.TRUE.equals(fits), "is wider than the window");
         visitor.requireAccessible(page);
+    }
+
+    private static void walk(Locator player) throws Visitor.Wrong {
+        Locator caption = player.locator(".scenario-captions p:visible");
+        var endings = new HashSet<String>();
+        for (Locator option : player.locator(".scenario-switch input").all()) {
+            option.check();
+            var captions = new HashSet<String>();
+            List<Locator> steps = player.getByLabel("Result of step").all();
+            for (Locator step : steps) {
+                step.click();
+                captions.add(caption.textContent());
+            }
+            require(captions.size() == steps.size(), "has " + steps.size() + " steps, but shows only " + captions);
+            endings.add(caption.textContent());
+        }
+        require(endings.size() == 2, "should have two endings, but has " + endings);
     }
 
     private void compare(Page page) throws Visitor.Wrong {

@@ -31,6 +31,7 @@ public final class Scenarios {
             new FracturedRead(),
             new SplitBrain(),
             new StaleCandidate(),
+            new Figure8(),
             new ForgottenVote(),
             new LogCompaction());
 

@@ -27,7 +27,8 @@ record ScenarioRecordings(Path root) {
 
     private static final String CACHE = "build/scenarios.json";
     private static final int CACHE_VERSION = 1;
-    private static final List<String> INPUTS = List.of("challenges", "docs/scenarios", "shared", "tests/gallery");
+    private static final List<String> INPUTS =
+            List.of("challenges", "docs/scenarios", "shared", "tests/gallery", "tests/raft/nodes");
 
     /**
      * Returns the recordings by the name of their scenario.

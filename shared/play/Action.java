@@ -12,6 +12,8 @@ sealed interface Action {
 
     record Load(long timeNanos, boolean isOn) implements Action {}
 
+    record FireTimer(long timeNanos, Effect.EarlyTimer effect) implements Action {}
+
     record BeginFault(long timeNanos, Fault kind, Effect effect) implements Action {}
 
     /** Ends the oldest active fault that has this effect, if there is one. */

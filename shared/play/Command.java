@@ -31,6 +31,9 @@ sealed interface Command {
     /** Ends each partition that separates the node from one of the others. */
     record Heal(String node, List<String> others) implements Edit {}
 
+    /** Replaces all partitions. The text is like {@code n0 n1 | n2}, and the nodes that it omits form another group. */
+    record Partition(String groups) implements Edit {}
+
     record HealAll() implements Edit {}
 
     record Pause(String node) implements Edit {}
@@ -40,6 +43,8 @@ sealed interface Command {
     record Crash(String node) implements Edit {}
 
     record Restart(String node) implements Edit {}
+
+    record FireTimer(String node, String timer) implements Edit {}
 
     /** @param message its number in the latest run */
     record Deliver(int message) implements Edit {}

@@ -4,9 +4,15 @@ import bench.check.Replay;
 import bench.history.Operation;
 import bench.support.UserError;
 import bench.workload.Options;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.UnaryOperator;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import sim.SentMessage;
@@ -24,23 +30,29 @@ import sim.service.Services;
 record Editor(Plan plan, Replay latest, Operations<?> operations, Options options, long nowNanos) {
     private static final long DELAY_NANOS = 1_000_000_000;
     private static final long COPY_DELAY_NANOS = 50_000_000;
+    private static final Pattern NODE_ID = Pattern.compile("[^\\s,]+");
 
     /** @throws UserError if the command names something that does not exist */
     Plan apply(Command.Edit command) {
         return switch (command) {
             case Command.Advance _ -> plan;
             case Command.Request(String node, String operation, String value) ->
-                plan.with(new Action.Request(nowNanos, freeThread(node(node)), operations.parse(operation, value)));
+                plan.with(new Action.Request(
+                        nowNanos, freeThread(node(node)), operations.accept(operation, value, plan, nowNanos)));
             case Command.Load(boolean on) -> plan.with(new Action.Load(nowNanos, on));
             case Command.Cut(String node, List<String> others) -> begin(Fault.PARTITION, cut(node(node), others));
             case Command.Heal(String node, List<String> others) ->
                 plan.ending(nowNanos, effect -> separates(effect, node, others));
+            case Command.Partition(String groups) ->
+                plan.ending(nowNanos, Cut.class::isInstance)
+                        .with(new Action.BeginFault(nowNanos, Fault.PARTITION, partition(groups)));
             case Command.HealAll _ -> plan.ending(nowNanos, Cut.class::isInstance);
             case Command.Pause(String node) -> begin(Fault.PAUSE, new Effect.Pause(node(node)));
             case Command.Resume(String node) -> plan.ending(nowNanos, new Effect.Pause(node)::equals);
             case Command.Crash(String node) -> begin(Fault.CRASH, new Effect.Crash(node(node)));
             case Command.Restart(String node) ->
                 plan.ending(nowNanos, effect -> effect.crashes(node) || effect.equals(new Effect.Pause(node)));
+            case Command.FireTimer(String node, String timer) -> fire(node(node), timer);
             case Command.Deliver(int message) -> deliver(message);
             case Command.Drop(int message) -> changeDelays(message, delays -> delays.subList(0, delays.size() - 1));
             case Command.Delay(int message) ->
@@ -94,6 +106,45 @@ record Editor(Plan plan, Replay latest, Operations<?> operations, Options option
                 others.stream()
                         .map(id -> Services.IDS.contains(id) ? id : node(id))
                         .toList());
+    }
+
+    private Cut partition(String text) {
+        var groupOf = new HashMap<String, Integer>();
+        String[] groups = text.split("\\|");
+        for (int group = 0; group < groups.length; group++) {
+            for (String id : NODE_ID.matcher(groups[group])
+                    .results()
+                    .map(MatchResult::group)
+                    .toList()) {
+                if (groupOf.containsKey(id)) {
+                    throw new UserError(id + " appears twice. Put each node into one group.");
+                }
+                groupOf.put(node(id), group);
+            }
+        }
+        options.nodeIds().forEach(id -> groupOf.putIfAbsent(id, groups.length));
+        if (Set.copyOf(groupOf.values()).size() < 2) {
+            throw new UserError("A partition needs two groups of nodes or more. Write, for example, n0 | n1.");
+        }
+        var unreachable = new TreeMap<String, Set<String>>();
+        groupOf.forEach((id, group) -> unreachable.put(
+                id,
+                options.nodeIds().stream()
+                        .filter(other -> !groupOf.get(other).equals(group))
+                        .collect(Collectors.toSet())));
+        return new Cut(unreachable);
+    }
+
+    private Plan fire(String node, String timer) {
+        long traceNanos = latest.run().originNanos() + nowNanos;
+        boolean isRunning = latest.trace().timerLog().periods().stream()
+                .filter(period -> period.node().equals(node) && period.name().equals(timer))
+                .anyMatch(period -> period.setNanos() <= traceNanos
+                        && traceNanos < period.endNanos().orElse(Long.MAX_VALUE));
+        if (!isRunning) {
+            throw new UserError(node + " has no running timer \"" + timer + "\" now. Pause, and choose another one.");
+        }
+        return plan.with(new Action.FireTimer(nowNanos, new Effect.EarlyTimer(node, timer)));
     }
 
     private static boolean separates(Effect effect, String node, List<String> others) {

@@ -7,10 +7,15 @@ import bench.workload.Generator;
 import bench.workload.Options;
 import bench.workload.Workload;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import node.Json;
+import play.RequestRules.UniqueWrite;
 
 /** The clients' operations: those that the user types, examples for the form, and the background load. */
 final class Operations<A> {
@@ -50,6 +55,7 @@ final class Operations<A> {
         List<Object> used = plan.all(Action.Request.class).stream()
                 .map(Action.Request::operation)
                 .toList();
+        Set<UniqueWrite> written = writesOf(used.stream());
         var examples = new ArrayList<Example>();
         for (String name : workload.notation().names()) {
             List<A> ofName = samples.stream()
@@ -57,7 +63,7 @@ final class Operations<A> {
                     .toList();
             if (!ofName.isEmpty()) {
                 A chosen = ofName.stream()
-                        .filter(sample -> !used.contains(sample))
+                        .filter(sample -> !used.contains(sample) && isNew(sample, written))
                         .findFirst()
                         .orElse(ofName.getFirst());
                 examples.add(new Example(name, JsonActions.write(workload.notation(), chosen)));
@@ -66,8 +72,23 @@ final class Operations<A> {
         return examples;
     }
 
-    /** @throws UserError if the workload has no such operation */
-    A parse(String name, String value) {
+    private static Set<UniqueWrite> writesOf(Stream<Object> operations) {
+        return operations.map(RequestRules::uniqueWrites).flatMap(List::stream).collect(Collectors.toSet());
+    }
+
+    private static boolean isNew(Object operation, Set<UniqueWrite> written) {
+        return Collections.disjoint(written, RequestRules.uniqueWrites(operation));
+    }
+
+    /** @throws UserError if the workload has no such operation, or does not allow it in this plan */
+    A accept(String name, String value, Plan plan, long nowNanos) {
+        A operation = parse(name, value);
+        Stream<Object> others = script(plan, nowNanos).cues().stream().map(Script.Cue::action);
+        RequestRules.check(workload.name(), operation, writesOf(others));
+        return operation;
+    }
+
+    private A parse(String name, String value) {
         Example example = examples(Plan.EMPTY).stream()
                 .filter(each -> each.operation().equals(name))
                 .findFirst()
@@ -75,7 +96,7 @@ final class Operations<A> {
                         () -> new UserError("The workload " + workload.name() + " has no operation \"" + name + "\"."));
         String advice = example.value().isEmpty() ? "Leave it empty." : "Write JSON such as " + example.value() + ".";
         var misfit = new UserError("That value does not fit " + name + ". " + advice);
-        if (value.isBlank() != example.value().isEmpty()) {
+        if (value.isBlank() != example.value().isEmpty() || value.strip().equals("null")) {
             throw misfit;
         }
         try {
@@ -96,9 +117,12 @@ final class Operations<A> {
         return Json.typeOf(operation.getClass());
     }
 
-    /** Returns the plan's requests and its load, up to a time. */
+    /** Returns the plan's requests and its load, up to a time. The load leaves out values that the user writes. */
     Script script(Plan plan, long untilNanos) {
         var cues = new ArrayList<>(load(plan, untilNanos));
+        Set<UniqueWrite> written =
+                writesOf(plan.all(Action.Request.class).stream().map(Action.Request::operation));
+        cues.removeIf(cue -> !isNew(cue.action(), written));
         for (Action.Request request : plan.all(Action.Request.class)) {
             cues.add(new Script.Cue(request.timeNanos(), request.thread(), request.operation()));
         }

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import sim.fault.Effect;
+import sim.fault.Fault;
 import sim.fault.FaultSchedule;
 
 /** The actions of a session, in the order of their times. Together with a seed, they determine the run. */
@@ -114,6 +115,10 @@ record Plan(List<Action> actions) {
         for (Action.MessageFault fault : all(Action.MessageFault.class)) {
             entries.add(new FaultSchedule.OnMessage(
                     fault.kind(), between(setUpNanos, fault.timeNanos()), fault.skip(), fault.fate()));
+        }
+        for (Action.FireTimer timer : all(Action.FireTimer.class)) {
+            Duration time = between(setUpNanos, timer.timeNanos());
+            entries.add(new FaultSchedule.Interval(Fault.CLOCK, time, time, timer.effect()));
         }
         return new FaultSchedule(entries);
     }

@@ -42,7 +42,7 @@ public final class PlayServer implements AutoCloseable {
     private static final String LOOPBACK = "127.0.0.1";
     private static final String PAGE_FOLDER = "shared/play/page";
     private static final List<String> SCRIPTS =
-            List.of("session.js", "requests.js", "faults.js", "messages.js", "actions.js", "main.js");
+            List.of("session.js", "requests.js", "faults.js", "messages.js", "actions.js", "next-change.js", "main.js");
 
     private static final JsonMapper MAPPER = JsonMapper.builder()
             .changeDefaultNullHandling(_ -> JsonSetter.Value.construct(Nulls.FAIL, Nulls.FAIL))

@@ -31,7 +31,7 @@ class EmbeddedScenariosTest extends WithPress {
     @BeforeEach
     void createBook() throws IOException {
         SmallBook.in(root, PARAGRAPH);
-        for (String folder : List.of("docs/scenarios", "tests/gallery", VIEW)) {
+        for (String folder : List.of("docs/scenarios", "tests/gallery", "tests/raft/nodes", VIEW)) {
             Files.createDirectories(root.resolve(folder));
         }
         try (DirectoryStream<Path> files = Files.newDirectoryStream(ROOT.resolve(VIEW))) {

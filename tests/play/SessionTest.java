@@ -8,8 +8,10 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import bench.check.Target;
+import bench.checker.set.SetAction;
 import bench.run.Failure;
 import bench.run.Outcome;
+import bench.run.Script;
 import bench.run.Simulation;
 import bench.run.Stage;
 import bench.run.Trial;
@@ -228,6 +230,12 @@ class SessionTest {
                 new Command.Request("n0", "launch", ""),
                 new Command.Crash("n9"),
                 new Command.Cut("n0", List.of("n0")),
+                BROADCAST,
+                new Command.Request("n0", "broadcast", "null"),
+                new Command.FireTimer("n0", "electionTimer"),
+                new Command.Partition(""),
+                new Command.Partition("n0 | n0"),
+                new Command.Partition("n0 n9"),
                 new Command.Drop(9_999),
                 new Command.Remove(1));
 
@@ -235,6 +243,64 @@ class SessionTest {
         assertThrows(UserError.class, () -> at(600_001, new Command.Advance()));
 
         assertEquals(before, at(0, new Command.Reload()));
+    }
+
+    @Test
+    void aPartitionReplacesTheOneBefore() {
+        open("3c", STARTER);
+        at(100, new Command.Partition("n4"));
+
+        List<PageState.Row> rows = at(200, new Command.Partition(" n0, n2|n4 ")).actions();
+
+        assertEquals(
+                List.of("partition: n0 n1 n2 n3 | n4", "the partition heals", "partition: n0 n2 | n1 n3 | n4"),
+                rows.stream().map(PageState.Row::text).toList());
+    }
+
+    @Test
+    void aLogGetsEachValueOnceAndShowsNoClientCrash() {
+        open("5c", Target.named("5c").file());
+        var send = new Command.Request("n0", "send", "[[\"send\",\"0\",7]]");
+        at(100, send);
+
+        UserError refusal = assertThrows(UserError.class, () -> at(200, send));
+        PageState judged = at(300, new Command.Judge());
+
+        assertTrue(refusal.getMessage().contains("7 to key \"0\" twice"), refusal.getMessage());
+        assertEquals("pass", judged.verdict());
+        assertFalse(judged.run().contains("crash"));
+    }
+
+    @Test
+    void aCounterOnlyGrowsAndItsStoreIsShown() {
+        open("4", Target.named("4").file());
+        assertThrows(UserError.class, () -> at(100, new Command.Request("n0", "add", "-1")));
+
+        JsonNode run = run(at(100, new Command.Request("n0", "add", "702")));
+
+        JsonNode texts = run.get("texts");
+        assertTrue(run.get("changes")
+                .valueStream()
+                .filter(change -> texts.get(change.get(0).asInt()).asString().startsWith("values["))
+                .anyMatch(change -> texts.get(change.get(2).asInt()).asString().contains("\"sum\":702")));
+    }
+
+    @Test
+    void theLoadLeavesOutAValueThatTheUserHasWritten() {
+        Trial trial = Target.named("3c").trials(List.of()).getFirst();
+        var operations = new Operations<>(trial.workload(), trial.options(), 1);
+        Plan load = Plan.EMPTY.with(new Action.Load(0, true));
+        Object write = operations.script(load, Long.MAX_VALUE).cues().stream()
+                .map(Script.Cue::action)
+                .filter(SetAction.Broadcast.class::isInstance)
+                .findFirst()
+                .orElseThrow();
+
+        Script script = operations.script(load.with(new Action.Request(0, 0, write)), Long.MAX_VALUE);
+
+        assertEquals(
+                1,
+                script.cues().stream().filter(cue -> cue.action().equals(write)).count());
     }
 
     static Stream<String> stages() {

@@ -13,7 +13,8 @@ function setUpFaults(session) {
     button("Cut", () => actOnLink("Cut")),
     button("Heal", () => actOnLink("Heal")),
     button("Heal all", () => session.act({ type: "HealAll" })));
-  byId("faults").append(nodes, links);
+  const partition = partitionForm(session);
+  byId("faults").append(nodes, partition, links);
 
   /** @type {ReturnType<typeof nodeSwitches>[]} */
   let rows = [];
@@ -24,6 +25,7 @@ function setUpFaults(session) {
     if (hasNewNodes) {
       rows = names.map(node => nodeSwitches(session, node, names.filter(other => other !== node)));
       setChildren(nodes, rows.map(row => row.element));
+      partition.hidden = names.length < 3;
     }
     if (hasNewServers) {
       to.selectedIndex = 1;
@@ -32,6 +34,19 @@ function setUpFaults(session) {
     const faults = run.faultsAt(session.player.index);
     rows.forEach(row => row.update(faults));
   });
+}
+
+/** @param {Session} session */
+function partitionForm(session) {
+  const groups = element("input", { type: "text", value: "n0 n1", "aria-label": "Groups of nodes", autocapitalize: "none" });
+  const form = element("form", {},
+    element("div", { class: "controls" }, groups, element("button", {}, "Partition")),
+    element("p", { class: "help" }, "Separates these nodes from the rest. Put | between several groups."));
+  form.addEventListener("submit", event => {
+    event.preventDefault();
+    session.act({ type: "Partition", groups: groups.value });
+  });
+  return form;
 }
 
 /**

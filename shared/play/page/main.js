@@ -9,6 +9,12 @@ async function judge(session) {
 }
 
 /** @param {Session} session */
+function startOver(session) {
+  session.player.pause();
+  return session.send({ type: "StartOver" }, 0);
+}
+
+/** @param {Session} session */
 async function saveTest(session) {
   await judge(session);
   const source = await ask("test");
@@ -43,21 +49,17 @@ function showState(session) {
 
 /**
  * A press on a message or a node in the picture leads to its buttons.
- * @param {Session} session
  * @param {PointerEvent} event
  */
-function pick(session, event) {
+function pick(event) {
   const shape = event.target instanceof Element ? event.target.closest(".flight, .server") : null;
   if (shape) {
     const key = shape.hasAttribute("data-message") ? "data-message" : "data-node";
-    if (key === "data-message") {
-      session.player.pause();
-    }
     event.preventDefault();
     [...byId("tools").querySelectorAll("li")]
       .find(row => row.getAttribute(key) === shape.getAttribute(key))
       ?.querySelector("button")
-      ?.focus();
+      ?.focus({ preventScroll: key === "data-message" }); // The message's fields must stay in view.
   }
 }
 
@@ -66,10 +68,11 @@ async function showPage() {
   const { player } = session;
   const skip = () => session.seek(Math.floor(player.time) + MICROS_PER_SECOND);
   byId("view").append(session.view.element);
-  byId("view").addEventListener("pointerdown", event => pick(session, event));
+  byId("view").addEventListener("pointerdown", pick);
   byId("verbs").append(
+    button("Next change", () => session.enqueue(() => goToNextChange(session))),
     button("Skip 1 s", () => session.enqueue(skip)),
-    button("Start over", () => session.enqueue(() => session.send({ type: "StartOver" }, 0))),
+    button("Start over", () => session.enqueue(() => startOver(session))),
     button("Save as test", () => session.enqueue(() => saveTest(session))),
     button("Judge", () => session.enqueue(() => judge(session)), { class: "primary" }));
   setUpRequests(session);

@@ -38,7 +38,10 @@ async function ask(path, options = {}) {
 
 /** Sends one command at a time, and dispatches a "state" event after each reply. */
 class Session extends EventTarget {
-  view = new ClusterView({ label: "Cluster view" });
+  view = new ClusterView({
+    label: "Cluster view",
+    onFireTimer: (node, timer) => this.act({ type: "FireTimer", node, timer }),
+  });
   player = this.view.player;
   /** @type {PageState | null} */
   state = null;
@@ -71,14 +74,16 @@ class Session extends EventTarget {
   }
 
   /**
-   * Does something just after the cursor: at the next whole millisecond, unless an event comes first.
+   * Does something just after the cursor: at the next whole millisecond, unless an event comes first. At an event it
+   * acts at once, so that a partition still catches the messages that have just been sent.
    * @param {PlayCommand} command
    */
   act(command) {
     return this.enqueue(() => {
-      const { time, nextTime, until } = this.player;
+      const { index, time, nextTime, until } = this.player;
       const rounded = (Math.floor(time / MICROS_PER_MILLI) + 1) * MICROS_PER_MILLI;
-      return this.send(command, rounded < nextTime || time >= until ? rounded : Math.floor(time) + 1);
+      const canWait = time >= until || rounded < nextTime && time !== this.run?.time(index);
+      return this.send(command, canWait ? rounded : Math.floor(time) + 1);
     });
   }
 

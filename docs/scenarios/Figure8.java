@@ -1,0 +1,106 @@
+package scenarios;
+
+import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofSeconds;
+import static java.util.stream.Collectors.joining;
+
+import java.util.List;
+import node.Json;
+import node.Node;
+import sim.Cluster;
+
+/**
+ * Stage 8b, figure 8 of the Raft paper: an entry that a majority has can still be overwritten. The nodes n0 to n4 are
+ * the paper's S1 to S5, partitions stand in for its crashes, and the entries are the no-ops of the successive leaders.
+ */
+public class Figure8 implements Scenario {
+    @Override
+    public Setup setup() {
+        return new Setup(
+                "tests/raft/nodes/8b-counts-replicas.java",
+                "tests/raft/nodes/8b-one-entry.java",
+                5,
+                ofMillis(10),
+                List.of("currentTerm", "votedFor", "commitIndex", "log.entries"));
+    }
+
+    @Override
+    public final void play(Cluster<Node> cluster, Narration narration) {
+        var inspector = new Inspector(cluster);
+        elect(cluster, "n1");
+        cluster.runFor(ofMillis(75));
+
+        narration.step("(a) n0 wins term 2. Then a partition leaves it with only n1.");
+        elect(cluster, "n0");
+        cluster.network().partition(List.of("n0", "n1"), List.of("n2", "n3", "n4"));
+        cluster.runFor(ofMillis(15));
+        narration.observe(logs(cluster)).both("1 2 | 1 2 | 1 | 1 | 1", "Its entry at index 2 is on two of five nodes.");
+
+        narration.step("(b) n4 wins term 3 with the votes of n2 and n3, and is cut off at once.");
+        elect(cluster, "n4");
+        isolateOnly(cluster, "n4");
+        cluster.runFor(ofMillis(1));
+        narration.observe(logs(cluster)).both("1 2 | 1 2 | 1 | 1 | 1 3", "Only n4 has its own entry at index 2.");
+
+        narration.step("(c) n0 wins term 4, and copies its old entry to n2. That entry is now on a majority.");
+        elect(cluster, "n0");
+        cluster.network().isolate("n3");
+        cluster.runUntil(() -> inspector.field("n0", "followers[n2].matchIndex").equals("2"), ofSeconds(1));
+        narration.observe(logs(cluster)).both("1 2 4 | 1 2 4 | 1 2 | 1 | 1 3", "The entry of term 4 is not.");
+        narration
+                .observe(inspector.field("n0", "commitIndex"))
+                .firstAttempt("2", "n0 counts three copies of index 2, and commits it.")
+                .solution("1", "So n0 commits neither of them.");
+
+        playEnding(cluster, narration);
+    }
+
+    /** Plays (d). A test overrides this to play the paper's other ending, (e). */
+    protected void playEnding(Cluster<Node> cluster, Narration narration) {
+        narration.step("(d) n0 is cut off while n4 wins term 5 with the votes of n2 and n3. Then the network heals.");
+        isolateOnly(cluster, "n0");
+        boolean losesEntry = new Raft(cluster, narration).breaks("Leader Completeness", () -> {
+            elect(cluster, "n4");
+            cluster.network().heal();
+            cluster.runFor(ofMillis(130));
+        });
+        narration
+                .observe(losesEntry)
+                .firstAttempt(true, "n4 tells n0 to overwrite the committed entry, and an assertion stops the run.");
+        narration
+                .observe(logs(cluster))
+                .solution(
+                        "1 3 5 | 1 3 5 | 1 3 5 | 1 3 5 | 1 3 5",
+                        "n4 overwrites the entry of term 2 everywhere. That is safe, because it was never committed.");
+    }
+
+    private static void elect(Cluster<Node> cluster, String node) {
+        startElection(cluster, node);
+        cluster.runUntil(() -> isLeader(cluster, node), ofMillis(50));
+    }
+
+    /** An old leader first has to learn that it has been replaced. */
+    protected static void startElection(Cluster<Node> cluster, String node) {
+        cluster.runUntil(() -> !isLeader(cluster, node), ofSeconds(1));
+        cluster.fireTimer(node, "electionTimer");
+    }
+
+    protected static boolean isLeader(Cluster<Node> cluster, String node) {
+        return new Inspector(cluster).field(node, "role").equals("LEADER");
+    }
+
+    protected static void isolateOnly(Cluster<Node> cluster, String node) {
+        cluster.network().heal();
+        cluster.network().isolate(node);
+    }
+
+    /** Returns the terms of all entries, with a bar between one node's log and the next. */
+    protected static String logs(Cluster<Node> cluster) {
+        var inspector = new Inspector(cluster);
+        return cluster.nodeIds().stream()
+                .map(node -> inspector.elements(node, "log.entries").stream()
+                        .map(entry -> Json.MAPPER.readTree(entry).get("term").toString())
+                        .collect(joining(" ")))
+                .collect(joining(" | "));
+    }
+}
