@@ -1,7 +1,7 @@
 // Labels the messages in the picture with their types, where the labels cover nothing else.
 
 const MESSAGE_LABEL_LENGTH = 24;
-const LABEL_HEIGHT = 16;
+const LABEL_PITCH = 16;
 const LABEL_CHARACTER_WIDTH = 7;
 const ARROW_SIZE = 14;
 
@@ -48,7 +48,7 @@ class MessageLabels {
     const maxX = (MAP_WIDTH - width) / 2;
     return [0, -1, 1, -2, 2]
       .flatMap(line => [0, aside, -aside].map(shift =>
-        ({ x: clamp(arrow.x + shift, -maxX, maxX), y: arrow.y + line * LABEL_HEIGHT, width, height: LABEL_HEIGHT })))
+        ({ x: clamp(arrow.x + shift, -maxX, maxX), y: arrow.y + line * LABEL_PITCH, width, height: LABEL_PITCH })))
       .find(box => !this.#taken.some(other => overlap(box, other)));
   }
 }

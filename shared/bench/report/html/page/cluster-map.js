@@ -153,7 +153,7 @@ class ClusterMap {
     return [
       ...servers.map(({ x, y, radius }) => ({ x, y, width: 2 * radius, height: 2 * radius })),
       ...clients.map(({ x, y, radius }) =>
-        ({ x, y: y + (y > 0 ? radius : -radius), width: CLIENT_LABEL_WIDTH, height: 2 * radius + LABEL_HEIGHT })),
+        ({ x, y: y + (y > 0 ? radius : -radius), width: CLIENT_LABEL_WIDTH, height: 2 * radius + LABEL_PITCH })),
     ];
   }
 }

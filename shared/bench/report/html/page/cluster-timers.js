@@ -40,7 +40,7 @@ class ClusterTimers {
         element("div", { class: "field-name" }, this.#onFire ? "Timers. Press one to fire it now." : "Timers"),
         [...this.#rows.values()].map(row => row.element));
     }
-    this.element.hidden = run.timers.length === 0;
+    this.element.hidden = run.timers.length === 0 || !this.#onFire && nodes.length > MAX_ROOMY_NODES;
   }
 
   /**

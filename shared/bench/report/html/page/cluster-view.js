@@ -34,8 +34,8 @@ class ClusterView {
       playerControls(this.player),
       this.#latest,
       element("div", { class: "cluster-body" },
-        element("div", {}, this.#picture, this.#faults, this.#card.element, this.#timers.element),
-        element("div", {}, this.#logs, this.#rows, this.#chooser)));
+        element("div", {}, this.#picture, this.#faults, this.#card.element),
+        element("div", {}, this.#logs, this.#timers.element, this.#rows, this.#chooser)));
     this.player.addEventListener("move", () => this.#draw());
     this.#picture.addEventListener("pointermove", event => this.#point(event));
     this.#picture.addEventListener("pointerdown", event => this.#point(event));
