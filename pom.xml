@@ -145,6 +145,11 @@
             <version>3.0.1</version>
         </dependency>
         <dependency>
+            <groupId>org.webjars.npm</groupId>
+            <artifactId>lunr</artifactId>
+            <version>2.3.9</version>
+        </dependency>
+        <dependency>
             <groupId>org.jsoup</groupId>
             <artifactId>jsoup</artifactId>
             <version>1.24.1</version>

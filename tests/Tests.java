@@ -19,6 +19,7 @@
 //DEPS io.micrometer:micrometer-registry-prometheus:1.18.0
 //DEPS org.slf4j:slf4j-simple:2.0.18
 //DEPS org.asciidoctor:asciidoctorj:3.0.1
+//DEPS org.webjars.npm:lunr:2.3.9
 //DEPS org.jsoup:jsoup:1.24.1
 //DEPS org.jetbrains.lets-plot:lets-plot-kotlin-jvm:4.5.0
 //RUNTIME_OPTIONS -XX:-UseG1GC -XX:-UseSerialGC -XX:-UseShenandoahGC -XX:-UseZGC -XX:+UseParallelGC -Xmn512m

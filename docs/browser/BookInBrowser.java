@@ -8,6 +8,7 @@
 //SOURCES Accessibility.java
 //SOURCES ChapterTests.java
 //SOURCES Exhibition.java
+//SOURCES NavigationTests.java
 //SOURCES PlayPage.java
 //SOURCES PlayTests.java
 //SOURCES Reports.java
@@ -111,6 +112,7 @@ public final class BookInBrowser implements Callable<Integer> {
         jobs.add(visitor -> new ScenarioTests(visitor, visitor.exhibition()).run());
         jobs.add(visitor -> new ReportTests(visitor, visitor.exhibition(), samples).run());
         jobs.add(visitor -> new ChapterTests(visitor, visitor.exhibition()).run());
+        jobs.add(visitor -> new NavigationTests(visitor, visitor.exhibition()).run());
         jobs.add(Visitor::clickOnEverything);
         pages(book).forEach(page -> jobs.add(visitor -> visitor.lookAt(page)));
         return jobs;

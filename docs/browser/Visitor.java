@@ -7,11 +7,11 @@ import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.PlaywrightException;
 import com.microsoft.playwright.options.ColorScheme;
+import com.microsoft.playwright.options.ReducedMotion;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 
 /** One reader with a browser of their own, who looks at pages and clicks on what can be clicked. */
 final class Visitor {
@@ -86,6 +86,8 @@ final class Visitor {
     void lookAt(String name) {
         if (reader == null) {
             reader = context(WIDTHS.getFirst()).newPage();
+            // Keeps the landing page still while it is inspected.
+            reader.emulateMedia(new Page.EmulateMediaOptions().setReducedMotion(ReducedMotion.REDUCE));
         }
         for (int width : WIDTHS) {
             for (ColorScheme scheme : SCHEMES) {
@@ -227,8 +229,6 @@ final class Visitor {
             test("the Next links visit every page in the contents", page, this::walk);
             test("the contents link to a chapter", page, this::useMap);
             test("a keyboard search opens a section", page, this::search);
-            test("a search opens the exact term", page, this::searchForNamed);
-            test("a search finds words with punctuation", page, this::searchWithSigns);
             test("a search that finds nothing says so, and Escape closes it", page, this::searchInVain);
             test("code is copied as it is", page, this::copy);
             test("copying a console block copies only the command", page, this::copyCommand);
@@ -286,33 +286,6 @@ final class Visitor {
         page.keyboard().press("Enter");
         page.waitForURL(target);
         require(page.locator("article").innerText().toLowerCase().contains("bound"), page.url() + " has no bound");
-    }
-
-    /** One word as well as many, of a term, a history and a node of the gallery. */
-    private void searchForNamed(Page page) throws Wrong {
-        var places = Map.of(
-                "crdts", "glossary.html#crdt",
-                "lost updates", "consistency-models.html#lost-update",
-                "conflict-wins-later", "gallery.html#row-");
-        for (var place : places.entrySet()) {
-            open(page, "index.html");
-            page.keyboard().press("/");
-            page.keyboard().type(place.getKey());
-            var first = page.locator(".found a").first();
-            var target = (String) first.evaluate("link => link.href");
-            require(target.contains("/" + place.getValue()), place.getKey() + " leads to " + target);
-            follow(page, first);
-            require(isInView(page, target.replaceFirst(".*#", "")), target + " is out of view");
-        }
-    }
-
-    private void searchWithSigns(Page page) throws Wrong {
-        for (var term : List.of("lin-kv", "--rate")) {
-            open(page, "index.html");
-            page.keyboard().press("/");
-            page.keyboard().type(term);
-            page.locator(".found li").first().waitFor();
-        }
     }
 
     private void searchInVain(Page page) throws Wrong {

@@ -179,7 +179,7 @@ public final class Course {
             new Part(
                     "Guides",
                     List.of(
-                            page("the-kernel", "The kernel: writing a node"),
+                            page("the-kernel", "The kernel"),
                             page("other-languages", "Other languages"),
                             page("testing", "Testing your own protocol"),
                             page("broker", "The broker"),

@@ -1,6 +1,10 @@
 package site;
 
-import java.nio.charset.StandardCharsets;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.FileNotFoundException;
+import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -12,71 +16,97 @@ import org.jsoup.select.Elements;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * What can be searched for, as a script: a page that is opened from a folder may load one, while it may not fetch a file. The
- * script that searches is in the theme.
+ * The places that {@code docs/theme/search.js} can find, together with the search library. They form a script, because a
+ * page that is opened from a folder may load a script but may not fetch a file.
  */
 final class SearchIndex {
     static final String FILE = "search-index.js";
 
+    private static final String LUNR = "/META-INF/resources/webjars/lunr/2.3.9/";
+
     private final List<Place> places = new ArrayList<>();
 
-    /**
-     * What a search can lead to.
-     *
-     * @param href of a page, with the section
-     * @param heading of the section; of what is above the first one, the page's title again
-     */
-    private record Place(String href, String page, String heading, String text) {}
+    /** The search gives each kind its own weight. */
+    private enum Kind {
+        CHAPTER,
+        PAGE,
+        TERM,
+        SECTION,
+        ROW,
+        SOURCE
+    }
+
+    private record Place(Kind kind, String href, String page, String heading, String text) {}
 
     SearchIndex(Map<Course.Entry, Document> pages, Collection<Path> sources) {
-        pages.forEach((entry, page) -> addSections(entry.name() + ".html", page));
-        for (var source : sources)
-            places.add(new Place(
-                    Links.sourcePage(source), "Source", source.toString().replace('\\', '/'), ""));
+        pages.forEach(this::addPage);
+        for (Path source : sources) {
+            String name = source.toString().replace('\\', '/');
+            places.add(new Place(Kind.SOURCE, Links.sourcePage(source), "Source", name, ""));
+        }
     }
 
-    private void addSections(String file, Document page) {
-        var article = page.selectFirst("article").clone();
+    /** Takes a copy of the page apart, so that each word belongs only to the innermost place around it. */
+    private void addPage(Course.Entry entry, Document page) {
+        Element article = page.expectFirst("article").clone();
         article.select("svg, .bar, .anchor").remove();
-        var title = article.selectFirst("h1").text();
-        addNamed(file, title, article);
-        var sections = article.select(".sect1, .sect2");
-        for (var section : sections) section.remove(); // a section's words are not those of the one around it
-        add(file, title, article.selectFirst("h1"), article);
-        for (var section : sections) {
-            var heading = section.selectFirst("h2, h3");
-            add(file + "#" + heading.id(), title, heading, section);
+        String heading = takeText(article.expectFirst("h1"));
+        String title = entry.isChapter() ? entry.name() + " " + Course.fullTitle(entry) : heading;
+        String file = entry.name() + ".html";
+        addTerms(file, title, article);
+        addListingsAndRows(file, title, article);
+        Elements sections = article.select(".sect1, .sect2").remove();
+        places.add(new Place(entry.isChapter() ? Kind.CHAPTER : Kind.PAGE, file, title, title, article.text()));
+        for (Element section : sections) {
+            Element name = section.expectFirst("h2, h3");
+            places.add(new Place(Kind.SECTION, file + "#" + name.id(), title, takeText(name), section.text()));
         }
     }
 
-    /** What has an address of its own: terms with what they mean, listings with a title, and rows of tables. */
-    private void addNamed(String file, String page, Element article) {
-        var meanings = new Elements();
-        for (var term : article.select("dt:has(> a[id])")) {
-            var meaning = term.nextElementSiblings().select("dd").first();
-            meanings.add(meaning); // which several terms may have in common
-            add(file + "#" + term.selectFirst("a").id(), page, term, meaning);
+    private void addTerms(String file, String title, Element article) {
+        var definitions = new Elements();
+        for (Element term : article.select("dt:has(> a[id])")) {
+            Element definition = term.nextElementSiblings().expectFirst("dd");
+            definitions.add(definition);
+            String href = file + "#" + term.expectFirst("a").id();
+            places.add(new Place(Kind.TERM, href, title, takeText(term), definition.text()));
         }
-        meanings.remove();
-        for (var listing : article.select(".listingblock[id]:has(> .title)")) {
-            listing.remove();
-            add(file + "#" + listing.id(), page, listing.selectFirst(".title"), listing);
+        definitions.remove(); // Only now, because several terms may share one.
+    }
+
+    /** A row counts if it has an address, or describes an option, a method or another name. */
+    private void addListingsAndRows(String file, String title, Element article) {
+        for (Element listing : article.select(".listingblock[id]:has(> .title)")) {
+            String name = takeText(listing.expectFirst(".title"));
+            places.add(new Place(Kind.TERM, file + "#" + listing.id(), title, name, takeText(listing)));
         }
-        for (var row : article.select("tr[id]")) {
-            row.remove();
-            var linked = row.select("a").text(); // a search for that leads here first, where its words are
-            places.add(new Place(file + "#" + row.id(), page, linked.isEmpty() ? page : linked, row.text()));
+        for (Element row : article.select("tr[id], .sect1 tr:has(> td:first-child code)")) {
+            Element anchor =
+                    row.hasAttr("id") ? row : row.closest(".sect1, .sect2").expectFirst("h2, h3");
+            String links = row.hasAttr("id") ? row.select("a").text() : "";
+            String name = links.isEmpty() ? takeText(row.child(0)) : links;
+            places.add(new Place(Kind.ROW, file + "#" + anchor.id(), title, name, takeText(row)));
         }
     }
 
-    private void add(String href, String page, Element heading, Element section) {
-        var words = heading.text();
-        heading.remove();
-        places.add(new Place(href, page, words, section.text()));
+    private static String takeText(Element element) {
+        element.remove();
+        return element.text();
     }
 
-    byte[] bytes() {
-        var json = JsonMapper.shared().writeValueAsString(places);
-        return ("window.bookIndex = " + json + ";\n").getBytes(StandardCharsets.UTF_8);
+    byte[] bytes() throws IOException {
+        String json = JsonMapper.shared().writeValueAsString(places);
+        return "window.bookIndex = %s;\n/* Lunr\n%s*/\n%s"
+                .formatted(json, library("LICENSE"), library("lunr.min.js"))
+                .getBytes(UTF_8);
+    }
+
+    private static String library(String name) throws IOException {
+        try (InputStream in = SearchIndex.class.getResourceAsStream(LUNR + name)) {
+            if (in == null) {
+                throw new FileNotFoundException(LUNR + name + " is not on the class path");
+            }
+            return new String(in.readAllBytes(), UTF_8);
+        }
     }
 }

@@ -20,7 +20,7 @@ import org.jsoup.nodes.Document;
 
 /** All pages of the book, with their links checked. */
 public final class Site {
-    private static final List<String> THEME = List.of("pictures.css", "book.css", "book.js", "knob.js");
+    private static final List<String> THEME = List.of("pictures.css", "book.css", "book.js", "knob.js", "search.js");
 
     /** Folders that may have pictures and stories. */
     private static final List<String> MATERIAL = List.of("challenges", "docs");

@@ -22,6 +22,7 @@ final class Template {
         <link rel="stylesheet" href="book.css">
         <script src="knob.js" defer></script>
         <script src="book.js" defer></script>
+        <script src="search.js" defer></script>
         </head>
         <body>
         <a class="skip" href="#text">Skip to the content</a>
@@ -29,7 +30,7 @@ final class Template {
         <a class="home">Gossip Glomers<span> in Java</span></a>
         <div role="search" hidden>
         <input type="search" aria-label="Search the course" aria-keyshortcuts="/"
-           placeholder="Search (press /)" autocomplete="off">
+           placeholder="Search (/)" autocomplete="off">
         <div class="found" hidden><p role="status"></p><ol></ol></div>
         </div>
         <a class="to-map" href="#map">Contents</a>

@@ -5,6 +5,8 @@
 /** @typedef {{label: string, file: string, steps: RecordedStep[], data: RunData}} RecordedRun */
 /** @typedef {{fields: string[], runs: RecordedRun[]}} Recording */
 
+const CAPTION_MILLIS = 2000;
+
 class ScenarioPlayer {
   #view;
   #run;
@@ -32,6 +34,28 @@ class ScenarioPlayer {
       this.#view.element);
     this.#view.player.addEventListener("move", () => this.#draw());
     this.#show(this.#run);
+  }
+
+  /** Plays the steps in a loop, with time to read each caption, until the reader uses a control. */
+  autoplay() {
+    const player = this.#view.player;
+    const captions = this.element.querySelector(".scenario-captions");
+    let timer = 0;
+    const scheduleNextStep = () => {
+      clearTimeout(timer);
+      if (!player.isPlaying) {
+        timer = setTimeout(() => this.#playStep(this.#upcomingStep), CAPTION_MILLIS);
+      }
+    };
+    const stop = () => {
+      clearTimeout(timer);
+      player.removeEventListener("move", scheduleNextStep);
+      captions?.setAttribute("aria-live", "polite");
+    };
+    captions?.setAttribute("aria-live", "off");
+    player.addEventListener("move", scheduleNextStep);
+    ["click", "focusin", "input"].forEach(type => this.element.addEventListener(type, stop));
+    this.#playStep(0);
   }
 
   get #currentStep() {
@@ -104,5 +128,14 @@ function captionOf({ action, outcome }) {
 }
 
 document.querySelectorAll("script.recording").forEach((script, index) => {
-  script.after(new ScenarioPlayer(JSON.parse(script.textContent ?? ""), index + 1).element);
+  const player = new ScenarioPlayer(JSON.parse(script.textContent ?? ""), index + 1);
+  const paragraph = script.previousElementSibling;
+  if (paragraph?.matches(".autoplay")) {
+    paragraph.before(player.element);
+    if (!matchMedia("(prefers-reduced-motion)").matches) {
+      player.autoplay();
+    }
+  } else {
+    script.after(player.element);
+  }
 });

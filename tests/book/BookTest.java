@@ -147,7 +147,7 @@ class BookTest extends WithPress {
         var files = new Site(SmallBook.in(folder, "See link:1.java[]."), press).build();
         var script = new String(files.get("search-index.js"), StandardCharsets.UTF_8);
         assertTrue(script.startsWith("window.bookIndex = "), script);
-        var places = Json.MAPPER.readTree(script.substring(script.indexOf('['), script.lastIndexOf(']') + 1));
+        var places = Json.MAPPER.readTree(script.substring(script.indexOf('['), script.indexOf(";\n")));
         var found = new ArrayList<String>();
         for (var place : places)
             found.add(
@@ -156,7 +156,7 @@ class BookTest extends WithPress {
         assertEquals(
                 List.of(
                         "index.html The course: A page.",
-                        "1.html 1: Echo: See 1.java.",
+                        "1.html 1 Echo: See 1.java.",
                         "1.html#idea Idea: None.",
                         "code-challenges-1.java.html challenges/1.java: "),
                 found.subList(0, 4));

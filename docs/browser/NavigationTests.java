@@ -1,0 +1,161 @@
+package browser;
+
+import static browser.Visitor.require;
+import static java.util.Map.entry;
+
+import com.microsoft.playwright.Browser;
+import com.microsoft.playwright.BrowserContext;
+import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.Route;
+import com.microsoft.playwright.options.ReducedMotion;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/** Tests how a reader finds a page: the landing page, the sidebar, the search and old addresses. */
+record NavigationTests(Visitor visitor, Exhibition exhibition) {
+    private static final int DESKTOP_WIDTH = 1280;
+    private static final long FIRST_STEP_MILLIS = 5000;
+
+    /** The test answers every request itself. */
+    private static final String SITE = "https://pages.invalid/course/";
+
+    /** Each query, and how the address of its first result begins. */
+    private static final Map<String, String> SEARCHES = Map.ofEntries(
+            entry("raft", "8a.html"),
+            entry("3c", "3c.html"),
+            entry("linearizable", "glossary.html#linearizable"),
+            entry("invariant", "glossary.html#invariant"),
+            entry("crdts", "glossary.html#crdt"),
+            entry("lin-kv", "glossary.html#services"),
+            entry("lost updates", "consistency-models.html#lost-update"),
+            entry("run maelstrom", "setup.html#maelstrom"),
+            entry("how do I debug a failure", "reading-a-run.html"),
+            entry("test my own protocol", "testing.html"),
+            entry("troublesh", "setup.html#troubleshooting"),
+            entry("start the broker", "commands.html#start-the-broker"),
+            entry("--latency-dist", "commands.html#check"),
+            entry("conflict-wins-later", "gallery.html#row-"));
+
+    private static final Map<String, String> REDIRECTS = Map.ofEntries(
+            entry("bibliography.html", "index.html#further-reading"),
+            entry("capacity.html", "figures.html#capacity"),
+            entry("debugging.html", "reading-a-run.html#debug"),
+            entry("histories.html", "commands.html#judging-a-history"),
+            entry("launcher.html", "setup.html#build-cache"),
+            entry("options.html", "commands.html#options"),
+            entry("report.html", "reading-a-run.html#report"),
+            entry("results.html", "commands.html#results"),
+            entry("results.html#liveness", "how-the-judge-works.html#liveness"),
+            entry("runs.html#stress", "how-the-judge-works.html#stress"),
+            entry("runs.html#no-such-section", "how-the-judge-works.html#seeds"),
+            entry("three-judges.html", "figures.html#three-judges"),
+            entry("workspace.html", "workshop.html#files"));
+
+    void run() {
+        try (BrowserContext context = visitor.context(DESKTOP_WIDTH)) {
+            Page page = context.newPage();
+            visitor.test("navigation: the sidebar stays, with the current page in view", page, this::scroll);
+            SEARCHES.forEach((query, first) ->
+                    visitor.test("navigation: a search for " + query, page, _ -> search(page, query, first)));
+            REDIRECTS.forEach((from, to) ->
+                    visitor.test("navigation: " + from + " redirects", page, _ -> redirect(page, from, to)));
+            visitor.test("navigation: the site works under a sub-path", context.newPage(), this::browse);
+            visitor.test("navigation: the landing page moves, unless motion is reduced", page, this::land);
+        }
+        var withoutScripts = new Browser.NewContextOptions().setJavaScriptEnabled(false);
+        try (BrowserContext context = exhibition.browser().newContext(withoutScripts)) {
+            visitor.test(
+                    "navigation: a redirect works without JavaScript",
+                    context.newPage(),
+                    page -> redirect(page, "workspace.html", "workshop.html#files"));
+        }
+    }
+
+    private void scroll(Page page) throws Visitor.Wrong {
+        page.navigate(exhibition.address("glossary.html"));
+        requireInView(page.locator("h1"));
+        for (double fraction : new double[] {0, 0.5, 1}) {
+            page.evaluate("fraction => scrollTo(0, fraction * document.body.scrollHeight)", fraction);
+            requireInView(page.locator("#map [aria-current]"));
+        }
+        Object position = page.evaluate("scrollY");
+        page.keyboard().type("/raft");
+        requireInView(page.locator(".found a").first());
+        require(position.equals(page.evaluate("scrollY")), "a search scrolls the text");
+    }
+
+    private void search(Page page, String query, String expected) throws Visitor.Wrong {
+        if (!page.url().endsWith("/1.html")) {
+            page.navigate(exhibition.address("1.html"));
+        }
+        page.locator("[type=search]").fill(query);
+        String first = page.locator(".found a").first().getAttribute("href");
+        require(first.startsWith(expected), "ranks " + first + " first, instead of " + expected);
+    }
+
+    private void redirect(Page page, String from, String to) throws Visitor.Wrong {
+        String folder = exhibition.book().toUri().toString();
+        page.navigate(folder + from);
+        page.waitForURL(url -> url.endsWith("/" + to));
+        requireInView(page.locator(":target"));
+    }
+
+    private void land(Page page) throws Visitor.Wrong {
+        page.clock().install();
+        page.navigate(exhibition.address("index.html"));
+        requireInView(page.locator(".scenario-player svg").first());
+        requireInView(page.getByText("Read chapter 1"));
+        page.clock().runFor(FIRST_STEP_MILLIS);
+        page.locator(".scenario-steps [aria-current=step]:not(:text-is('1'))").waitFor();
+        page.emulateMedia(new Page.EmulateMediaOptions().setReducedMotion(ReducedMotion.REDUCE));
+        page.reload();
+        require(page.locator(".player .toggle").textContent().equals("Play"), "plays with reduced motion");
+    }
+
+    /** Serves the site as GitHub Pages serves a project's: in a folder, with nothing at the root. */
+    private void serve(Route route, List<String> missing) {
+        String url = route.request().url();
+        Path file = exhibition.book().resolve(url.equals(SITE) ? "index.html" : url.replace(SITE, ""));
+        if (url.startsWith(SITE) && Files.isRegularFile(file)) {
+            route.fulfill(new Route.FulfillOptions().setPath(file));
+        } else {
+            missing.add(url);
+            route.abort();
+        }
+    }
+
+    private void browse(Page page) throws Visitor.Wrong {
+        var missing = new ArrayList<String>();
+        page.route(_ -> true, route -> serve(route, missing));
+        page.navigate(SITE);
+        page.locator(".scenario-player").waitFor();
+        page.getByText("Read chapter 1").click();
+        page.waitForURL(SITE + "1.html");
+        page.locator(".facts a").click();
+        page.waitForURL(SITE + "code-challenges-1.java.html");
+        page.keyboard().type("/quorum\n");
+        page.waitForURL(SITE + "glossary.html#quorum");
+        requireInView(page.locator("dt:has(:target)"));
+        page.navigate(SITE + "debugging.html");
+        page.waitForURL(SITE + "reading-a-run.html#debug");
+        page.locator("a[href^=report-]").click();
+        page.waitForURL(SITE + "report-*.html");
+        require(missing.isEmpty(), "cannot load " + missing);
+        visitor.excuseRequestsTo(SITE);
+    }
+
+    /** Requires that the element's centre is on the screen, and that nothing covers it. */
+    private static void requireInView(Locator element) throws Visitor.Wrong {
+        Object isOnTop = element.evaluate("""
+            element => {
+              const box = element.getBoundingClientRect();
+              return element.contains(document.elementFromPoint(box.x + box.width / 2, box.y + box.height / 2));
+            }\
+            """);
+        require(Boolean.TRUE.equals(isOnTop), element.textContent() + " is out of view");
+    }
+}
