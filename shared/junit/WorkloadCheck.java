@@ -141,8 +141,13 @@ public final class WorkloadCheck {
             return List.of(firstTrial().with(Arguments.parse("", options)));
         }
         try {
+            boolean hasOwnLimits = !firstTrial()
+                    .limits()
+                    .equals(runs.target().trials(runs.options()).getFirst().limits());
             return runs.target().trials(Arguments.normalised(options)).stream()
-                    .map(official -> firstTrial().with(official.options()).with(official.limits()))
+                    .map(official -> firstTrial()
+                            .with(official.options())
+                            .with((hasOwnLimits ? firstTrial() : official).limits()))
                     .toList();
         } catch (UserError e) {
             throw new IllegalArgumentException(e.getMessage());
@@ -158,9 +163,9 @@ public final class WorkloadCheck {
         return withTrials(Trial::strict, runs.mode());
     }
 
-    /** Fails a run that sends more messages, or takes longer, than this. */
+    /** Fails a run that sends more messages, or takes longer, than this. Small runs and stress runs are exempt. */
     public WorkloadCheck limits(Limits limits) {
-        return adjust(current -> current.with(limits));
+        return withTrials(current -> current.with(limits), runs.mode());
     }
 
     /**
@@ -205,6 +210,10 @@ public final class WorkloadCheck {
     }
 
     private WorkloadCheck adjustStress(UnaryOperator<Stress> change) {
+        if (runs.mode() == Mode.STRESS) {
+            throw new IllegalStateException(
+                    "--stress chooses this setting for each seed; remove it, and call stress(seed)");
+        }
         Stress current = firstTrial()
                 .stress()
                 .orElseThrow(
@@ -212,7 +221,10 @@ public final class WorkloadCheck {
         return adjust(stressed -> stressed.with(change.apply(current)));
     }
 
-    /** Changes the run in a way that has no option, for example to give it a script of operations. */
+    /**
+     * Changes the run in a way that has no option, for example to give it a script of operations. As with an option,
+     * a stage then makes only that run, without its small runs and stress runs.
+     */
     public WorkloadCheck adjust(UnaryOperator<Trial> change) {
         return withTrials(change, runs.mode() == Mode.STRESS ? Mode.STRESS : Mode.OFFICIAL);
     }

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import bench.explain.Explanation;
 import bench.explain.ExplanationText;
+import bench.run.Limits;
 import bench.run.Stress;
 import bench.run.StressStyle;
 import bench.source.Compilation;
@@ -206,6 +207,24 @@ class WorkloadCheckTest {
         assertEquals(ExitCodes.FAIL, command.exit());
         String expected = String.join("\n", ExplanationText.of(explanation)).split("Replay: ")[0];
         assertTrue(command.out().contains(expected), () -> expected + command.out());
+    }
+
+    @Test
+    @Tag("long")
+    void limitsKeepTheRunsOfAStageAndOutlastOptions() {
+        WorkloadCheck raft =
+                WorkloadCheck.of(Path.of("challenges/variants/8c-forgets-vote.java"), Workloads.named("lin-kv"));
+        assertThrows(
+                WorkloadFailure.class,
+                () -> run(
+                        raft.stage("8c").limits(new Limits(1000.0, null, null)).seed(3)));
+
+        WorkloadCheck flood = WorkloadCheck.of(Path.of("challenges/3b.java"), Workloads.named("broadcast"));
+        WorkloadCheck limited =
+                flood.stage("3b").limits(new Limits(0.01, null, null)).options("--time-limit 3");
+        String message =
+                assertThrows(WorkloadFailure.class, () -> run(limited.seeds(1))).getMessage();
+        assertTrue(message.contains("too many messages"), message);
     }
 
     @Test

@@ -114,6 +114,9 @@ public final class Install implements Callable<Integer> {
             Path installed = repository.install(artifact);
             spec.commandLine().getOut().println("Installed " + artifact.coordinates() + " in " + installed);
         }
+        spec.commandLine()
+                .getOut()
+                .println("If a workspace is older than the course, run ./jbang start in it to update its kernel.");
     }
 
     private static List<Artifact> artifacts(Path shared) throws IOException, SourceProblem {
