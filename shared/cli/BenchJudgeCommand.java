@@ -1,5 +1,7 @@
 package cli;
 
+import bench.edn.KvNotation;
+import bench.history.BadHistory;
 import bench.process.Children;
 import bench.source.SourceProblem;
 import bench.support.ExitCodes;
@@ -7,6 +9,8 @@ import bench.support.Repository;
 import bench.support.UserError;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -18,6 +22,7 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 import tools.measure.CheckComparison;
 import tools.measure.judge.Checkers;
+import tools.measure.judge.KvFiles;
 import tools.measure.judge.Runs;
 import tools.measure.judge.Sheet;
 
@@ -41,7 +46,8 @@ final class BenchJudgeCommand implements Callable<Integer> {
     @Parameters(
             arity = "0..*",
             paramLabel = "PART",
-            description = "Measure only these parts: 3c, 3d, 5c, 6c, registers, lists, linearizability, files.")
+            description = "Measure only these parts: 3c, 3d, 5c, 6c, registers, lists, linearizability, files."
+                    + " A part can also be a history file of the workload kv.")
     private List<String> parts = PARTS;
 
     @Option(names = "--seeds", paramLabel = "N", description = "Number of seeds of 3c to simulate. Default: 1000.")
@@ -82,8 +88,9 @@ final class BenchJudgeCommand implements Callable<Integer> {
             return ExitCodes.PASS;
         }
         for (var part : parts)
-            if (!PARTS.contains(part))
-                throw new UserError("there is no part \"" + part + "\". The parts are " + String.join(", ", PARTS));
+            if (!PARTS.contains(part) && !Files.isRegularFile(Path.of(part)))
+                throw new UserError("there is no part \"" + part + "\". The parts are " + String.join(", ", PARTS)
+                        + ", or a history file of the workload kv");
         UserError.unlessBetween("--seeds", seeds, 1, 1_000_000);
         UserError.unlessBetween("--operations", operations, LEAST_OPERATIONS, MOST_OPERATIONS);
         if (!(seconds >= 0 && seconds <= 3600))
@@ -95,14 +102,25 @@ final class BenchJudgeCommand implements Callable<Integer> {
 
     private void measure(Sheet sheet) throws IOException, SourceProblem {
         var checkers = new Checkers(operations, sheet);
+        var kvFiles = new KvFiles(sheet);
         for (var part : parts)
             switch (part) {
                 case "registers" -> checkers.measureRegisters();
                 case "lists" -> checkers.measureLists();
                 case "linearizability" -> checkers.measureLinearizability();
                 case "files" -> checkers.measureFiles();
-                default -> measureRuns(part, sheet);
+                case String stage when Runs.STAGES.contains(stage) -> measureRuns(stage, sheet);
+                default -> measureFile(Path.of(part), kvFiles);
             }
+    }
+
+    private static void measureFile(Path file, KvFiles kvFiles) {
+        String name = file.getFileName().toString().replaceFirst("\\..*", "");
+        try {
+            kvFiles.measure(name, new HistorySource(file).read(new KvNotation()).history());
+        } catch (BadHistory e) {
+            throw new UserError(file + " is not a history of the workload kv: " + e.getMessage());
+        }
     }
 
     private void measureRuns(String stage, Sheet sheet) throws SourceProblem {

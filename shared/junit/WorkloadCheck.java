@@ -11,6 +11,8 @@ import bench.check.SeedChoice;
 import bench.check.StressRuns;
 import bench.check.Subject;
 import bench.check.Target;
+import bench.checker.Findings;
+import bench.checker.linearizable.StateMachine;
 import bench.run.Arguments;
 import bench.run.Limits;
 import bench.run.Stage;
@@ -20,12 +22,15 @@ import bench.run.Trial;
 import bench.source.NodeSource;
 import bench.source.SourceProblem;
 import bench.support.UserError;
+import bench.workload.MachineWorkload;
+import bench.workload.Turn;
 import bench.workload.Workload;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import node.Node;
 import sim.runtime.NodeOutput;
@@ -75,6 +80,12 @@ public final class WorkloadCheck {
         } catch (SourceProblem e) {
             throw new IllegalArgumentException(e.getMessage());
         }
+    }
+
+    /** Returns a check that sends the generator's requests, and requires linearizable replies. */
+    public static <Q> WorkloadCheck of(
+            Class<? extends Node> node, StateMachine<?, Q> machine, Function<Turn, ? extends Q> generator) {
+        return of(node, new MachineWorkload<>(machine.getClass().getName(), machine, generator));
     }
 
     /**
@@ -256,7 +267,8 @@ public final class WorkloadCheck {
      * Runs the seeds in order, until one fails.
      *
      * @throws WorkloadFailure if a run fails
-     * @throws AssertionError if the node cannot be compiled or constructed, or if every run is vacuous
+     * @throws AssertionError if the node cannot be compiled or constructed, if every run is vacuous, or if a state
+     *     machine leaves a run undecided
      */
     public void assertPasses() {
         assertPasses(TestId.ofCaller(), Settings.SYSTEM);
@@ -269,6 +281,9 @@ public final class WorkloadCheck {
             CheckResult result = Checks.run(CheckRequest.of(subject, runs.trials(), runs.options())
                     .with(runs.mode())
                     .with(choice));
+            if (result.firstFailure().isEmpty() && firstTrial().workload() instanceof MachineWorkload) {
+                result.runs().forEach(this::requireDecided);
+            }
             switch (result.verdict()) {
                 case FAIL ->
                     throw new FailedCheck(Explanations.of(result, Monitor.silent()), test, settings).explained();
@@ -277,6 +292,15 @@ public final class WorkloadCheck {
             }
         } catch (SourceProblem e) {
             throw new AssertionError(e.getMessage());
+        }
+    }
+
+    /** A violation is harder to decide than a correct run, so the seeds that pass cannot vouch for this one. */
+    private void requireDecided(Run run) {
+        Findings findings = run.outcome().opinion().findings();
+        if (!findings.undecided().isEmpty()) {
+            throw new AssertionError(runs.target().name() + ", seed " + run.seed() + ": " + findings.vacuous() + ". "
+                    + RecordedHistory.UNDECIDED_ADVICE);
         }
     }
 

@@ -1,6 +1,7 @@
 package play;
 
 import bench.edn.JsonActions;
+import bench.history.Op;
 import bench.run.Script;
 import bench.support.UserError;
 import bench.workload.Generator;
@@ -14,7 +15,6 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import node.Json;
 import play.RequestRules.UniqueWrite;
 
 /** The clients' operations: those that the user types, examples for the form, and the background load. */
@@ -114,7 +114,7 @@ final class Operations<A> {
     }
 
     private String nameOf(A operation) {
-        return Json.typeOf(operation.getClass());
+        return Op.nameOf(operation);
     }
 
     /** Returns the plan's requests and its load, up to a time. The load leaves out values that the user writes. */

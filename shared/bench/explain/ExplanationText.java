@@ -56,8 +56,18 @@ public final class ExplanationText {
     /** @param paragraph lays out a label and its text */
     private static List<String> diagnosis(Explanation explanation, BiFunction<String, String, List<String>> paragraph) {
         var lines = new ArrayList<String>();
-        // Without a cause, the facts alone may not show what is wrong. A whole run's anomaly is in the table above.
-        if (explanation.cause() == null && explanation.shrunk() != null) {
+        List<String> problemLines = explanation.problem().lines().toList();
+        if (explanation.anomaly().equals("nonlinearizable")
+                && problemLines.size() > 1
+                && explanation.shrunk() != null) {
+            // A state machine's counterexample has the model's state, which the timeline cannot show.
+            String label = "Problem: ";
+            for (String line : problemLines) {
+                lines.addAll(paragraph.apply(label, Phrases.abbreviate(line, LONGEST_PROBLEM)));
+                label = "  ";
+            }
+        } else if (explanation.cause() == null && explanation.shrunk() != null) {
+            // Without a cause, the facts alone may not show what is wrong. A whole run's anomaly is in the table above.
             var problem = explanation.problem().lines().findFirst().orElse("");
             boolean isInWhy =
                     explanation.why().contains(FINAL_PLACE.matcher(problem).replaceFirst(""));

@@ -109,6 +109,16 @@ public record Op<A>(
 
     /** The operation's kind in Jepsen's spelling: the action's name in snake case. */
     public String f() {
-        return Json.typeOf(action.getClass());
+        return nameOf(action);
+    }
+
+    /** Returns the kind of operation that an action stands for. */
+    public static String nameOf(Object action) {
+        return action instanceof Named named ? named.operationName() : Json.typeOf(action.getClass());
+    }
+
+    /** An action whose class stands for several kinds of operation. */
+    public interface Named {
+        String operationName();
     }
 }

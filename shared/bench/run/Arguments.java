@@ -118,7 +118,7 @@ public final class Arguments {
 
     @Option(names = "--key-count", paramLabel = "N", description = "Number of keys in use at a time.")
     @Range(least = 1, most = 1_000_000)
-    @Only({"kafka", "txn-"})
+    @Only({"kafka", "kv", "txn-"})
     private Integer keyCount;
 
     @Option(

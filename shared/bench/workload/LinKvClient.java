@@ -25,7 +25,11 @@ final class LinKvClient extends Client<KvAction> {
     private final Duration timeout;
 
     LinKvClient(Options options) {
-        this.timeout = Duration.ofMillis(Math.max((long) (10 * options.latencyMillis()), 1000));
+        this.timeout = timeout(options);
+    }
+
+    static Duration timeout(Options options) {
+        return Duration.ofMillis(Math.max((long) (10 * options.latencyMillis()), 1000));
     }
 
     @Override

@@ -2,7 +2,7 @@ package bench.workload;
 
 import java.util.List;
 
-/** All workloads there are: Maelstrom's, by its names, and {@code election}. */
+/** All workloads there are: Maelstrom's, by its names, {@code election} and {@code kv}. */
 public final class Workloads {
     private static final List<Workload<?>> ALL = List.of(
             new BroadcastWorkload(),
@@ -11,6 +11,7 @@ public final class Workloads {
             CounterWorkload.growing(),
             new GSetWorkload(),
             new KafkaWorkload(),
+            new KvWorkload(),
             new LinKvWorkload(),
             CounterWorkload.upAndDown(),
             new TxnListAppendWorkload(),

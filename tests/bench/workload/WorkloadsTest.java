@@ -13,8 +13,8 @@ class WorkloadsTest {
                 .forEach(name -> assertEquals(name, Workloads.named(name).name()));
         var e = assertThrows(IllegalArgumentException.class, () -> Workloads.named("brodcast"));
         assertEquals(
-                "unknown workload \"brodcast\"; choose from broadcast, echo, election, g-counter, g-set, kafka, lin-kv,"
-                        + " pn-counter, txn-list-append, txn-rw-register, unique-ids",
+                "unknown workload \"brodcast\"; choose from broadcast, echo, election, g-counter, g-set, kafka, kv,"
+                        + " lin-kv, pn-counter, txn-list-append, txn-rw-register, unique-ids",
                 e.getMessage());
     }
 }

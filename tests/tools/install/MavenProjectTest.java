@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("long")
 @DisabledOnOs(OS.WINDOWS)
 class MavenProjectTest {
-    private static final Path EXAMPLE = Path.of("tests/twophase");
+    private static final List<String> EXAMPLES = List.of("twophase", "lease");
     private static final Pattern SHOWN_FAILURE =
             Pattern.compile("^\\[source\\.failure,console]\n----\n(.*?)^----$", Pattern.MULTILINE | Pattern.DOTALL);
     private static final Pattern REPORT = Pattern.compile("Report: (file:\\S+)");
@@ -70,17 +70,19 @@ class MavenProjectTest {
                 Files.readString(test)
                         .replace("DurableNode::new", "TwoPhaseNode::new")
                         .replace("DurableNode.class", "ImpatientNode.class"));
+        Path leaseTest = project.resolve("src/test/java/lease/LeaseTest.java");
+        Files.writeString(leaseTest, Files.readString(leaseTest).replace("FencedNode.class", "LeaseNode.class"));
 
         String output = runIn(project, "mvn", "--batch-mode", "-Dmaven.repo.local=" + repository, "test")
                 .output();
 
-        assertTrue(output.contains("Failures: 3, Errors: 0"), output);
+        assertTrue(output.contains("Failures: 4, Errors: 0"), output);
         List<String> shown = SHOWN_FAILURE
                 .matcher(Files.readString(Path.of("docs/testing.adoc")))
                 .results()
                 .map(listing -> listing.group(1))
                 .toList();
-        assertEquals(2, shown.size());
+        assertEquals(3, shown.size());
         for (String part : String.join("...", shown).split("\\.\\.\\.")) {
             assertTrue(words(output).contains(words(part)), () -> "the page shows\n" + part + "\nbut got\n" + output);
         }
@@ -89,20 +91,25 @@ class MavenProjectTest {
                 .map(report -> Path.of(URI.create(report.group(1))))
                 .distinct()
                 .toList();
-        assertEquals(3, reports.size(), output);
+        assertEquals(4, reports.size(), output);
         for (Path report : reports) {
             assertTrue(Files.isSameFile(project.resolve("target/simulation-reports"), report.getParent()));
-            assertTrue(Files.readString(report).contains("class TwoPhaseNode"), report + " lacks the source");
+            String node = report.getFileName().toString().startsWith("lease.") ? "LeaseNode" : "TwoPhaseNode";
+            assertTrue(Files.readString(report).contains("class " + node), report + " lacks the source");
         }
     }
 
     private Path copyExample() throws IOException {
         Path project = temp.resolve("my project");
-        for (Path file : list(EXAMPLE)) {
-            String name = file.getFileName().toString();
-            String sources = name.endsWith("Node.java") ? "src/main/java/twophase" : "src/test/java/twophase";
-            Path folder = name.equals("pom.xml") ? project : project.resolve(sources);
-            Files.copy(file, Files.createDirectories(folder).resolve(name));
+        for (String example : EXAMPLES) {
+            for (Path file : list(Path.of("tests", example))) {
+                String name = file.getFileName().toString();
+                String sources = name.endsWith("Node.java") ? "src/main/java" : "src/test/java";
+                Path folder = name.equals("pom.xml")
+                        ? project
+                        : project.resolve(sources).resolve(example);
+                Files.copy(file, Files.createDirectories(folder).resolve(name));
+            }
         }
         return project;
     }

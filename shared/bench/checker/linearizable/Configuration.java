@@ -1,78 +1,150 @@
 package bench.checker.linearizable;
 
+import bench.checker.linearizable.CallTable.Entry;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+
 /**
- * How far an order has come: what a search has to know of the operations placed so far. Operations that are under way are known
- * by numbers, of which the sets here have the bits; they are never changed.
- *
- * @param owed those that have to happen yet
- * @param available those that may happen yet; reads, of which it does not matter, are not among them
- * @param repeated operations of unknown outcome that happened more often than they were asked for
- * @param repeats how often they did
+ * The start of an order: the state that it leads to, and two flags for each call in progress. A call is <i>owed</i> if
+ * it must still take effect, and <i>spent</i> if it no longer can. A call with neither flag may take effect or not.
+ * The flags do not change once the configuration is in a {@link Frontier}.
  */
-record Configuration<S>(S state, long[] owed, long[] available, long[] repeated, int repeats) {
-    /** @param words how long its sets are */
-    static <S> Configuration<S> initial(S state, int words) {
-        return new Configuration<>(state, new long[words], new long[words], new long[words], 0);
+final class Configuration<S> {
+    private static final int SLOTS_PER_WORD = Long.SIZE / 2;
+    private static final long OWED = 1;
+    private static final long SPENT = 2;
+
+    /** The moves that the search tries next from a configuration. */
+    enum Stage {
+        ENDING_CALL,
+        PENDING_CALLS,
+        UNKNOWN_CALLS,
+        DONE
     }
 
-    static boolean has(long[] set, int number) {
-        return (set[number / Long.SIZE] & 1L << number) != 0;
+    /** A list that shares its earlier elements with other configurations. */
+    private record Trail(Entry<?> call, Trail earlier) {}
+
+    final S state;
+    Stage stage = Stage.ENDING_CALL;
+
+    private final long[] flags;
+    private Trail order;
+    private Trail repeated;
+    private int repeats;
+    private int unknownSpent;
+    private int pendingSpent;
+
+    Configuration(S state, int slots) {
+        this.state = state;
+        this.flags = new long[slots / SLOTS_PER_WORD + 1];
     }
 
-    static void add(long[] set, int number) {
-        set[number / Long.SIZE] |= 1L << number;
+    /** Copies a configuration, with another state. */
+    Configuration(S state, Configuration<S> original) {
+        this.state = state;
+        this.flags = original.flags.clone();
+        this.order = original.order;
+        this.repeated = original.repeated;
+        this.repeats = original.repeats;
+        this.unknownSpent = original.unknownSpent;
+        this.pendingSpent = original.pendingSpent;
     }
 
-    static void remove(long[] set, int number) {
-        set[number / Long.SIZE] &= ~(1L << number);
-    }
-
-    static long[] with(long[] set, int number) {
-        var larger = set.clone();
-        add(larger, number);
-        return larger;
-    }
-
-    static long[] without(long[] set, int number) {
-        var smaller = set.clone();
-        remove(smaller, number);
-        return smaller;
-    }
-
-    /** The first number in {@code set} that is not below {@code from}; -1 where there is none. */
-    static int next(long[] set, int from) {
-        int word = from / Long.SIZE;
-        if (word >= set.length) return -1;
-        long rest = set[word] & -1L << from;
-        while (rest == 0) {
-            if (++word == set.length) return -1;
-            rest = set[word];
+    /** Returns a mask that makes {@link #dominates} ignore these calls. */
+    static long[] mask(List<? extends Entry<?>> calls, int slots) {
+        long[] mask = new long[slots / SLOTS_PER_WORD + 1];
+        for (Entry<?> call : calls) {
+            mask[word(call)] |= bits(call, SPENT);
         }
-        return word * Long.SIZE + Long.numberOfTrailingZeros(rest);
+        return mask;
     }
 
-    /**
-     * Whether what can follow on {@code other}, which has the same state, can follow on this one, but for reads that are not owed
-     * any more: nothing is owed here that is not owed there, and nothing is available there that is not here.
-     *
-     * @param counted the operations whose being available matters
-     */
-    boolean dominates(Configuration<S> other, long[] counted) {
-        if (repeats > other.repeats) return false;
-        for (int i = 0; i < owed.length; i++)
-            if ((owed[i] & ~other.owed[i] | other.available[i] & ~available[i] & counted[i]) != 0) return false;
-        return true;
+    private static int word(Entry<?> call) {
+        return call.slot() / SLOTS_PER_WORD;
     }
 
-    Configuration<S> withOwed(long[] owed) {
-        return new Configuration<>(state, owed, available, repeated, repeats);
+    private static long bits(Entry<?> call, long flag) {
+        return flag << 2 * (call.slot() % SLOTS_PER_WORD);
     }
 
-    Configuration<S> withAvailable(long[] available) {
-        return new Configuration<>(state, owed, available, repeated, repeats);
+    boolean owes(Entry<?> call) {
+        return (flags[word(call)] & bits(call, OWED)) != 0;
     }
 
-    Configuration<S> withRepeated(int number) {
-        return new Configuration<>(state, owed, available, with(repeated, number), repeats + 1);
+    boolean hasSpent(Entry<?> call) {
+        return (flags[word(call)] & bits(call, SPENT)) != 0;
+    }
+
+    void owe(Entry<?> call) {
+        flags[word(call)] |= bits(call, OWED);
+    }
+
+    /** Puts a call in the order at a point where it leaves no trace. It may still move to a later point. */
+    void settle(Entry<?> call) {
+        flags[word(call)] &= ~bits(call, OWED);
+        order = new Trail(call, order);
+    }
+
+    /** Puts a call in the order for good. */
+    void spend(Entry<?> call) {
+        if (hasSpent(call)) {
+            repeated = new Trail(call, repeated);
+            repeats++;
+        } else if (call.isUnknown()) {
+            unknownSpent++;
+        } else {
+            pendingSpent++;
+        }
+        settle(call);
+        flags[word(call)] |= bits(call, SPENT);
+    }
+
+    /** Frees the slot of a call that has completed. */
+    void release(Entry<?> call) {
+        if (hasSpent(call)) {
+            pendingSpent--;
+            flags[word(call)] &= ~bits(call, SPENT);
+        }
+    }
+
+    /** Returns whether whatever can follow {@code other}, which has the same state, can follow this one too. */
+    boolean dominates(Configuration<S> other, long[] ignored) {
+        for (int word = 0; word < flags.length; word++) {
+            if ((flags[word] & ~other.flags[word] & ~ignored[word]) != 0) {
+                return false;
+            }
+        }
+        return repeats <= other.repeats;
+    }
+
+    /** Ranks the next moves by how many calls they spend. Those that spend few tend to dominate the others. */
+    long cost() {
+        long unknown = unknownSpent + (stage == Stage.UNKNOWN_CALLS ? 1 : 0);
+        long pending = pendingSpent + (stage == Stage.PENDING_CALLS ? 1 : 0);
+        return ((long) repeats << 40) + (unknown << 20) + pending;
+    }
+
+    /** Returns how often the order uses a call of unknown outcome again. Only an order without repeats is real. */
+    int repeats() {
+        return repeats;
+    }
+
+    List<Entry<?>> repeatedCalls() {
+        return calls(repeated);
+    }
+
+    List<Entry<?>> order() {
+        return calls(order);
+    }
+
+    /** Keeps the last occurrence of each call. */
+    private static List<Entry<?>> calls(Trail last) {
+        return Stream.iterate(last, Objects::nonNull, Trail::earlier)
+                .<Entry<?>>map(Trail::call)
+                .distinct()
+                .toList()
+                .reversed();
     }
 }

@@ -3,9 +3,7 @@ package bench.checker.linearizable;
 import bench.checker.linearizable.Linearization.Misfit;
 import bench.checker.linearizable.Register.Content;
 import bench.checker.linearizable.Register.Step;
-import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -22,9 +20,6 @@ import java.util.stream.Stream;
  * @param sources the latest writes of the values that the misfit and the reads among the others found
  */
 record Contradiction(Call<Step> misfit, List<Call<Step>> others, List<Call<Step>> sources) {
-    /** More calls than this would not be easier to read than the history. */
-    private static final int MAX_OTHERS = 6;
-
     /** Each search gives up after this much effort, which is a hundredth of what a verdict may take. */
     static final long PATIENCE = Linearization.PATIENCE / 100;
 
@@ -45,53 +40,29 @@ record Contradiction(Call<Step> misfit, List<Call<Step>> others, List<Call<Step>
         });
     }
 
-    /** The last call of the shortest list of candidates that contradicts is needed. Those after it are not. */
     private static Optional<Contradiction> minimise(
             List<Call<Step>> calls, Call<Step> misfit, List<Call<Step>> candidates) {
-        List<Call<Step>> needed = new ArrayList<>(List.of(misfit));
-        List<Call<Step>> rest = candidates;
-        while (!contradict(calls, needed, List.of())) {
-            if (rest.isEmpty() || needed.size() > MAX_OTHERS) {
-                return Optional.empty();
-            }
-            int last = shortestContradiction(calls, needed, rest) - 1;
-            needed.add(rest.get(last));
-            rest = rest.subList(0, last);
-        }
-        List<Call<Step>> others = needed.stream()
-                .skip(1)
-                .sorted(Comparator.comparingInt(Call::start))
-                .toList();
+        return MinimalConflict.find(candidates, counted -> contradict(calls, misfit, counted))
+                .map(found -> withSources(calls, misfit, found));
+    }
+
+    private static Contradiction withSources(List<Call<Step>> calls, Call<Step> misfit, List<Call<Step>> found) {
+        List<Call<Step>> needed =
+                Stream.concat(Stream.of(misfit), found.stream()).toList();
+        List<Call<Step>> others =
+                found.stream().sorted(Comparator.comparingInt(Call::start)).toList();
         List<Call<Step>> sources = needed.stream()
                 .filter(call -> call.equals(misfit) || call.operation() instanceof Register.Has)
                 .flatMap(call -> latestSource(calls, call).stream())
                 .filter(source -> !needed.contains(source))
                 .distinct()
                 .toList();
-        return Optional.of(new Contradiction(misfit, others, sources));
+        return new Contradiction(misfit, others, sources);
     }
 
-    /** Returns how many candidates it takes. The search doubles before it halves, because long lists are slow. */
-    private static int shortestContradiction(
-            List<Call<Step>> calls, List<Call<Step>> needed, List<Call<Step>> candidates) {
-        int tooFew = 0;
-        int enough = candidates.size();
-        while (tooFew + 1 < enough) {
-            int count = Math.min(2 * tooFew + 1, (tooFew + enough) / 2);
-            if (contradict(calls, needed, candidates.subList(0, count))) {
-                enough = count;
-            } else {
-                tooFew = count;
-            }
-        }
-        return enough;
-    }
-
-    private static boolean contradict(List<Call<Step>> calls, List<Call<Step>> needed, List<Call<Step>> more) {
-        Set<Call<Step>> counted = new HashSet<>(needed);
-        counted.addAll(more);
+    private static boolean contradict(List<Call<Step>> calls, Call<Step> misfit, Set<Call<Step>> counted) {
         List<Call<LooseRegister.Action>> relaxed = calls.stream()
-                .flatMap(call -> counted.contains(call)
+                .flatMap(call -> call.equals(misfit) || counted.contains(call)
                         ? Stream.of(LooseRegister.exact(call))
                         : LooseRegister.loose(call).stream())
                 .toList();

@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /**
  * A register on which only some operations count. Every other write gets the benefit of the doubt: while it is in
@@ -69,16 +68,28 @@ final class LooseRegister implements Model<LooseRegister.State, LooseRegister.Ac
 
     @Override
     public Optional<State> step(State state, Action action) {
-        Set<Content> possible = new HashSet<>(state.possible());
+        return switch (action) {
+            case WriteBegins(Content content) ->
+                withLooseWrites(new HashSet<>(state.possible()), counted(state, content, 1));
+            case WriteEnds(Content content) -> Optional.of(new State(state.possible(), counted(state, content, -1)));
+            case Exact(Register.Step step) -> {
+                Set<Content> possible = new HashSet<>();
+                for (Content content : state.possible()) {
+                    register.step(content, step).ifPresent(possible::add);
+                }
+                yield withLooseWrites(possible, state.inProgress());
+            }
+        };
+    }
+
+    private static Map<Content, Integer> counted(State state, Content written, int change) {
         Map<Content, Integer> inProgress = new HashMap<>(state.inProgress());
-        switch (action) {
-            case WriteBegins(Content content) -> inProgress.merge(content, 1, Integer::sum);
-            case WriteEnds(Content content) -> inProgress.compute(content, (_, count) -> count == 1 ? null : count - 1);
-            case Exact(Register.Step step) ->
-                possible = possible.stream()
-                        .flatMap(content -> register.step(content, step).stream())
-                        .collect(Collectors.toCollection(HashSet::new));
-        }
+        inProgress.merge(written, change, Integer::sum);
+        inProgress.remove(written, 0);
+        return inProgress;
+    }
+
+    private static Optional<State> withLooseWrites(Set<Content> possible, Map<Content, Integer> inProgress) {
         if (possible.isEmpty()) {
             return Optional.empty();
         }

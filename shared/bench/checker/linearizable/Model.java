@@ -1,23 +1,21 @@
 package bench.checker.linearizable;
 
+import java.util.List;
 import java.util.Optional;
 
-/**
- * An object that does one operation after the other, as a state machine.
- *
- * @param <S> its states, to be told apart by {@code equals}
- * @param <A> its operations with their results; equal ones do the same
- */
-public interface Model<S, A> {
-    /** The state before the first operation. */
-    S initial();
-
-    /** The state after {@code operation}; none where it cannot happen in {@code state} with this result. */
+/** An object like a register: it has few states, and an operation's result determines the next one. */
+public interface Model<S, A> extends Transitions<S, A> {
+    /** Returns the state after the operation, or nothing if it cannot have its result in this state. */
     Optional<S> step(S state, A operation);
 
-    /** Whether {@code operation} leaves every state as it is. To say no is never wrong, only slower. */
-    boolean isReadOnly(A operation);
+    @Override
+    default List<S> next(S state, A operation) {
+        Optional<S> next = step(state, operation);
+        return next.isPresent() ? List.of(next.get()) : List.of();
+    }
 
-    /** Whether {@code operation} can happen in every state and leaves the same one after each. To say no is never wrong. */
-    boolean isOverwriting(A operation);
+    @Override
+    default boolean hasFewStates() {
+        return true;
+    }
 }

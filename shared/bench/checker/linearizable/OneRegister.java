@@ -59,7 +59,7 @@ final class OneRegister {
                         () -> "key " + key + ": " + show(misfit) + ", cannot be linearized: " + violation.reason());
             }
             case Undecided<Content> _ -> {
-                return undecided();
+                return Undecided.describe("key " + key, operations);
             }
         }
         return null;
@@ -150,13 +150,6 @@ final class OneRegister {
         return Evidence.of(misfit.invocation(), misfit.completion())
                 .ofKey(key)
                 .ofValue(misfit.action().value().value());
-    }
-
-    private String undecided() {
-        return "undecided: key " + key + " has too many possible orders to check, with " + operations.size()
-                + " operations, "
-                + operations.stream().filter(Operation::isIndefinite).count()
-                + " of them with an unknown outcome";
     }
 
     private String falseError(Operation<KvAction> refusal) {

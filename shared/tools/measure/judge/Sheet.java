@@ -55,6 +55,13 @@ public final class Sheet {
         shorterBy = length;
     }
 
+    /** Times repeated work, but gives the heap of a single round, without the garbage of the others. */
+    void warm(String name, Runnable work) {
+        Cost mean = Cost.ofMany(work, seconds);
+        double peakMegabytes = Cost.ofOnce(work).peakMegabytes();
+        row(name, new Cost(mean.wallSeconds(), mean.cpuSeconds(), peakMegabytes), null, NONE, NONE);
+    }
+
     private void row(String name, Cost cost, Double goalSeconds, String growth, String ideal) {
         table.print(
                 name,
@@ -68,7 +75,7 @@ public final class Sheet {
 
     /** With the digits that mean something. */
     private static String seconds(double seconds) {
-        return number(seconds < 1 ? "%.4f" : "%.2f", seconds);
+        return number(seconds < 1 ? "%.5f" : "%.2f", seconds);
     }
 
     private static String times(double ratio) {

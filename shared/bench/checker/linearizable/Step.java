@@ -1,0 +1,41 @@
+package bench.checker.linearizable;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+
+/**
+ * The legal outcomes of one request in one state. List them with {@link #of} and {@link #or}. If they are too many, as
+ * for "any larger token", write a lambda:
+ *
+ * {@snippet :
+ * return reply -> switch (reply) {
+ *     case AcquireOk(long token) -> token > last ? List.of(token) : List.of();
+ *     default -> List.of(last); // UNKNOWN
+ * };
+ * }
+ */
+@FunctionalInterface
+public interface Step<S> {
+    /** Stands for the reply to a request that took effect, but whose client never learned the outcome. */
+    Object UNKNOWN = new Object();
+
+    /** Returns the states that can follow this reply, or none if the reply is illegal. */
+    List<S> statesAfter(Object reply);
+
+    /** Returns a step with one outcome. Replies are compared with {@code equals}, and may be null. */
+    static <S> Step<S> of(S nextState, Object reply) {
+        Objects.requireNonNull(nextState, "a state must not be null; use an Optional or a record");
+        return actual -> actual == UNKNOWN || Objects.equals(reply, actual) ? List.of(nextState) : List.of();
+    }
+
+    /** Returns this step with one more outcome. */
+    default Step<S> or(S nextState, Object reply) {
+        Step<S> alternative = of(nextState, reply);
+        return actual -> {
+            List<S> states = new ArrayList<>(statesAfter(actual));
+            states.addAll(alternative.statesAfter(actual));
+            return states;
+        };
+    }
+}
