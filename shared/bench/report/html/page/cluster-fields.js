@@ -8,6 +8,7 @@ const MAX_CELLS_IN_CROWD = 6;
 const CELL_LENGTH = 11;
 const VALUE_LENGTH = 70;
 const ENUM_CONSTANT = /^[A-Z][A-Z_]{2,15}$/;
+const OWN_FIELD = /^[^.[]+(\[.*\])?$/;
 const BEATS_HIGHLIGHTED = 1;
 
 /** @typedef {FieldState & {name: string}} NamedField */
@@ -42,7 +43,8 @@ function surveyFields(run) {
   const all = [...new Set(fields.map(({ name }) => name))];
   const lists = fields.filter(({ isList }) => isList).map(({ name }) => name);
   const logs = lists.filter(name => LOG_NAME.test(name));
-  const main = [...new Set([...logs, ...all.filter(name => !name.includes(".") || logs.length === 0 && lists.includes(name))])];
+  const own = [...isCollection.keys()].map(text => run.texts[text]).filter(name => OWN_FIELD.test(name)).map(declaredName);
+  const main = [...new Set(logs.length > 0 ? [...logs, ...own] : [...own, ...lists])];
   return { all, main: (all.length <= MAX_MAIN_FIELDS ? all : main).slice(0, MAX_MAIN_FIELDS) };
 }
 
