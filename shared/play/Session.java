@@ -120,12 +120,15 @@ public final class Session {
         return source.nodes().orElseThrow(() -> new UserError("The node does not compile. Fix it, and save the file."));
     }
 
-    /** Ends the load and all faults at the cursor, or after the last action if that is later. */
+    /** Ends the load and all faults at the cursor, or after the last action or a failure if that is later. */
     private Position judged(long cursorMicros) {
         if (position.isJudged()) {
             return position;
         }
         long lastNanos = Math.max(nanos(cursorMicros), position.plan().lastNanos());
+        if (latest != null && latest.verdict() == Verdict.FAIL) {
+            lastNanos = Math.max(lastNanos, latest.run().endNanos());
+        }
         long endNanos = setUpNanos + ((lastNanos - setUpNanos) / NANOS_PER_MILLI + 1) * NANOS_PER_MILLI;
         Plan healed = position.plan().ending(endNanos, _ -> true);
         return new Position(

@@ -303,6 +303,21 @@ class SessionTest {
                 script.cues().stream().filter(cue -> cue.action().equals(write)).count());
     }
 
+    @Test
+    @Tag("long")
+    void judgingKeepsAFailureThatLiesAheadOfTheCursor() {
+        open("8b", Path.of("challenges/variants/8b-any-candidate.java"));
+        at(1_000, new Command.Partition("n2"));
+        at(1_001, new Command.FireTimer("n0", "electionTimer"));
+        at(1_059, new Command.FireTimer("n2", "electionTimer"));
+        at(1_060, new Command.HealAll());
+        assertEquals(
+                "fail", at(1_061, new Command.FireTimer("n2", "electionTimer")).verdict());
+
+        assertEquals("fail", at(1_061, new Command.Judge()).verdict());
+        assertTrue(session.test().contains(".assertFixed(\"node failure\")"), session.test());
+    }
+
     static Stream<String> stages() {
         return Stage.ALL.stream().map(Stage::id);
     }
