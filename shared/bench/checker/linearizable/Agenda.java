@@ -52,11 +52,11 @@ final class Agenda {
         return turns;
     }
 
-    /** Notes that an interval has moves to try. An order that repeats a call is not worth a longer dive. */
-    void open(int interval, boolean hasRepeats) {
+    /** Notes that an interval has moves to try. */
+    void open(int interval) {
         open.set(interval);
         lastOpened = Math.max(lastOpened, interval);
-        if (interval > furthest && !hasRepeats) {
+        if (interval > furthest) {
             furthest = interval;
             hasProgressed = true;
         }

@@ -60,6 +60,10 @@ final class Frontier<S> {
         return !open.isEmpty();
     }
 
+    Configuration<S> cheapest() {
+        return open.element().configuration();
+    }
+
     Configuration<S> takeCheapest() {
         return open.remove().configuration();
     }

@@ -50,7 +50,9 @@ final class OrderSearch<S, A> {
                 return false;
             }
             freeBefore(agenda.earliest());
-            expandCheapest(agenda.next(budget.effort()));
+            int chosen = agenda.next(budget.effort());
+            // Diving with a repeat cannot find a real order.
+            expandCheapest(frontiers.get(chosen).cheapest().repeats() == 0 ? chosen : agenda.earliest());
         }
         return true;
     }
@@ -240,7 +242,7 @@ final class OrderSearch<S, A> {
         boolean isNew = frontier.add(configuration);
         if (isNew) {
             frontier.enqueue(configuration);
-            agenda.open(interval, configuration.repeats() > 0);
+            agenda.open(interval);
         }
         return isNew;
     }
