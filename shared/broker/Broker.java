@@ -88,7 +88,7 @@ public final class Broker {
         Optional<ServerSocketChannel> kafkaSocket = bindKafka(options);
         DatagramSocket gossipSocket = bindGossip(options);
 
-        var membership = new Membership(gossipSocket, options.url(), options.kafkaPort(), options.profile);
+        var membership = new Membership(gossipSocket, options.url(), options.kafkaAddress(), options.profile);
         BrokerCore core = decorate.apply(RaftBroker.start(options.coreConfig(), membership, Broker::fail));
         membership.join(seeds(options, core), () -> core.status().self());
         if (!options.otherSeeds().isEmpty() && core.knownRaftAddresses().isEmpty()) {

@@ -1,5 +1,7 @@
 package broker;
 
+import static java.util.Objects.requireNonNullElse;
+
 import broker.api.BrokerConfig;
 import broker.api.Names;
 import broker.membership.Profile;
@@ -8,6 +10,7 @@ import java.net.NetworkInterface;
 import java.net.SocketException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -41,6 +44,12 @@ final class Options {
             paramLabel = "N",
             description = "Also serve Kafka clients, on this port. Default: off.")
     private Integer kafkaPort;
+
+    @Option(
+            names = "--advertised-address",
+            paramLabel = "HOST:PORT",
+            description = "Where Kafka clients reach this broker, if its Kafka port is mapped to another address.")
+    private String advertisedAddress;
 
     @Option(
             names = "--cluster-port",
@@ -112,6 +121,11 @@ final class Options {
         return kafkaPort == null ? OptionalInt.empty() : OptionalInt.of(kafkaPort);
     }
 
+    Optional<String> kafkaAddress() {
+        return Optional.ofNullable(kafkaPort)
+                .map(bound -> requireNonNullElse(advertisedAddress, address.getHostAddress() + ":" + bound));
+    }
+
     String url() {
         return "http://" + address.getHostAddress() + ":" + port;
     }
@@ -150,11 +164,15 @@ final class Options {
                     kafkaPort != port && kafkaPort != clusterPort + RAFT_PORT_OFFSET,
                     "--kafka-port " + kafkaPort + " is already the port of HTTP or Raft. Choose another.");
         }
-        for (String seed : seeds) {
-            Matcher parts = HOST_AND_PORT.matcher(seed);
+        if (advertisedAddress != null) {
+            require(kafkaPort != null, "--advertised-address is for Kafka clients. Add --kafka-port.");
             require(
-                    parts.matches() && isPort(Integer.parseInt(parts.group(1))),
-                    "--seeds takes HOST:PORT, such as 127.0.0.1:7946, but got '" + seed + "'.");
+                    isHostAndPort(advertisedAddress),
+                    "--advertised-address takes HOST:PORT, such as localhost:19092, but got '" + advertisedAddress
+                            + "'.");
+        }
+        for (String seed : seeds) {
+            require(isHostAndPort(seed), "--seeds takes HOST:PORT, such as 127.0.0.1:7946, but got '" + seed + "'.");
         }
         if (!address.isLoopbackAddress()) {
             String ip = address.getHostAddress();
@@ -174,6 +192,11 @@ final class Options {
         } catch (IllegalArgumentException e) {
             throw new TypeConversionException("'" + text + "' is not an IPv4 address such as 127.0.0.1");
         }
+    }
+
+    private static boolean isHostAndPort(String text) {
+        Matcher parts = HOST_AND_PORT.matcher(text);
+        return parts.matches() && isPort(Integer.parseInt(parts.group(1)));
     }
 
     private static boolean isPort(int number) {

@@ -3,6 +3,7 @@ package broker;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -44,6 +45,12 @@ class DataDirectoryTest {
     }
 
     @Test
+    void aDiskIsFullBelow16MiB() {
+        assertFalse(Disk.isFull(16 << 20));
+        assertTrue(Disk.isFull((16 << 20) - 1));
+    }
+
+    @Test
     void itBelongsToOneBrokerAtATime() throws IOException {
         try (var directory = open()) {
             assertEquals(Optional.of(CLUSTER), directory.clusterId());
@@ -55,9 +62,9 @@ class DataDirectoryTest {
 
     @Test
     void aNewerFormatIsRefusedAndLeftAlone() throws IOException {
-        Path identity = Files.writeString(root.resolve("broker.json"), "{\"format\":3}");
-        assertRefused("has format version 3, but this broker reads only versions 1 to 2", "n0", ADDRESS);
-        assertEquals("{\"format\":3}", Files.readString(identity));
+        Path identity = Files.writeString(root.resolve("broker.json"), "{\"format\":4}");
+        assertRefused("has format version 4, but this broker reads only versions 1 to 3", "n0", ADDRESS);
+        assertEquals("{\"format\":4}", Files.readString(identity));
     }
 
     @Test

@@ -24,6 +24,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -31,6 +32,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Semaphore;
 import jdk.jfr.Recording;
 import jdk.jfr.consumer.RecordingFile;
+import org.apache.kafka.common.message.ControllerRegistrationRequestData.Listener;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotResult;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -230,7 +232,7 @@ class FollowerTest {
     @Test
     void aReplicaThatHasMovedAwayIsNotMissed() throws Exception {
         leader.replicate(1, "first");
-        follower.delete(GROUP);
+        follower.delete(Set.of(GROUP));
         stop();
         openDirectory().close();
         assertFalse(Files.exists(group));

@@ -304,6 +304,12 @@ class HttpContractTest {
         broker.post(path, append(10_001, "x")).assertRefused(413, "too-large", "10000");
         broker.put("/topics/" + "t".repeat(101), "{}").assertRefused(400, "bad-request", "100");
 
+        broker.get("/topics/empty/partitions/0/records?max=10000").assertOk();
+        broker.put("/topics/edge", "{\"replicas\": 8}").assertRefused(400, "bad-request", "at most 7");
+        broker.put("/topics/edge", "{\"retentionBytes\": 65535}").assertRefused(400, "bad-request", "65536");
+        broker.put("/topics/edge", "{\"replicas\": 7, \"retentionBytes\": 65536}")
+                .assertOk();
+
         String largest = HELLO + " ".repeat((1 << 20) - HELLO.length());
         broker.post(path, largest).assertOk();
         var withoutLength = BodyPublishers.ofInputStream(() -> new ByteArrayInputStream(new byte[(1 << 20) + 1]));

@@ -15,14 +15,28 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.IntStream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.Config;
+import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.ConsumerGroupDescription;
 import org.apache.kafka.clients.admin.CreateTopicsOptions;
+import org.apache.kafka.clients.admin.DescribeTopicsOptions;
+import org.apache.kafka.clients.admin.MemberDescription;
+import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.clients.admin.RecordsToDelete;
+import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.clients.consumer.CooperativeStickyAssignor;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.consumer.RangeAssignor;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.GroupState;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -158,6 +172,123 @@ class KafkaContractClientsTest {
                         .partitionsToOffsetAndMetadata()
                         .get());
         assertEquals(List.of("b"), kafka.kcat("", consume));
+    }
+
+    @Test
+    void anAdministratorChangesAndDeletesATopic() throws Exception {
+        Admin admin = kafka.admin;
+        String topic = kafka.newTopic(1);
+        var resource = new ConfigResource(ConfigResource.Type.TOPIC, topic);
+        var day = new AlterConfigOp(new ConfigEntry("retention.ms", "86400000"), AlterConfigOp.OpType.SET);
+        admin.incrementalAlterConfigs(Map.of(resource, List.of(day))).all().get();
+        await("the new retention", () -> {
+            Config settings =
+                    admin.describeConfigs(List.of(resource)).all().get().get(resource);
+            return settings.get("retention.ms").value().equals("86400000");
+        });
+
+        var two = Map.of(topic, NewPartitions.increaseTo(2));
+        admin.createPartitions(two).all().get();
+        assertFails(Errors.INVALID_PARTITIONS, admin.createPartitions(two).all());
+        var producer = kafka.producer();
+        producer.send(new ProducerRecord<>(topic, 1, null, "old")).get();
+        var options = new DescribeTopicsOptions().includeAuthorizedOperations(true);
+        TopicDescription description = admin.describeTopics(List.of(topic), options)
+                .allTopicNames()
+                .get()
+                .get(topic);
+        assertEquals(8, description.authorizedOperations().size());
+
+        admin.deleteTopics(List.of(topic)).all().get();
+        assertFails(
+                Errors.UNKNOWN_TOPIC_OR_PARTITION,
+                admin.deleteTopics(List.of(topic)).all());
+        admin.createTopics(List.of(new NewTopic(topic, 2, (short) 3))).all().get();
+        await("an empty topic", () -> kafka.values(topic, 1).isEmpty());
+        assertEquals(
+                0,
+                producer.send(new ProducerRecord<>(topic, 1, null, "new")).get().offset());
+    }
+
+    @Test
+    void anAdministratorMeasuresAndDeletesRecords() throws Exception {
+        Admin admin = kafka.admin;
+        var partition = new TopicPartition(kafka.newTopic(1), 0);
+        var producer = kafka.producer();
+        long now = System.currentTimeMillis();
+        for (long age : List.of(30L, 10L, 20L)) {
+            producer.send(new ProducerRecord<>(partition.topic(), 0, now - age, null, "age " + age))
+                    .get();
+        }
+        int leader =
+                producer.partitionsFor(partition.topic()).getFirst().leader().id();
+        var directories = admin.describeLogDirs(List.of(leader))
+                .descriptions()
+                .get(leader)
+                .get();
+        assertTrue(directories
+                        .values()
+                        .iterator()
+                        .next()
+                        .replicaInfos()
+                        .get(partition)
+                        .size()
+                > 0);
+        var newest = admin.listOffsets(Map.of(partition, OffsetSpec.maxTimestamp()));
+        assertEquals(1, newest.partitionResult(partition).get().offset());
+
+        assertFails(
+                Errors.OFFSET_OUT_OF_RANGE,
+                admin.deleteRecords(Map.of(partition, RecordsToDelete.beforeOffset(4)))
+                        .all());
+        admin.deleteRecords(Map.of(partition, RecordsToDelete.beforeOffset(2)))
+                .all()
+                .get();
+        assertEquals(List.of("age 20"), kafka.kcat("", "-C -e -t " + partition.topic()));
+    }
+
+    @Test
+    void anAdministratorSeesAGroupAndDeletesItOnceItIsEmpty() throws Exception {
+        Admin admin = kafka.admin;
+        var partition = new TopicPartition(kafka.newTopic(1), 0);
+        String group = newName();
+        var consumer = kafka.consumer("group.id=" + group, "client.id=till");
+        consumer.subscribe(List.of(partition.topic()));
+        await(
+                "an assignment",
+                () -> consumer.poll(KafkaFixture.POLL).isEmpty()
+                        && !consumer.assignment().isEmpty());
+        consumer.commitSync(Map.of(partition, new OffsetAndMetadata(0)));
+
+        assertTrue(admin.listGroups().all().get().stream()
+                .anyMatch(listed -> listed.groupId().equals(group)));
+        ConsumerGroupDescription description =
+                admin.describeConsumerGroups(List.of(group)).all().get().get(group);
+        MemberDescription member = description.members().iterator().next();
+        assertEquals(GroupState.STABLE, description.groupState());
+        assertEquals("till", member.clientId());
+        assertEquals(Set.of(partition), member.assignment().topicPartitions());
+        assertFails(
+                Errors.NON_EMPTY_GROUP,
+                admin.deleteConsumerGroups(List.of(group)).all());
+        assertFails(
+                Errors.GROUP_SUBSCRIBED_TO_TOPIC,
+                admin.deleteConsumerGroupOffsets(group, Set.of(partition)).all());
+
+        consumer.close();
+        admin.deleteConsumerGroupOffsets(group, Set.of(partition)).all().get();
+        assertEquals(
+                Map.of(),
+                admin.listConsumerGroupOffsets(group)
+                        .partitionsToOffsetAndMetadata()
+                        .get());
+        admin.deleteConsumerGroups(List.of(group)).all().get();
+        assertFails(
+                Errors.GROUP_ID_NOT_FOUND,
+                admin.deleteConsumerGroups(List.of(group)).all());
+        assertFails(
+                Errors.GROUP_ID_NOT_FOUND,
+                admin.describeConsumerGroups(List.of(group)).all());
     }
 
     @Test

@@ -75,6 +75,7 @@ class KafkaContractErrorsTest {
             assertEquals("INVALID_RECORD", leader.produce(topic, withChecksum(miscounted)));
             assertEquals("INVALID_RECORD", leader.produce(topic, MemoryRecords.EMPTY));
             assertEquals("MESSAGE_TOO_LARGE", leader.produce(topic, batch(0, 0, 1 << 20)));
+            assertEquals("MESSAGE_TOO_LARGE", leader.produce(topic, batch(0, 0, 10 << 20)));
             assertEquals("UNKNOWN_TOPIC_OR_PARTITION", leader.produce(newName(), batch(0, 0, 1)));
             assertEquals(
                     Errors.INVALID_REQUIRED_ACKS,

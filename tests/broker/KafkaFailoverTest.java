@@ -1,19 +1,32 @@
 package broker;
 
+import static broker.KafkaFixture.await;
 import static broker.KafkaFixture.awaitSharing;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import brokercheck.LocalCluster;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.Future;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.message.MetadataRequestData;
+import org.apache.kafka.common.message.MetadataResponseData;
+import org.apache.kafka.common.message.MetadataResponseData.MetadataResponseBroker;
+import org.apache.kafka.common.message.MetadataResponseData.MetadataResponsePartition;
+import org.apache.kafka.common.message.MetadataResponseData.MetadataResponseTopic;
+import org.apache.kafka.common.requests.MetadataResponse;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import testing.RealTime;
@@ -29,6 +42,10 @@ class KafkaFailoverTest {
         try (var cluster = LocalCluster.start(KafkaFixture.PROGRAM, folder, 3);
                 var kafka = new KafkaFixture(cluster.bootstrapServers())) {
             String written = kafka.newTopic(3); // each broker leads one partition
+            kafka.admin
+                    .createTopics(List.of(new NewTopic("single", 3, (short) 1)))
+                    .all()
+                    .get();
             String shared = kafka.newTopic(2);
             var one = kafka.consumer("group.id=g");
             var other = kafka.consumer("group.id=g");
@@ -53,11 +70,50 @@ class KafkaFailoverTest {
                 coordinator.kill();
             }
 
-            awaitSharing(one, other, generation);
+            one.commitSync(committed);
+            other.commitSync(committed);
+            assertEquals(generation, awaitSharing(one, other, 0), "the group has not rebalanced");
             assertEquals(committed, other.committed(committed.keySet()));
             for (int partition = 0; partition < 3; partition++) {
                 assertEquals(values, kafka.values(written, partition));
             }
+
+            var survivors = cluster.brokers().stream()
+                    .filter(broker -> !broker.isKilled())
+                    .toList();
+            try (var wire =
+                    new KafkaWire("127.0.0.1:" + survivors.getFirst().ports().kafka())) {
+                await(
+                        "the dead broker to leave the list",
+                        () -> metadata(wire).brokers().size() == 2);
+                assertNamesOnlyLiveBrokers(metadata(wire));
+
+                survivors.getLast().kill();
+                await(
+                        "the loss of the quorum",
+                        () -> !survivors.getFirst().client().isHealthy());
+                assertThrows(IOException.class, () -> metadata(wire));
+            }
         }
+    }
+
+    private static MetadataResponseData metadata(KafkaWire wire) throws IOException {
+        return ((MetadataResponse) wire.call(new MetadataRequestData().setTopics(null), 8)).data();
+    }
+
+    private static void assertNamesOnlyLiveBrokers(MetadataResponseData metadata) {
+        Set<Integer> live =
+                metadata.brokers().stream().map(MetadataResponseBroker::nodeId).collect(Collectors.toSet());
+        for (MetadataResponseTopic topic : metadata.topics()) {
+            for (MetadataResponsePartition partition : topic.partitions()) {
+                assertTrue(partition.leaderId() == -1 || live.contains(partition.leaderId()), partition::toString);
+                assertTrue(live.containsAll(partition.isrNodes()), partition::toString);
+            }
+        }
+        assertEquals(
+                1,
+                metadata.topics().find("single").partitions().stream()
+                        .filter(partition -> partition.leaderId() == -1)
+                        .count());
     }
 }

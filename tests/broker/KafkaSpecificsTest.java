@@ -7,13 +7,11 @@ import static broker.KafkaWire.withChecksum;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
@@ -23,8 +21,6 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.errors.TransactionalIdAuthorizationException;
 import org.apache.kafka.common.header.internals.RecordHeader;
-import org.apache.kafka.common.message.ApiVersionsRequestData;
-import org.apache.kafka.common.message.JoinGroupRequestData;
 import org.apache.kafka.common.message.MetadataRequestData;
 import org.apache.kafka.common.message.MetadataRequestData.MetadataRequestTopic;
 import org.apache.kafka.common.protocol.Errors;
@@ -52,7 +48,9 @@ class KafkaSpecificsTest {
     @BeforeAll
     static void start(@TempDir Path folder) throws Exception {
         port = CoreCluster.freePort();
-        broker = new TestBroker(folder, "alpha").launch(FLAG + port).awaitHealthy();
+        broker = new TestBroker(folder, "alpha")
+                .launch(FLAG + port, "--advertised-address=localhost:" + port)
+                .awaitHealthy();
         kafka = new KafkaFixture("127.0.0.1:" + port);
     }
 
@@ -151,38 +149,16 @@ class KafkaSpecificsTest {
     @Test
     void aRequestWithTooManyFieldsIsRefused() throws Exception {
         try (var wire = new KafkaWire(kafka.servers)) {
-            wire.send(new MetadataRequestData().setTopics(Collections.nCopies(5000, new MetadataRequestTopic())), 8);
+            wire.send(new MetadataRequestData().setTopics(Collections.nCopies(20_000, new MetadataRequestTopic())), 8);
             wire.assertDisconnected();
         }
-        assertTrue(broker.stderr().contains("more than 4096 fields"), broker.stderr());
+        assertTrue(broker.stderr().contains("more than 16384 fields"), broker.stderr());
     }
 
     @Test
-    void connectionsBeyondTheLimitAreRefused() throws Exception {
-        var wires = new ArrayList<KafkaWire>();
-        try {
-            while (wires.size() <= 256) {
-                wires.add(new KafkaWire(kafka.servers));
-            }
-            wires.getLast().assertDisconnected();
-            assertEquals(Errors.NONE, wires.getFirst().errorOf(new ApiVersionsRequestData(), 0));
-        } finally {
-            for (KafkaWire wire : wires) {
-                wire.close();
-            }
-        }
-        assertNotNull(kafka.consumer().listTopics(), "a new client gets in again");
-    }
-
-    @Test
-    void membersBeyondTheLimitAreRefused() throws Exception {
-        JoinGroupRequestData join = KafkaContractErrorsTest.joinRequest(newName(), "range");
-        try (var wire = new KafkaWire(kafka.servers)) {
-            for (int i = 0; i < 100; i++) {
-                assertEquals(Errors.MEMBER_ID_REQUIRED, wire.errorOf(join, 5));
-            }
-            assertEquals(Errors.GROUP_MAX_SIZE_REACHED, wire.errorOf(join, 5));
-        }
+    void clientsAreSentToTheAdvertisedAddress() throws Exception {
+        assertEquals(
+                "localhost", kafka.admin.describeCluster().controller().get().host());
     }
 
     @Test

@@ -112,6 +112,7 @@ class LifecycleTest {
         "--address=0.0.0.0, --allow-unauthenticated",
         "--address=loopback, not an IPv4 address",
         "--seeds=127.0.0.1, HOST:PORT",
+        "--advertised-address=localhost:19092, Add --kafka-port",
         "--profile=loud, CALM"
     })
     void aWrongFlagIsExplained(String flag, String explanation) throws Exception {

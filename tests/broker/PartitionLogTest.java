@@ -12,6 +12,7 @@ import broker.api.FatalException;
 import broker.api.KafkaBatch;
 import broker.api.LogRecord;
 import broker.api.TimedOffset;
+import broker.api.TopicSettings;
 import broker.storage.Disk;
 import broker.storage.PartitionLog;
 import broker.storage.PartitionLog.Segment;
@@ -23,6 +24,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -35,6 +37,7 @@ class PartitionLogTest {
     Path directory;
 
     private List<Segment> checkpoint = List.of();
+    private long trimOffset;
 
     @Test
     void everyRangeReadsBackAcrossBatchesAndSegmentsAndAfterARestart() throws Exception {
@@ -192,18 +195,59 @@ class PartitionLogTest {
         assertEquals(files, Disk.list(directory));
     }
 
+    @Test
+    void aTrimHidesRecordsAndDeletesTheSegmentsThatHaveNoOthers() throws Exception {
+        try (var log = open()) {
+            log.append(KafkaBatch.of(List.of(record("a"), record("b")), 5));
+            log.trim(1);
+            seal(log, KEEP_ALL);
+        }
+        try (var log = open()) {
+            assertThrows(BrokerException.class, () -> log.read(0, 1));
+            assertEquals(List.of(record("b")), log.read(1, 9).records());
+            assertEquals(Optional.of(new TimedOffset(1, 5)), log.newest());
+            log.trim(2);
+            seal(log, KEEP_ALL);
+            assertEquals(1, Disk.list(directory).size(), "only the active segment");
+        }
+        try (var log = open()) {
+            assertEquals(new BrokerStatus.Replica(2, 2, 0), log.status());
+            assertEquals(2, log.append(batch("c")));
+        }
+    }
+
+    @Test
+    void retentionByTimeSealsAnOldSegmentAndDropsItOnceAllItsRecordsAreOld() throws Exception {
+        TopicSettings settings = TopicSettings.DEFAULT.withRetentionMillis(OptionalLong.of(100));
+        try (var log = open()) {
+            log.append(KafkaBatch.of(List.of(record("a")), 10));
+            log.append(KafkaBatch.of(List.of(record("b")), 50));
+            assertEquals(OptionalLong.empty(), log.dueTrim(settings, 110));
+            assertEquals(OptionalLong.of(0), log.dueTrim(settings, 111));
+            seal(log, KEEP_ALL);
+            log.append(KafkaBatch.of(List.of(record("c")), 140));
+
+            assertEquals(OptionalLong.empty(), log.dueTrim(settings, 150));
+            assertEquals(OptionalLong.of(2), log.dueTrim(settings, 151));
+            assertEquals(OptionalLong.of(3), log.dueTrim(settings, 241));
+            assertEquals(OptionalLong.empty(), log.dueTrim(TopicSettings.DEFAULT, 241));
+            assertEquals(OptionalLong.of(0), log.dueTrim(settings.withRetentionBytes(1), 150));
+        }
+    }
+
     private void assertDamaged(Path file) {
         String message = assertThrows(FatalException.class, this::open).getMessage();
         assertTrue(message.startsWith("The data directory is damaged: " + file), message);
     }
 
     private PartitionLog open() throws IOException {
-        return new PartitionLog(directory, checkpoint);
+        return new PartitionLog(directory, checkpoint, trimOffset);
     }
 
     private void seal(PartitionLog log, long retentionBytes) throws IOException {
         log.seal(retentionBytes, segments -> {
             checkpoint = segments;
+            trimOffset = log.trimOffset();
         });
     }
 

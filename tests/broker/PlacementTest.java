@@ -99,14 +99,14 @@ class PlacementTest {
     void formerReplicasKeepTheirCopiesUntilTheLatestMoveSettles() {
         join(0, 1, 2);
         create("t", 1, 1);
-        metadata.apply(new Command.Move(FIRST, 0, List.of(peer(1))));
-        assertEquals(Outcome.UNCHANGED, metadata.apply(new Command.Move(FIRST, 0, List.of(peer(0)))));
-        metadata.apply(new Command.Move(FIRST, 1, List.of(peer(2))));
-        assertEquals(Outcome.UNCHANGED, metadata.apply(new Command.Settle(FIRST, 1)));
+        metadata.apply(new Command.Move(FIRST, 0, 0, List.of(peer(1))));
+        assertEquals(Outcome.UNCHANGED, metadata.apply(new Command.Move(FIRST, 0, 0, List.of(peer(0)))));
+        metadata.apply(new Command.Move(FIRST, 0, 1, List.of(peer(2))));
+        assertEquals(Outcome.UNCHANGED, metadata.apply(new Command.Settle(FIRST, 0, 1)));
         assertEquals(
                 Set.of(peer(0), peer(1), peer(2)),
                 Set.copyOf(metadata.assignment(FIRST).holders()));
-        metadata.apply(new Command.Settle(FIRST, 2));
+        metadata.apply(new Command.Settle(FIRST, 0, 2));
         assertEquals(List.of(peer(2)), metadata.assignment(FIRST).holders());
         assertEquals(List.of(), metadata.assignment(FIRST).founders());
     }
@@ -137,6 +137,7 @@ class PlacementTest {
         assertEquals(Outcome.LIMIT_REACHED, metadata.apply(new Command.Register(peer(7))));
         assertEquals(Outcome.DONE, create("t", CoreLimits.MAX_PARTITIONS, 1));
         assertEquals(Outcome.LIMIT_REACHED, create("u", 1, 1));
+        metadata.apply(new Command.SweepGroups(1));
         for (int i = 0; i < CoreLimits.MAX_GROUPS; i++) {
             assertEquals(Outcome.DONE, metadata.apply(new Command.CommitOffsets("g" + i, Map.of(FIRST, 5L))));
         }
@@ -170,7 +171,7 @@ class PlacementTest {
 
     private void settle(PartitionId partition) {
         metadata.apply(
-                new Command.Settle(partition, metadata.assignment(partition).version()));
+                new Command.Settle(partition, 0, metadata.assignment(partition).version()));
     }
 
     /** Returns the difference between the brokers with the most and the fewest matching partitions. */

@@ -7,14 +7,26 @@ import broker.api.CoreLimits;
 import broker.api.KafkaBatch;
 import broker.api.LogRecord;
 import broker.api.ProducerSequence;
+import broker.storage.AppendEntry.Append;
+import broker.storage.KafkaProducerTable;
 import broker.storage.ProducerTable;
+import broker.storage.Producers;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
+import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** How a partition tells a retry from a new append. */
 class ProducerTableTest {
+    private static final long START = 1_800_000_000_000L;
+    private static final long DAY = Duration.ofDays(1).toMillis();
     private static final Batch BATCH = KafkaBatch.of(List.of(new LogRecord("k", "v")), 0);
     private static final OptionalLong NEW = OptionalLong.empty();
     private static final OptionalLong CONFLICT = OptionalLong.of(ProducerTable.CONFLICT);
@@ -47,17 +59,74 @@ class ProducerTableTest {
     }
 
     @Test
-    void theLongestIdleProducerIsForgottenAlsoAfterACheckpoint() throws IOException {
-        for (int i = 0; i < CoreLimits.MAX_PRODUCERS; i++) {
+    void entriesOfVersion2StillForgetAllBut1000Producers() throws IOException {
+        for (int i = 0; i < 1000; i++) {
             remember("p" + i, 1, i);
         }
         remember("p0", 2, 5000);
         lookUp("p1", 1);
         table = new ProducerTable(table.producers());
         remember("newcomer", 1, 5001);
-        assertEquals(CoreLimits.MAX_PRODUCERS, table.producers().size());
+        assertEquals(1000, table.producers().size());
         assertEquals(OptionalLong.of(0), lookUp("p0", 1));
         assertEquals(NEW, lookUp("p1", 1));
+    }
+
+    @Test
+    void aProducerOfVersion2IsRememberedForADayFromTheUpgrade() throws IOException {
+        remember("p", 1, 0);
+        table.advanceTo(START);
+        table = new ProducerTable(table.producers());
+
+        table.advanceTo(START + DAY);
+        assertEquals(OptionalLong.of(0), lookUp("p", 1));
+        table.advanceTo(START + DAY + 1);
+        assertEquals(List.of(), table.producers());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aFullPartitionRefusesNewProducersUntilOneHasBeenIdleFor15Minutes(boolean isKafka) throws IOException {
+        var producers = new Producers(table, new KafkaProducerTable(List.of(), false));
+        producers.advanceTo(START);
+        for (int id = 0; id < 10_000; id++) {
+            Append append = append(isKafka, id, 0);
+            assertEquals(NEW, producers.lookUp(append));
+            producers.remember(append, id);
+        }
+        Append newcomer = append(isKafka, 10_000, 0);
+
+        producers.advanceTo(START + 900_000);
+        assertEquals(OptionalLong.of(ProducerTable.FULL), producers.lookUp(newcomer));
+        assertEquals(OptionalLong.of(0), producers.lookUp(append(isKafka, 0, 0)), "a retry");
+        assertEquals(NEW, producers.lookUp(append(isKafka, 0, 1)));
+        producers.advanceTo(START + 900_001);
+        assertEquals(NEW, producers.lookUp(newcomer));
+        producers.remember(newcomer, 10_000);
+        assertEquals(
+                10_000, table.producers().size() + producers.kafka().producers().size());
+    }
+
+    @Test
+    void aKafkaProducerMustLeaveNoGapButMayGoOnAfterItHasExpired() throws IOException {
+        var producers = new Producers(table, new KafkaProducerTable(List.of(), false));
+        producers.advanceTo(START);
+        producers.remember(append(true, 7, 0), 0);
+
+        producers.advanceTo(START + DAY);
+        assertEquals(CONFLICT, producers.lookUp(append(true, 7, 2)));
+        producers.advanceTo(START + DAY + 1);
+        assertEquals(List.of(), producers.kafka().producers());
+        assertEquals(NEW, producers.lookUp(append(true, 7, 1)));
+    }
+
+    private static Append append(boolean isKafka, long producer, int sequence) {
+        if (!isKafka) {
+            return new Append(Optional.of(new ProducerSequence("p" + producer, sequence)), BATCH);
+        }
+        var records = MemoryRecords.withIdempotentRecords(
+                Compression.NONE, producer, (short) 0, sequence, new SimpleRecord(new byte[0]));
+        return new Append(Optional.empty(), new KafkaBatch(records.buffer()));
     }
 
     private void remember(String producer, long sequence, long offset) throws IOException {

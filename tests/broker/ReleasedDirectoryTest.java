@@ -5,7 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static testing.Texts.assertContains;
 
+import broker.api.BrokerCore;
 import broker.api.FatalException;
+import broker.api.KafkaBatch;
 import broker.api.PartitionId;
 import broker.core.Export;
 import broker.storage.DataDirectory;
@@ -22,6 +24,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -50,7 +53,12 @@ class ReleasedDirectoryTest {
 
     @BeforeEach
     void unpack() throws IOException {
-        try (var zip = FileSystems.newFileSystem(Path.of("tests/broker/format-1.zip"));
+        unpack("format-1.zip", root);
+    }
+
+    private static void unpack(String name, Path root) throws IOException {
+        Files.createDirectories(root);
+        try (var zip = FileSystems.newFileSystem(Path.of("tests/broker", name));
                 Stream<Path> entries = Files.walk(zip.getPath("/"))) {
             for (Path entry : entries.skip(1).toList()) {
                 Files.copy(entry, root.resolve(entry.toString().substring(1)));
@@ -87,6 +95,34 @@ class ReleasedDirectoryTest {
         }
     }
 
+    /**
+     * One broker of release add33059 wrote format-2.zip. In the topic "crowd" it forgot producer 0 after 1,000 others,
+     * and gave its retry offset 1001. In "orders", large retries came after the last checkpoint.
+     */
+    @Test
+    @RealTime
+    void version2OpensWithEveryOffsetThatItGaveOut() throws Exception {
+        Path folder = root.resolve("version 2");
+        unpack("format-2.zip", folder);
+        try (var cluster = new CoreCluster(folder)) {
+            cluster.setPort("n0", 9751);
+            cluster.start("n0");
+            BrokerCore broker = cluster.broker("n0");
+
+            assertEquals(
+                    1002, cluster.valuesFrom(new PartitionId("crowd", 0), 0).size());
+            assertEquals(VALUES.subList(0, 4), cluster.valuesFrom(ORDERS, 0).subList(0, 4));
+            assertEquals(List.of("last"), cluster.valuesFrom(ORDERS, 4));
+            assertEquals(Map.of(ORDERS, 3L), broker.committedOffsets("billing"));
+            assertEquals(Map.of(ORDERS, 1L), broker.committedOffsets("web"));
+            assertEquals(1, broker.groups().roster("billing").orElseThrow().generation());
+            for (int sequence = 1; sequence <= 5; sequence++) { // four retries, and a new batch
+                var batch = new KafkaBatch(KafkaWire.batch(0, sequence, 1).buffer());
+                assertEquals(sequence, broker.append(ORDERS, batch, Optional.empty()));
+            }
+        }
+    }
+
     /** The upgrade writes one file and renames it, so a crash leaves one of the three states that this test sets up. */
     @Test
     @RealTime
@@ -119,12 +155,12 @@ class ReleasedDirectoryTest {
                             .offset());
         }
         for (String broker : List.of("n0", "n1", "n2")) {
-            assertTrue(Files.readString(root.resolve(broker, "broker.json")).contains("\"format\":2"));
+            assertTrue(Files.readString(root.resolve(broker, "broker.json")).contains("\"format\":3"));
         }
     }
 
     private String upgradedIdentity(String broker) throws IOException {
-        return Files.readString(root.resolve(broker, "broker.json")).replace("\"format\":1", "\"format\":2");
+        return Files.readString(root.resolve(broker, "broker.json")).replace("\"format\":1", "\"format\":3");
     }
 
     @Test

@@ -12,8 +12,10 @@ import broker.api.BrokerStatus;
 import broker.api.LogRecord;
 import broker.api.PartitionId;
 import broker.api.TopicSettings;
+import broker.core.Export;
 import broker.storage.Disk;
 import java.io.IOException;
+import java.io.StringWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -210,6 +212,45 @@ class ReplicationTest {
             cluster.start("n1");
             assertEquals(Map.of(EVENTS, 7L), cluster.broker("n1").committedOffsets("early"));
             cluster.awaitEndOffset(EVENTS, "n1", 0);
+        }
+    }
+
+    @Test
+    void aBrokerThatWasDownDropsADeletedTopicAndServesItsSuccessor() throws Exception {
+        try (var cluster = new CoreCluster(root)) {
+            cluster.start("n0", "n1", "n2");
+            cluster.retry(broker -> broker.createTopic("events", TopicSettings.DEFAULT.withPartitions(2)));
+            cluster.append(EVENTS, "p", 1, "old");
+            cluster.awaitEndOffset(EVENTS, "n2", 1);
+            cluster.stop("n2");
+
+            cluster.retry(broker -> broker.currentSettings("events")); // waits for a controller
+            cluster.broker("n1").deleteTopic("events");
+            cluster.retry(broker -> broker.createTopic("events", TopicSettings.DEFAULT));
+            assertEquals(0, cluster.append(EVENTS, "p", 1, "new"));
+            assertEquals(1, cluster.append(EVENTS, "p", 2, "newer"));
+            cluster.retry(broker -> {
+                broker.deleteRecords(EVENTS, 1);
+                return true;
+            });
+            cluster.append(EVENTS, "p", 3, "newest");
+            cluster.start("n2");
+
+            for (String nodeId : List.of("n0", "n1", "n2")) {
+                cluster.awaitEndOffset(EVENTS, nodeId, 3);
+                assertEquals(
+                        2,
+                        Disk.list(cluster.directory(nodeId).resolve("groups")).size());
+                assertEquals(
+                        2, Disk.list(cluster.directory(nodeId).resolve("marks")).size());
+            }
+            cluster.stop("n2");
+            var export = new StringWriter();
+            Export.write(cluster.directory("n2"), export);
+            assertEquals("""
+                {"topic":"events","partition":0,"offset":1,"value":"newer"}
+                {"topic":"events","partition":0,"offset":2,"value":"newest"}
+                """, export.toString());
         }
     }
 

@@ -1,6 +1,7 @@
 package broker;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -16,6 +17,7 @@ import broker.api.LogRecord;
 import broker.api.PartitionId;
 import broker.api.TopicSettings;
 import broker.storage.Disk;
+import broker.storage.RaftLogFile;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -28,6 +30,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.UUID;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.Stream;
@@ -100,7 +104,8 @@ class SingleCoreTest {
                 Files.write(mark.getKey(), mark.getValue());
             }
 
-            Path raftLog = files("log_inprogress_.*").stream()
+            String checkpoint = read(files(".*\\.checkpoint").getFirst());
+Path raftLog = files("log_inprogress_.*").stream()
                     .filter(file -> read(file).contains("half written"))
                     .findAny()
                     .orElseThrow();
@@ -113,12 +118,11 @@ class SingleCoreTest {
             assertEquals(2, cluster.append(EVENTS, "p", 3, "next"));
             cluster.stop("n0");
 
-            String checkpoint = read(files(".*\\.checkpoint").getFirst());
             String expected = """
                 {"segments":[{"startOffset":0,"endOffset":1,"bytes":20088}],\
-                "producers":[{"id":"p","receipts":[{"sequence":1,"checksum":N,"offset":0}]}]}}\
+                "producers":[{"id":"p","receipts":[{"sequence":1,"checksum":N,"offset":0}],"lastAppendMillis":N}]}}\
                 """;
-            assertTrue(checkpoint.replaceAll("(?<=sum\":)-?\\d+", "N").endsWith(expected), checkpoint);
+            assertTrue(checkpoint.replaceAll("(?<=(sum|Millis)\":)-?\\d+", "N").endsWith(expected), checkpoint);
             Path segment = files("0+\\.segment").getFirst();
             String intact = read(segment);
             Files.writeString(segment, intact.replaceFirst("ssss", "sxss"), ISO_8859_1);
@@ -148,6 +152,32 @@ class SingleCoreTest {
             cluster.start("n0");
             assertEquals(List.of(0L, 1L), cluster.retry(appendBoth));
             assertEquals(2, cluster.valuesFrom(EVENTS, 0).size());
+        }
+    }
+
+    @Test
+    void retriesLeaveTheRaftLogAndRetentionEmptiesAnIdlePartition() throws Exception {
+        try (var cluster = new CoreCluster(root)) {
+            BrokerCore broker = startWithTopic(cluster, new TopicSettings(1, 1, CoreLimits.MIN_RETENTION_BYTES));
+            for (int i = 0; i < 20; i++) {
+                assertEquals(0, cluster.append(EVENTS, "p", 1, "x".repeat(1_000_000)));
+            }
+            String name = broker.status().self().clusterId().orElseThrow() + "/" + EVENTS;
+            Path group = cluster.directory("n0")
+                    .resolve(
+                            "groups",
+                            UUID.nameUUIDFromBytes(name.getBytes(UTF_8)).toString());
+            KafkaFixture.await(
+                    "the purge", () -> RaftLogFile.list(group).getFirst().firstIndex() > 15);
+
+            broker.alterTopic(EVENTS.topic(), settings -> settings.withRetentionMillis(OptionalLong.of(0)));
+            cluster.await("the record has expired", () -> broker.status().self().storedBytes() == 0);
+            broker.alterTopic(EVENTS.topic(), settings -> settings.withRetentionMillis(OptionalLong.empty()));
+            cluster.stop("n0");
+            cluster.start("n0");
+
+            assertKind(Kind.OFFSET_OUT_OF_RANGE, () -> cluster.valuesFrom(EVENTS, 0));
+            assertEquals(1, cluster.append(EVENTS, "p", 2, "next"));
         }
     }
 

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The bytes of format versions 1 and 2. If a test here fails, existing data directories can no longer be read. */
+/** The bytes of format versions 1 to 3. If a test here fails, existing data directories can no longer be read. */
 class StoredFormatTest {
     private static final List<LogRecord> RECORDS = List.of(new LogRecord("k", "é"), new LogRecord(null, ""));
     private static final Batch BATCH = KafkaBatch.of(RECORDS, 5);
@@ -45,21 +45,26 @@ class StoredFormatTest {
 
     @Test
     void aPartitionsRaftEntry() {
-        var entry = new AppendEntry(
-                65536,
-                List.of(
-                        new Append(Optional.of(new ProducerSequence("p", 7)), BATCH),
-                        new Append(Optional.empty(), BATCH)));
-        String stored = "0000000000010000" + "fffffffe"
-                + ("0000000170" + "0000000000000007" + "0000004e" + BATCH_HEX)
+        var appends = List.of(
+                new Append(Optional.of(new ProducerSequence("p", 7)), BATCH), new Append(Optional.empty(), BATCH));
+        String appendsHex = ("0000000170" + "0000000000000007" + "0000004e" + BATCH_HEX)
                 + ("ffffffff" + "0000000000000000" + "0000004e" + BATCH_HEX);
-        assertEquals(stored, HexFormat.of().formatHex(entry.encode()));
-        assertEquals(entry, AppendEntry.decode(ByteBuffer.wrap(HexFormat.of().parseHex(stored))));
+        String version2 = "0000000000010000" + "fffffffe" + appendsHex;
+        String version3 = "0000000000010000" + "fffffffd" + "0000000000000009" + "0000000000000004" + appendsHex;
+        var entry = new AppendEntry(65536, 9, 4, appends);
+
+        assertEquals(version3, HexFormat.of().formatHex(entry.encode()));
+        assertEquals(entry, decode(version3));
+        assertEquals(new AppendEntry(65536, AppendEntry.NO_TIME, AppendEntry.NO_TRIM, appends), decode(version2));
+    }
+
+    private static AppendEntry decode(String hex) {
+        return AppendEntry.decode(ByteBuffer.wrap(HexFormat.of().parseHex(hex)));
     }
 
     @Test
     void aSegment() throws IOException {
-        try (var log = new PartitionLog(directory, List.of())) {
+        try (var log = new PartitionLog(directory, List.of(), 0)) {
             log.append(BATCH);
         }
         byte[] stored = Files.readAllBytes(directory.resolve("00000000000000000000.segment"));
@@ -71,11 +76,9 @@ class StoredFormatTest {
     @Test
     void aRaftEntryOfVersion1StillGivesTheSameSegmentAndNewBatchesCanFollow() throws Exception {
         String stored = "0000000000010000" + "0000000170" + "0000000000000007" + "00000017" + VERSION_1_HEX;
-        Append append = AppendEntry.decode(ByteBuffer.wrap(HexFormat.of().parseHex(stored)))
-                .appends()
-                .getFirst();
+        Append append = decode(stored).appends().getFirst();
         assertEquals(Optional.of(new ProducerSequence("p", 7)), append.sequence());
-        try (var log = new PartitionLog(directory, List.of())) {
+        try (var log = new PartitionLog(directory, List.of(), 0)) {
             log.append(append.batch());
             byte[] segment = Files.readAllBytes(directory.resolve("00000000000000000000.segment"));
             assertEquals(
@@ -96,6 +99,7 @@ class StoredFormatTest {
             """;
         var json = new JsonMapper();
         var before = new ClusterMetadata(ClusterMetadata.State.EMPTY);
+        before.apply(new Command.CreateTopic("t", TopicSettings.DEFAULT, List.of(List.of())));
         before.apply(json.readValue(begin, Command.class));
         before.apply(json.readValue(commit.formatted(2, 5), Command.class));
         new Checkpoint<>(1, 2, before.state()).write(directory);

@@ -1,9 +1,11 @@
 package broker.api;
 
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /**
  * Everything behind the HTTP and Kafka APIs. All methods are thread-safe, and block for at most a few seconds.
@@ -17,6 +19,15 @@ public interface BrokerCore extends AutoCloseable {
 
     /** Returns a topic's settings. An empty result is never stale: the topic did not exist when the call began. */
     Optional<TopicSettings> topic(String name) throws BrokerException;
+
+    /** Returns a topic's settings, with every change that was acknowledged before the call. */
+    TopicSettings currentSettings(String topic) throws BrokerException;
+
+    /** Changes a topic's retention, or adds partitions. After a concurrent change, it calls {@code change} again. */
+    void alterTopic(String name, UnaryOperator<TopicSettings> change) throws BrokerException;
+
+    /** Deletes a topic and its committed offsets. Each broker deletes its replicas as soon as it learns of that. */
+    void deleteTopic(String name) throws BrokerException;
 
     /**
      * Appends records at consecutive offsets, all or none, and returns the first offset once a majority of the replicas
@@ -52,7 +63,15 @@ public interface BrokerCore extends AutoCloseable {
     /** Finds the first record whose timestamp is at least {@code timestamp}. Only the leader serves this. */
     Optional<TimedOffset> firstSince(PartitionId partition, long timestamp) throws BrokerException;
 
+    /** Finds the record with the highest timestamp. Only the leader serves this. */
+    Optional<TimedOffset> newest(PartitionId partition) throws BrokerException;
+
+    /** Deletes the records before {@code offset}. Only the leader serves this. */
+    void deleteRecords(PartitionId partition, long offset) throws BrokerException;
+
     GroupStore groups();
+
+    Path dataDirectory();
 
     /** Commits a consumer group's offsets, all or none. A committed offset never moves backwards. */
     void commitOffsets(String group, Map<PartitionId, Long> offsets) throws BrokerException;

@@ -22,6 +22,8 @@ public final class BrokerException extends Exception {
         SEQUENCE_CONFLICT,
         /** The producer has since used a higher epoch. */
         STALE_EPOCH,
+        /** The partition cannot remember another producer yet. */
+        TOO_MANY_PRODUCERS,
         /** The consumer group has since begun another generation. */
         STALE_GENERATION,
         /** Retention has deleted the offset. */

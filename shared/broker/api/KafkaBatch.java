@@ -71,12 +71,12 @@ public record KafkaBatch(ByteBuffer bytes) implements Batch {
         return copy;
     }
 
-    /** Finds the first record whose timestamp is at least {@code timestamp}. */
-    public Optional<TimedOffset> firstSince(long timestamp, long firstOffset) {
+    /** Finds the first record from {@code minOffset} on whose timestamp is at least {@code timestamp}. */
+    public Optional<TimedOffset> firstSince(long timestamp, long firstOffset, long minOffset) {
         try (var records = header().streamingIterator(BufferSupplier.NO_CACHING)) {
             while (records.hasNext()) {
                 Record record = records.next();
-                if (record.timestamp() >= timestamp) {
+                if (record.timestamp() >= timestamp && firstOffset + record.offset() >= minOffset) {
                     return Optional.of(new TimedOffset(firstOffset + record.offset(), record.timestamp()));
                 }
             }

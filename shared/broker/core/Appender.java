@@ -4,6 +4,7 @@ import broker.api.BrokerException;
 import broker.api.BrokerException.Kind;
 import broker.api.CoreLimits;
 import broker.api.PartitionId;
+import broker.api.TopicSettings;
 import broker.metadata.Peer;
 import broker.raft.Deadline;
 import broker.raft.Group;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
@@ -106,28 +108,57 @@ final class Appender {
 
     private void replicate(List<Waiting> batch) throws IOException, ExecutionException, TimeoutException {
         Optional<Group> group = cluster.group(partition).filter(Group::isLeader);
-        if (group.isEmpty()) {
+        Optional<TopicSettings> topic = cluster.metadata().topic(partition.topic());
+        if (group.isEmpty() || topic.isEmpty()) {
             batch.forEach(waiting -> waiting.result().complete(OptionalLong.empty()));
             return;
         }
-        long retentionBytes =
-                cluster.metadata().topic(partition.topic()).orElseThrow().retentionBytes();
         var entry = new AppendEntry(
-                retentionBytes, batch.stream().map(Waiting::append).toList());
-        RaftClientReply reply =
-                Deadline.after(Cluster.REQUEST_TIMEOUT).get(group.get().propose(entry.encode()));
-        if (!reply.isSuccess()) {
-            throw reply.getException();
-        }
-        ByteBuffer offsets = reply.getMessage().getContent().asReadOnlyByteBuffer();
+                topic.get().retentionBytes(),
+                System.currentTimeMillis(),
+                AppendEntry.NO_TRIM,
+                batch.stream().map(Waiting::append).toList());
+        ByteBuffer offsets = commit(group.get(), entry);
         batch.forEach(waiting -> waiting.result().complete(OptionalLong.of(offsets.getLong())));
     }
 
-    /** Hands over the leadership between two entries, so that no append is left with an unknown outcome. */
-    boolean transferLeadership(Group group, Peer successor) {
+    /** Makes every replica seal its active segment, and delete the records before {@code offset}. */
+    void trim(Group group, long offset) throws BrokerException {
+        long retentionBytes =
+                Topics.settingsIn(cluster.metadata(), partition.topic()).retentionBytes();
+        try {
+            commit(group, new AppendEntry(retentionBytes, System.currentTimeMillis(), offset, List.of()));
+        } catch (IOException | ExecutionException | TimeoutException e) {
+            throw new BrokerException(
+                    Kind.OUTCOME_UNKNOWN,
+                    "A majority of the replicas of " + partition + " did not confirm the deletion. A retry is safe.");
+        }
+    }
+
+    private static ByteBuffer commit(Group group, AppendEntry entry)
+            throws IOException, ExecutionException, TimeoutException {
+        RaftClientReply reply = Deadline.after(Cluster.REQUEST_TIMEOUT).get(group.propose(entry.encode()));
+        if (!reply.isSuccess()) {
+            throw reply.getException();
+        }
+        return reply.getMessage().getContent().asReadOnlyByteBuffer();
+    }
+
+    /**
+     * Gives the leadership to the first other candidate that is online and up to date, and returns whether that worked.
+     * It happens between two entries, so that no append is left with an unknown outcome.
+     */
+    boolean handOver(Group group, List<Peer> candidates) {
+        Set<String> offline = cluster.metadata().offline();
+        Optional<Peer> successor = candidates.stream()
+                .filter(peer -> !offline.contains(peer.nodeId()) && group.isCaughtUp(peer))
+                .findFirst();
+        if (successor.isEmpty()) {
+            return false;
+        }
         inFlight.lock();
         try {
-            return group.transferLeadership(successor);
+            return group.transferLeadership(successor.get());
         } finally {
             inFlight.unlock();
         }

@@ -17,7 +17,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The core's only background thread. It joins the cluster, and then reconciles whenever Raft reports a change. Its one
+ * The core's main background thread. It joins the cluster, and then reconciles whenever Raft reports a change. Its one
  * timer is the rebalance interval, at which the <i>controller</i> (the metadata group's leader) plans moves.
  */
 final class BackgroundLoop {

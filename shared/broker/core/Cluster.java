@@ -6,6 +6,7 @@ import broker.api.BrokerException;
 import broker.api.BrokerException.Kind;
 import broker.api.LiveMembers;
 import broker.api.PartitionId;
+import broker.metadata.Assignment;
 import broker.metadata.ClusterMetadata;
 import broker.metadata.Command;
 import broker.metadata.Command.Outcome;
@@ -31,11 +32,15 @@ final class Cluster {
     /** How long a request waits for a leader and a majority. */
     static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(5);
 
+    /** A broker is <i>offline</i> after this long without contact with the controller. Elections take less. */
+    static final Duration OFFLINE_AFTER = Duration.ofSeconds(6);
+
     private final Peer self;
     private final RaftNode raft;
     private final LiveMembers members;
     private final Map<PartitionId, Appender> appenders = new ConcurrentHashMap<>();
     private volatile UUID id;
+    private volatile Deadline contactEnds = Deadline.after(OFFLINE_AFTER);
 
     Cluster(Peer self, RaftNode raft, LiveMembers members) {
         this.self = self;
@@ -57,23 +62,41 @@ final class Cluster {
     }
 
     /** Names a partition's group and directory. It is a hash, so no topic name reaches the file system. */
-    static UUID groupId(UUID clusterId, PartitionId partition) {
+    static UUID groupId(UUID clusterId, PartitionId partition, int incarnation) {
         if (partition.equals(ClusterMetadata.METADATA)) {
             return clusterId;
         }
-        return UUID.nameUUIDFromBytes((clusterId + "/" + partition).getBytes(UTF_8));
+        String suffix = incarnation == 0 ? "" : "#" + incarnation;
+        return UUID.nameUUIDFromBytes((clusterId + "/" + partition + suffix).getBytes(UTF_8));
     }
 
-    UUID groupId(PartitionId partition) {
-        return groupId(id, partition);
+    UUID groupId(PartitionId partition, Assignment assignment) {
+        return groupId(id, partition, assignment.incarnation());
     }
 
+    /** Returns this broker's replica of a partition, but none of a topic that it knows to be deleted. */
     Optional<Group> group(PartitionId partition) {
-        return id().flatMap(_ -> raft.group(groupId(partition)));
+        return group(partition, metadata().assignment(partition));
+    }
+
+    Optional<Group> group(PartitionId partition, Assignment assignment) {
+        return assignment.replicas().isEmpty() ? Optional.empty() : raft.group(groupId(partition, assignment));
     }
 
     Optional<Group> metadataGroup() {
-        return group(ClusterMetadata.METADATA);
+        return id().flatMap(raft::group);
+    }
+
+    /** Returns whether no call has found a controller for a while. {@link Housekeeping} calls it regularly. */
+    boolean isCutOff() {
+        if (metadataGroup().flatMap(Group::leader).isPresent()) {
+            contactEnds = Deadline.after(OFFLINE_AFTER);
+        }
+        return contactEnds.hasPassed();
+    }
+
+    void forgetDeletedAppenders() {
+        appenders.keySet().retainAll(metadata().partitions().keySet());
     }
 
     Appender appender(PartitionId partition) {

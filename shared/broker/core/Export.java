@@ -5,7 +5,6 @@ import broker.api.FatalException;
 import broker.api.JsonRecord;
 import broker.api.PartitionId;
 import broker.metadata.ClusterMetadata;
-import broker.metadata.Command;
 import broker.storage.AppendEntry;
 import broker.storage.Checkpoint;
 import broker.storage.DamageException;
@@ -25,7 +24,6 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
-import java.util.function.Consumer;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.util.function.CheckedRunnable;
 import tools.jackson.databind.json.JsonMapper;
@@ -46,6 +44,7 @@ public final class Export {
     private final List<String> damage = new ArrayList<>();
     private long nextOffset;
     private long endOfSealed;
+    private long trimOffset;
 
     private Export(DataDirectory directory, Writer output) {
         this.directory = directory;
@@ -75,8 +74,10 @@ public final class Export {
         UUID clusterId = directory.clusterId().orElseThrow();
         Path metadataGroup = directory.group(clusterId);
         var names = new HashMap<Path, PartitionId>();
-        noteDamage(() ->
-                readPartitionIds(metadataGroup, id -> names.put(directory.group(Cluster.groupId(clusterId, id)), id)));
+        readMetadata(metadataGroup)
+                .partitions()
+                .forEach((id, assignment) ->
+                        names.put(directory.group(Cluster.groupId(clusterId, id, assignment.incarnation())), id));
 
         var replicas = new TreeMap<PartitionId, Path>();
         for (Path group : directory.storedGroups()) {
@@ -90,23 +91,25 @@ public final class Export {
         return replicas;
     }
 
-    private static void readPartitionIds(Path metadataGroup, Consumer<PartitionId> found) throws IOException {
-        Checkpoint.readLatest(metadataGroup.resolve("sm"), ClusterMetadata.State.class)
-                .ifPresent(
-                        checkpoint -> checkpoint.state().partitions().keySet().forEach(found));
-        replayCommands(metadataGroup, (_, entry) -> {
-            if (MetadataStateMachine.decode(entry) instanceof Command.CreateTopic create) {
-                for (int i = 0; i < create.replicas().size(); i++) {
-                    found.accept(new PartitionId(create.name(), i));
-                }
-            }
-        });
+    /** Returns the metadata as of the last entry before any damage. */
+    private ClusterMetadata readMetadata(Path group) throws IOException {
+        try {
+            var restored = new ClusterMetadata(Checkpoint.readLatest(group.resolve("sm"), ClusterMetadata.State.class)
+                    .map(Checkpoint::state)
+                    .orElse(ClusterMetadata.State.EMPTY));
+            noteDamage(() -> replayCommands(group, (_, entry) -> restored.apply(MetadataStateMachine.decode(entry))));
+            return restored;
+        } catch (DamageException e) {
+            damage.add(e.finding());
+            return new ClusterMetadata(ClusterMetadata.State.EMPTY);
+        }
     }
 
     /** The newest records are both in the Raft log and in the unsealed segment, so one can stand in for the other. */
     private void writePartition(PartitionId partition, Path group) throws IOException {
         nextOffset = 0;
         endOfSealed = 0;
+        trimOffset = 0;
         noteDamage(() -> replayPartition(partition, group));
         PartitionLog.salvage(group.resolve("sm"), endOfSealed, (offset, _, batch) -> {
             if (offset >= nextOffset) {
@@ -121,15 +124,19 @@ public final class Export {
         PartitionStateMachine.State state = Checkpoint.readLatest(segments, PartitionStateMachine.State.class)
                 .map(Checkpoint::state)
                 .orElse(PartitionStateMachine.State.EMPTY);
+        trimOffset = state.trimOffset();
+        nextOffset = trimOffset;
         for (PartitionLog.Segment segment : state.segments()) {
             nextOffset = segment.startOffset();
             noteDamage(() -> PartitionLog.readSealed(segments, segment, (_, _, batch) -> writeBatch(partition, batch)));
             nextOffset = segment.endOffset();
         }
         endOfSealed = nextOffset;
-        var producers = Producers.of(state.producers(), state.kafkaProducers());
-        replayCommands(group, (_, entry) -> {
-            for (AppendEntry.Append append : AppendEntry.decode(entry).appends()) {
+        Producers producers = state.restoreProducers();
+        replayCommands(group, (_, bytes) -> {
+            AppendEntry entry = AppendEntry.decode(bytes);
+            producers.advanceTo(entry.timeMillis());
+            for (AppendEntry.Append append : entry.appends()) {
                 if (producers.lookUp(append).isEmpty()) {
                     producers.remember(append, nextOffset);
                     writeBatch(partition, append.batch());
@@ -151,9 +158,11 @@ public final class Export {
 
     private void writeBatch(PartitionId partition, Batch batch) throws IOException {
         batch.forEach((_, record) -> {
-            var line = new Line(partition.topic(), partition.partition(), JsonRecord.of(nextOffset, record));
-            output.write(JSON.writeValueAsString(line));
-            output.write('\n');
+            if (nextOffset >= trimOffset) {
+                var line = new Line(partition.topic(), partition.partition(), JsonRecord.of(nextOffset, record));
+                output.write(JSON.writeValueAsString(line));
+                output.write('\n');
+            }
             nextOffset++;
             return true;
         });

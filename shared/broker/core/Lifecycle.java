@@ -10,6 +10,7 @@ import broker.raft.RaftNode;
 import broker.storage.DataDirectory;
 import broker.storage.Disk;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -33,6 +34,7 @@ final class Lifecycle implements DurableStateMachine.Listener {
     private Cluster cluster;
     private Bootstrap bootstrap;
     private BackgroundLoop loop;
+    private Housekeeping housekeeping;
 
     Lifecycle(BrokerConfig config, LiveMembers members, Consumer<FatalException> onFatal) {
         this.config = config;
@@ -57,6 +59,8 @@ final class Lifecycle implements DurableStateMachine.Listener {
                 bootstrap.startNewCluster(config.electionTimeout());
             }
             loop.start();
+            housekeeping = new Housekeeping(cluster);
+            housekeeping.start(config.rebalanceInterval());
         } catch (IOException | RuntimeException e) {
             close();
             throw Disk.explain(config.dataDirectory(), e);
@@ -85,6 +89,10 @@ final class Lifecycle implements DurableStateMachine.Listener {
         return bootstrap.isRegistered();
     }
 
+    Path dataDirectory() {
+        return directory.root();
+    }
+
     boolean isDiskFull() {
         return Disk.isFull(directory.root());
     }
@@ -105,7 +113,8 @@ final class Lifecycle implements DurableStateMachine.Listener {
     void close() {
         hasEnded.set(true);
         try (var _ = directory;
-                var _ = raft) {
+                var _ = raft;
+                var _ = housekeeping) {
             if (loop != null) {
                 loop.stop();
             }

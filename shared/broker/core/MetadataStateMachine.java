@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.apache.kafka.common.message.ControllerRegistrationRequestData.Listener;
 import tools.jackson.databind.json.JsonMapper;
 
 /** This broker's replica of the {@link ClusterMetadata}. */
@@ -52,8 +53,7 @@ final class MetadataStateMachine extends CheckpointedStateMachine<ClusterMetadat
             writeCheckpoint(metadata.state());
             entriesSinceCheckpoint = 0;
         }
-        boolean isCommit = command instanceof Command.CommitOffsets || command instanceof Command.SetOffsets;
-        if (outcome != Outcome.UNCHANGED && !isCommit) {
+        if (outcome != Outcome.UNCHANGED && !(command instanceof Command.OfGroups)) {
             listener().changed();
         }
         return outcome.name().getBytes(UTF_8);

@@ -7,6 +7,7 @@ import broker.api.BrokerStatus;
 import broker.api.ReadResult;
 import broker.raft.CheckpointedStateMachine;
 import broker.raft.Deadline;
+import broker.raft.Group;
 import broker.storage.AppendEntry;
 import broker.storage.AppendEntry.Append;
 import broker.storage.KafkaProducerTable;
@@ -23,6 +24,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import org.apache.kafka.common.message.ControllerRegistrationRequestData.Listener;
 
 /**
  * One replica of a partition. Raft delivers the same entries in the same order to every replica, so each assigns the
@@ -38,11 +40,18 @@ final class PartitionStateMachine extends CheckpointedStateMachine<PartitionStat
     record State(
             List<PartitionLog.Segment> segments,
             List<ProducerTable.Producer> producers,
-            @JsonInclude(JsonInclude.Include.NON_EMPTY) List<KafkaProducerTable.Producer> kafkaProducers) {
-        static final State EMPTY = new State(List.of(), List.of(), List.of());
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) List<KafkaProducerTable.Producer> kafkaProducers,
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean mayHaveForgotten,
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) long trimOffset) {
+        static final State EMPTY = new State(List.of(), List.of(), List.of(), false, 0);
 
         State {
             kafkaProducers = requireNonNullElse(kafkaProducers, List.of());
+        }
+
+        Producers restoreProducers() {
+            return new Producers(
+                    new ProducerTable(producers), new KafkaProducerTable(kafkaProducers, mayHaveForgotten));
         }
     }
 
@@ -57,8 +66,15 @@ final class PartitionStateMachine extends CheckpointedStateMachine<PartitionStat
     private Producers producers;
     private int entriesSinceCheckpoint;
 
+    /** Retries and refused batches add nothing to the segment, but only a checkpoint gets them out of the Raft log. */
+    private long loggedBytesSinceCheckpoint;
+
     PartitionStateMachine(Listener listener) {
         super(State.class, listener);
+    }
+
+    static PartitionStateMachine of(Group group) {
+        return (PartitionStateMachine) group.stateMachine();
     }
 
     @Override
@@ -67,32 +83,50 @@ final class PartitionStateMachine extends CheckpointedStateMachine<PartitionStat
         if (log != null) {
             log.close();
         }
-        log = new PartitionLog(directory, state.segments());
-        producers = Producers.of(state.producers(), state.kafkaProducers());
+        log = new PartitionLog(directory, state.segments(), state.trimOffset());
+        producers = state.restoreProducers();
         entriesSinceCheckpoint = 0;
+        loggedBytesSinceCheckpoint = 0;
     }
 
     /** Replies with one offset per append. */
     @Override
     protected byte[] apply(ByteBuffer bytes) throws IOException {
         AppendEntry entry = AppendEntry.decode(bytes);
+        producers.advanceTo(entry.timeMillis());
         ByteBuffer offsets = ByteBuffer.allocate(Long.BYTES * entry.appends().size());
         for (Append append : entry.appends()) {
             offsets.putLong(appendOnce(append));
+            loggedBytesSinceCheckpoint += append.batch().size();
         }
         entriesSinceCheckpoint++;
-        long segmentBytes = Math.min(MAX_SEGMENT_BYTES, entry.retentionBytes() / MIN_SEGMENTS_PER_RETENTION);
-        if (log.activeBytes() >= segmentBytes || entriesSinceCheckpoint >= MAX_ENTRIES_PER_SEGMENT) {
+        log.trim(entry.trimOffset());
+        if (isSealDue(entry)) {
             log.seal(entry.retentionBytes(), this::checkpoint);
             entriesSinceCheckpoint = 0;
+            loggedBytesSinceCheckpoint = 0;
         }
         watchers.forEach(watcher -> watcher.complete(null));
         return offsets.array();
     }
 
+    private boolean isSealDue(AppendEntry entry) {
+        long segmentBytes = Math.min(MAX_SEGMENT_BYTES, entry.retentionBytes() / MIN_SEGMENTS_PER_RETENTION);
+        // An entry of an older format must seal what it sealed on the replicas that applied it before the upgrade.
+        boolean isRaftLogFull = entry.timeMillis() != AppendEntry.NO_TIME && loggedBytesSinceCheckpoint >= segmentBytes;
+        return isRaftLogFull
+                || log.activeBytes() >= segmentBytes
+                || entriesSinceCheckpoint >= MAX_ENTRIES_PER_SEGMENT
+                || entry.trimOffset() != AppendEntry.NO_TRIM;
+    }
+
     private void checkpoint(List<PartitionLog.Segment> segments) throws IOException {
         writeCheckpoint(new State(
-                segments, producers.http().producers(), producers.kafka().producers()));
+                segments,
+                producers.http().producers(),
+                producers.kafka().producers(),
+                producers.kafka().mayHaveForgotten(),
+                log.trimOffset()));
     }
 
     // tag::apply[]
@@ -140,7 +174,7 @@ final class PartitionStateMachine extends CheckpointedStateMachine<PartitionStat
             return query.readFrom(log);
         } catch (IOException e) {
             if (!Thread.currentThread().isInterrupted()) {
-                listener().failed(e);
+                reportFailure(e);
             }
             throw new BrokerException(BrokerException.Kind.UNAVAILABLE, "The leader cannot read from its disk.");
         }
@@ -162,6 +196,7 @@ final class PartitionStateMachine extends CheckpointedStateMachine<PartitionStat
     @Override
     public synchronized void close() throws IOException {
         super.close();
+        watchers.forEach(watcher -> watcher.complete(null));
         if (log != null) {
             log.close();
         }

@@ -26,7 +26,9 @@ import broker.raft.Deadline;
 import broker.raft.Group;
 import broker.storage.AppendEntry.Append;
 import broker.storage.KafkaProducerTable;
+import broker.storage.PartitionLog;
 import broker.storage.ProducerTable;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -34,13 +36,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.Lock;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
-import java.util.stream.IntStream;
+import java.util.function.UnaryOperator;
 
 /**
  * The broker's core: start reading here.
@@ -52,15 +53,14 @@ import java.util.stream.IntStream;
  * Reconciler} of each broker moves them there.
  */
 public final class RaftBroker implements BrokerCore {
-    private static final Duration FIRST_ELECTION_TIMEOUT = Duration.ofSeconds(3);
-
     private final Lifecycle lifecycle;
     private final Cluster cluster;
-    private final Lock placing = new ReentrantLock();
+    private final Topics topics;
 
     private RaftBroker(Lifecycle lifecycle) {
         this.lifecycle = lifecycle;
         this.cluster = lifecycle.cluster();
+        this.topics = new Topics(cluster);
     }
 
     /**
@@ -77,50 +77,26 @@ public final class RaftBroker implements BrokerCore {
 
     @Override
     public boolean createTopic(String name, TopicSettings settings) throws BrokerException {
-        require(!name.equals(ClusterMetadata.METADATA.topic()), "The topic name " + name + " is reserved.");
-        requireRange("partitions", settings.partitions(), 1, CoreLimits.MAX_PARTITIONS);
-        requireRange("replicas", settings.replicas(), 1, CoreLimits.MAX_BROKERS);
-        requireRange("retention", settings.retentionBytes(), CoreLimits.MIN_RETENTION_BYTES, Long.MAX_VALUE);
-        cluster.freshMetadata();
-        Outcome outcome = placeAndCreate(name, settings);
-        require(
-                outcome != Outcome.LIMIT_REACHED,
-                "Topic " + name + " does not fit: a cluster holds at most " + CoreLimits.MAX_PARTITIONS
-                        + " partitions.");
-        if (outcome == Outcome.CONFLICT) {
-            TopicSettings existing = cluster.metadata().topic(name).orElseThrow();
-            throw new BrokerException(
-                    Kind.TOPIC_CONFLICT,
-                    "Topic " + name + " exists with other settings: " + existing.partitions() + " partitions, "
-                            + existing.replicas() + " replicas, a retention of " + existing.retentionBytes()
-                            + " bytes. They cannot be changed.");
-        }
-        Deadline.after(FIRST_ELECTION_TIMEOUT)
-                .poll(() -> IntStream.range(0, settings.partitions())
-                        .allMatch(i -> cluster.metadata()
-                                        .assignment(new PartitionId(name, i))
-                                        .leader()
-                                != null));
-        return outcome == Outcome.DONE;
+        return topics.create(name, settings);
     }
 
-    /** Places one topic at a time, because concurrent plans would all choose the same brokers. */
-    private Outcome placeAndCreate(String name, TopicSettings settings) throws BrokerException {
-        boolean isLocked = Deadline.after(Cluster.REQUEST_TIMEOUT).tryLock(placing);
-        if (!isLocked) {
-            throw new BrokerException(Kind.UNAVAILABLE, "This broker is busy creating other topics. Retry.");
-        }
-        try {
-            var placement = new Placement(cluster.metadata().state(), cluster.liveLoad());
-            return cluster.submit(new Command.CreateTopic(name, settings, placement.placeTopic(settings)));
-        } finally {
-            placing.unlock();
-        }
+    @Override
+    public void alterTopic(String name, UnaryOperator<TopicSettings> change) throws BrokerException {
+        topics.alter(name, change);
+    }
+
+    @Override
+    public void deleteTopic(String name) throws BrokerException {
+        topics.delete(name);
+    }
+
+    @Override
+    public TopicSettings currentSettings(String topic) throws BrokerException {
+        return Topics.settingsIn(cluster.freshMetadata(), topic);
     }
 
     @Override
     public Optional<TopicSettings> topic(String name) throws BrokerException {
-        // A topic never changes, so only its absence can be out of date.
         Optional<TopicSettings> known = cluster.metadata().topic(name);
         return known.isPresent() ? known : cluster.freshMetadata().topic(name);
     }
@@ -128,11 +104,11 @@ public final class RaftBroker implements BrokerCore {
     @Override
     public long append(PartitionId partition, KafkaBatch batch, Optional<ProducerSequence> sequence)
             throws BrokerException {
-        requireExists(partition);
+        topics.requireExists(partition);
         Deadline deadline = Deadline.after(Cluster.REQUEST_TIMEOUT);
         awaitLeadership(partition, deadline);
         var append = new Append(sequence, batch);
-        requireRange("size of an append", append.encodedSize(), 1, CoreLimits.MAX_APPEND_BYTES);
+        Require.range("size of an append", append.encodedSize(), 1, CoreLimits.MAX_APPEND_BYTES);
         if (lifecycle.isDiskFull()) {
             throw new BrokerException(
                     Kind.DISK_FULL,
@@ -142,6 +118,13 @@ public final class RaftBroker implements BrokerCore {
         while (offset.isEmpty()) {
             awaitLeadership(partition, deadline);
             offset = cluster.appender(partition).append(append, deadline);
+        }
+        if (offset.getAsLong() == ProducerTable.FULL) {
+            throw new BrokerException(
+                    Kind.TOO_MANY_PRODUCERS,
+                    "Partition " + partition + " has had " + CoreLimits.MAX_PRODUCERS + " producers within "
+                            + CoreLimits.PRODUCER_EXPIRY_WHEN_FULL.toMinutes()
+                            + " minutes, which is the limit. Reuse a producer, or retry later.");
         }
         if (offset.getAsLong() == KafkaProducerTable.STALE_EPOCH) {
             throw new BrokerException(
@@ -163,27 +146,45 @@ public final class RaftBroker implements BrokerCore {
 
     @Override
     public ReadResult read(PartitionId partition, long offset, int maxRecords, Duration wait) throws BrokerException {
-        requireRange("offset", offset, 0, Long.MAX_VALUE);
-        requireRange("number of records", maxRecords, 1, Integer.MAX_VALUE);
-        requireExists(partition);
+        Require.range("offset", offset, 0, Long.MAX_VALUE);
+        Require.range("number of records", maxRecords, 1, Integer.MAX_VALUE);
+        topics.requireExists(partition);
         Deadline waitEnds = Deadline.after(wait);
         Optional<ReadResult> result = Optional.empty();
         while (result.isEmpty()) {
             Group group = awaitConfirmedLeadership(partition);
-            result = ((PartitionStateMachine) group.stateMachine()).read(offset, maxRecords, waitEnds);
+            result = PartitionStateMachine.of(group).read(offset, maxRecords, waitEnds);
         }
         return result.get();
     }
 
     @Override
     public FetchResult fetch(PartitionId partition, long offset, int maxBytes) throws BrokerException {
-        return confirmedLeader(partition)
+        return PartitionStateMachine.of(confirmedLeader(partition))
                 .query(log -> log.fetch(offset, Math.min(maxBytes, CoreLimits.MAX_READ_BYTES)));
     }
 
     @Override
     public Optional<TimedOffset> firstSince(PartitionId partition, long timestamp) throws BrokerException {
-        return confirmedLeader(partition).query(log -> log.firstSince(timestamp));
+        return PartitionStateMachine.of(confirmedLeader(partition)).query(log -> log.firstSince(timestamp));
+    }
+
+    @Override
+    public Optional<TimedOffset> newest(PartitionId partition) throws BrokerException {
+        return PartitionStateMachine.of(confirmedLeader(partition)).query(PartitionLog::newest);
+    }
+
+    @Override
+    public void deleteRecords(PartitionId partition, long offset) throws BrokerException {
+        Group group = confirmedLeader(partition);
+        BrokerStatus.Replica replica = PartitionStateMachine.of(group).status();
+        if (offset < 0 || offset > replica.endOffset()) {
+            throw new BrokerException(
+                    Kind.OFFSET_OUT_OF_RANGE, "The offset must be between 0 and " + replica.endOffset() + ".");
+        }
+        if (offset > replica.startOffset()) {
+            cluster.appender(partition).trim(group, offset);
+        }
     }
 
     @Override
@@ -201,9 +202,8 @@ public final class RaftBroker implements BrokerCore {
     }
 
     /** Does not wait for an election, which would hold up the other partitions of the same request. */
-    private PartitionStateMachine confirmedLeader(PartitionId partition) throws BrokerException {
-        if (cluster.metadata().assignment(partition).replicas().isEmpty()
-                || partition.equals(ClusterMetadata.METADATA)) {
+    private Group confirmedLeader(PartitionId partition) throws BrokerException {
+        if (!cluster.metadata().hasPartition(partition)) {
             throw new BrokerException(Kind.NOT_FOUND, "This broker knows no partition " + partition + ".");
         }
         Optional<Group> group = cluster.group(partition);
@@ -212,7 +212,7 @@ public final class RaftBroker implements BrokerCore {
         if (!isConfirmed) {
             throw new BrokerException(Kind.UNAVAILABLE, "This broker does not lead partition " + partition + ".");
         }
-        return (PartitionStateMachine) group.get().stateMachine();
+        return group.get();
     }
 
     /** A leader that has been replaced without knowing it would miss the appends that its successor acknowledged. */
@@ -235,9 +235,13 @@ public final class RaftBroker implements BrokerCore {
             if (led.isPresent()) {
                 return led.get();
             }
+            topics.requireExists(partition); // The topic may have been deleted during the wait.
             Optional<String> leader = leaderOf(partition, cluster.metadata().assignment(partition));
             if (leader.isPresent() && !leader.get().equals(cluster.self().nodeId())) {
                 throw BrokerException.notLeader(partition, leader.get());
+            }
+            if (cluster.isCutOff()) {
+                break; // No election will end soon, and a Kafka client has more requests queued behind this one.
             }
             deadline.pause();
         }
@@ -260,13 +264,11 @@ public final class RaftBroker implements BrokerCore {
     @Override
     public void commitOffsets(String group, Map<PartitionId, Long> offsets) throws BrokerException {
         for (var entry : offsets.entrySet()) {
-            requireExists(entry.getKey());
-            requireRange("offset", entry.getValue(), 0, Long.MAX_VALUE);
+            topics.requireExists(entry.getKey());
+            Require.range("offset", entry.getValue(), 0, Long.MAX_VALUE);
         }
         Outcome outcome = cluster.submit(new Command.CommitOffsets(group, offsets));
-        require(
-                outcome != Outcome.LIMIT_REACHED,
-                "A cluster holds at most " + CoreLimits.MAX_GROUPS + " consumer groups. Use an existing one.");
+        Require.that(outcome != Outcome.LIMIT_REACHED, ReplicatedGroups.FULL);
     }
 
     @Override
@@ -280,13 +282,26 @@ public final class RaftBroker implements BrokerCore {
     }
 
     @Override
+    public Path dataDirectory() {
+        return lifecycle.dataDirectory();
+    }
+
+    @Override
     public BrokerStatus status() {
+        Set<String> offline = cluster.metadata().offline();
         var partitions = new ArrayList<BrokerStatus.Partition>();
         cluster.metadata().partitions().forEach((id, assignment) -> {
-            Optional<BrokerStatus.Replica> local =
-                    cluster.group(id).map(group -> ((PartitionStateMachine) group.stateMachine()).status());
+            Optional<BrokerStatus.Replica> local = cluster.group(id)
+                    .map(group -> PartitionStateMachine.of(group).status());
+            Optional<String> leader =
+                    leaderOf(id, assignment).filter(nodeId -> local.isPresent() || !offline.contains(nodeId));
             partitions.add(new BrokerStatus.Partition(
-                    id, leaderOf(id, assignment), nodeIds(assignment.replicas()), assignment.moving(), local));
+                    id,
+                    leader,
+                    Optional.ofNullable(assignment.leader()),
+                    nodeIds(assignment.replicas()),
+                    assignment.moving(),
+                    local));
         });
         Peer self = cluster.self();
         List<Peer> voters = voters();
@@ -296,7 +311,7 @@ public final class RaftBroker implements BrokerCore {
         boolean isReady = lifecycle.isRegistered() && hasJoined && controller.isPresent();
         var member = new LiveMembers.Member(
                 self.nodeId(), self.raftAddress(), cluster.id().map(UUID::toString), cluster.storedBytes());
-        return new BrokerStatus(member, isReady, controller, nodeIds(voters), partitions);
+        return new BrokerStatus(member, isReady, controller, nodeIds(voters), offline, partitions);
     }
 
     @Override
@@ -313,30 +328,6 @@ public final class RaftBroker implements BrokerCore {
     @Override
     public void close() {
         lifecycle.close();
-    }
-
-    private void requireExists(PartitionId partition) throws BrokerException {
-        int count = topic(partition.topic())
-                .orElseThrow(() -> new BrokerException(Kind.NOT_FOUND, "There is no topic " + partition.topic() + "."))
-                .partitions();
-        if (partition.partition() < 0 || partition.partition() >= count) {
-            throw new BrokerException(
-                    Kind.NOT_FOUND,
-                    "There is no partition " + partition + ". The topic's last partition is " + (count - 1) + ".");
-        }
-    }
-
-    private static void requireRange(String name, long value, long min, long max) throws BrokerException {
-        if (value < min || value > max) {
-            String bound = value < min ? "at least " + min : "at most " + max;
-            throw new BrokerException(Kind.INVALID, "The " + name + " must be " + bound + ", not " + value + ".");
-        }
-    }
-
-    private static void require(boolean condition, String message) throws BrokerException {
-        if (!condition) {
-            throw new BrokerException(Kind.INVALID, message);
-        }
     }
 
     private static List<String> nodeIds(List<Peer> peers) {

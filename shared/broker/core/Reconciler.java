@@ -10,10 +10,12 @@ import broker.raft.Group;
 import broker.raft.RaftNode;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -37,32 +39,42 @@ final class Reconciler {
     /** Ratis closes a new member that starts an election before its log says that it is a member. */
     void reopenMetadataGroupIfClosed() throws IOException {
         if (cluster.metadataGroup().filter(group -> !group.isOpen()).isPresent()) {
-            raft.open(cluster.groupId(ClusterMetadata.METADATA), List.of());
+            raft.open(cluster.id().orElseThrow(), List.of());
         }
     }
 
     /** Makes one pass, and returns true if nothing is left to do. */
     boolean reconcile() throws IOException, BrokerException {
         boolean isDone = lead(ClusterMetadata.METADATA);
-        if (cluster.metadata().partitions().entrySet().stream().anyMatch(this::isOutOfPlace)) {
-            // Metadata that is behind could make us delete a replica that we have been given again.
-            for (var partition : cluster.freshMetadata().partitions().entrySet()) {
-                if (isOutOfPlace(partition)) {
-                    openOrDelete(partition.getKey(), partition.getValue());
-                }
-            }
+        Map<PartitionId, Assignment> known = cluster.metadata().partitions();
+        if (!unassignedGroups(known).isEmpty() || known.entrySet().stream().anyMatch(this::needsOpening)) {
+            // Metadata that is behind could make us delete a replica that we have been given since.
+            deleteAndOpen(cluster.freshMetadata().partitions());
         }
+        cluster.forgetDeletedAppenders();
         for (PartitionId partition : cluster.metadata().partitions().keySet()) {
             isDone &= lead(partition);
         }
         return isDone;
     }
 
-    private boolean isOutOfPlace(Map.Entry<PartitionId, Assignment> partition) {
+    /** Returns the local replicas that have moved to other brokers, or whose topic has been deleted. */
+    private Set<UUID> unassignedGroups(Map<PartitionId, Assignment> partitions) {
+        var groups = new HashSet<>(raft.groupIds());
+        groups.remove(cluster.id().orElseThrow());
+        partitions.forEach((partition, assignment) -> {
+            if (assignment.holders().contains(self)) {
+                groups.remove(cluster.groupId(partition, assignment));
+            }
+        });
+        return groups;
+    }
+
+    private boolean needsOpening(Map.Entry<PartitionId, Assignment> partition) {
         Assignment assignment = partition.getValue();
-        Optional<Group> group = cluster.group(partition.getKey());
+        Optional<Group> group = cluster.group(partition.getKey(), assignment);
         if (!assignment.holders().contains(self)) {
-            return group.isPresent();
+            return false;
         }
         if (group.isEmpty() || !group.get().isOpen()) {
             return true;
@@ -71,19 +83,26 @@ final class Reconciler {
         return group.get().members().isEmpty() && assignment.founders().contains(self);
     }
 
-    private void openOrDelete(PartitionId partition, Assignment assignment) throws IOException {
-        if (assignment.holders().contains(self)) {
-            List<Peer> founders = assignment.founders().contains(self) ? assignment.founders() : List.of();
-            raft.open(cluster.groupId(partition), founders);
-        } else {
-            raft.delete(cluster.groupId(partition));
-            LOG.info("Deleted the replica of {}, which has moved to other brokers", partition);
+    /** Deletes first, so that this broker never votes both for a deleted topic and for its successor. */
+    private void deleteAndOpen(Map<PartitionId, Assignment> partitions) throws IOException {
+        Set<UUID> unassigned = unassignedGroups(partitions);
+        if (!unassigned.isEmpty()) {
+            raft.delete(unassigned);
+            LOG.info("Deleted the replicas of moved or deleted partitions: {}", unassigned);
+        }
+        for (var partition : partitions.entrySet()) {
+            if (needsOpening(partition)) {
+                Assignment assignment = partition.getValue();
+                List<Peer> founders = assignment.founders().contains(self) ? assignment.founders() : List.of();
+                raft.open(cluster.groupId(partition.getKey(), assignment), founders);
+            }
         }
     }
 
     /** Does the leader's share of the work, if this broker leads the group. Returns true if nothing is left to do. */
     private boolean lead(PartitionId partition) throws BrokerException {
-        Optional<Group> local = cluster.group(partition).filter(Group::isOpen);
+        Assignment assignment = cluster.metadata().assignment(partition);
+        Optional<Group> local = cluster.group(partition, assignment).filter(Group::isOpen);
         if (local.isEmpty() || !local.get().leader().equals(Optional.of(self))) {
             return true;
         }
@@ -92,32 +111,25 @@ final class Reconciler {
         if (!group.isLeader()) {
             return false; // Elected, but still applying the entries of earlier terms.
         }
-        Assignment assignment = cluster.metadata().assignment(partition);
         if (!assignment.moving() && !partition.equals(ClusterMetadata.METADATA)) {
-            boolean isTransferred =
-                    handOver(partition, group, assignment.replicas().subList(0, 1));
+            boolean isTransferred = cluster.appender(partition)
+                    .handOver(group, assignment.replicas().subList(0, 1));
             if (isTransferred) {
                 return true;
             }
         }
         if (assignment.leaderTerm() < term) {
-            cluster.submit(new Command.ReportLeader(partition, self.nodeId(), term));
+            cluster.submit(new Command.ReportLeader(partition, assignment.incarnation(), self.nodeId(), term));
             LOG.info("Leading {} in term {}", partition, term);
         }
         if (assignment.moving()) {
-            move(partition, group);
+            move(partition, assignment.incarnation(), group);
         }
         return !assignment.moving();
     }
 
-    /** Gives the leadership to the first other candidate that is up to date, and returns whether that worked. */
-    private boolean handOver(PartitionId partition, Group group, List<Peer> candidates) {
-        Optional<Peer> successor = candidates.stream().filter(group::isCaughtUp).findFirst();
-        return successor.isPresent() && cluster.appender(partition).transferLeadership(group, successor.get());
-    }
-
     /** Takes one step of a move: add a replica, or else hand over the leadership, or else remove the old replicas. */
-    private void move(PartitionId partition, Group group) throws BrokerException {
+    private void move(PartitionId partition, int incarnation, Group group) throws BrokerException {
         // Read the members first. If another leader changes them while we pause here, our change is refused.
         List<Peer> members = group.members();
         // A broker that restarts with an empty directory keeps its node id, but is a new peer. Until it is admitted,
@@ -129,6 +141,9 @@ final class Reconciler {
         }
 
         Assignment assignment = cluster.freshMetadata().assignment(partition);
+        if (assignment.replicas().isEmpty() || assignment.incarnation() != incarnation) {
+            return; // The topic has been deleted.
+        }
         List<Peer> missing = missing(assignment, members);
         if (!missing.isEmpty()) {
             var grown = new ArrayList<>(members);
@@ -138,11 +153,11 @@ final class Reconciler {
                     .ifPresent(grown::add);
             group.changeMembers(members, grown);
         } else if (!assignment.replicas().contains(self)) {
-            handOver(partition, group, assignment.replicas());
+            cluster.appender(partition).handOver(group, assignment.replicas());
         } else {
             boolean isCommitted = group.changeMembers(members, assignment.replicas());
             if (isCommitted) {
-                cluster.submit(new Command.Settle(partition, assignment.version()));
+                cluster.submit(new Command.Settle(partition, incarnation, assignment.version()));
             }
         }
     }

@@ -5,13 +5,23 @@ import broker.api.BrokerException.Kind;
 import broker.api.CoreLimits;
 import broker.api.GroupStore;
 import broker.api.PartitionId;
+import broker.api.Roster;
 import broker.metadata.Command;
 import broker.raft.Group;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/** Keeps the generations and offsets of consumer groups in the metadata group. */
+/** Keeps the members and offsets of consumer groups in the metadata group. */
 final class ReplicatedGroups implements GroupStore {
+    static final String FULL = "A cluster holds at most " + CoreLimits.MAX_GROUPS + " consumer groups with "
+            + CoreLimits.MAX_OFFSETS + " offsets. Use an existing group, or delete some with kafka-consumer-groups.";
+
+    private static final Logger LOG = LoggerFactory.getLogger(ReplicatedGroups.class);
+
     private final Cluster cluster;
 
     ReplicatedGroups(Cluster cluster) {
@@ -26,10 +36,28 @@ final class ReplicatedGroups implements GroupStore {
     }
 
     @Override
-    public int beginGeneration(String group) throws BrokerException {
-        int generation = cluster.metadata().generation(group) + 1;
-        write(new Command.BeginGeneration(group, generation));
-        return generation;
+    public Set<String> ids() {
+        return cluster.metadata().groupIds();
+    }
+
+    @Override
+    public Optional<Roster> roster(String group) {
+        return cluster.metadata().roster(group);
+    }
+
+    @Override
+    public void save(String group, Roster roster) throws BrokerException {
+        write(new Command.SaveRoster(group, roster));
+    }
+
+    @Override
+    public void delete(String group) throws BrokerException {
+        write(new Command.DeleteGroup(group));
+    }
+
+    @Override
+    public void deleteOffsets(String group, Set<PartitionId> partitions) throws BrokerException {
+        write(new Command.DeleteOffsets(group, partitions));
     }
 
     @Override
@@ -48,8 +76,8 @@ final class ReplicatedGroups implements GroupStore {
             throw new BrokerException(Kind.STALE_GENERATION, "The group has begun another generation.");
         }
         if (outcome == Command.Outcome.LIMIT_REACHED) {
-            throw new BrokerException(
-                    Kind.INVALID, "A cluster holds at most " + CoreLimits.MAX_GROUPS + " consumer groups.");
+            LOG.warn(FULL); // Kafka's replies to these requests have no room for a message.
+            throw new BrokerException(Kind.INVALID, FULL);
         }
     }
 }

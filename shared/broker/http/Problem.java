@@ -61,6 +61,7 @@ final class Problem extends RuntimeException {
             case OFFSET_OUT_OF_RANGE -> new Problem(410, "offset-expired", detail);
             case NOT_LEADER, UNAVAILABLE -> unavailable(detail);
             case OUTCOME_UNKNOWN -> timeout(detail).thatMayHaveHappened();
+            case TOO_MANY_PRODUCERS -> new Problem(429, "too-many-requests", detail);
             case DISK_FULL -> new Problem(507, "disk-full", detail);
         };
     }

@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.Semaphore;
+import java.util.function.LongSupplier;
 import org.apache.kafka.common.utils.Utils;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -23,17 +24,22 @@ import org.slf4j.LoggerFactory;
 final class Connection {
     private static final Logger LOG = LoggerFactory.getLogger(Connection.class);
 
+    /** The JDK may keep a native buffer as large as the largest read. */
+    private static final int READ_BYTES = 128 << 10;
+
     private final Socket socket;
     private final Dispatcher dispatcher;
     private final Semaphore freeBytes;
+    private final LongSupplier nanoClock;
 
     /** When the client's time is up. Empty while it is the broker's turn. */
     private volatile OptionalLong deadlineNanos = OptionalLong.empty();
 
-    Connection(Socket socket, Dispatcher dispatcher, Semaphore freeBytes) {
+    Connection(Socket socket, Dispatcher dispatcher, Semaphore freeBytes, LongSupplier nanoClock) {
         this.socket = socket;
         this.dispatcher = dispatcher;
         this.freeBytes = freeBytes;
+        this.nanoClock = nanoClock;
     }
 
     /** Returns when the connection has ended. */
@@ -44,7 +50,8 @@ final class Connection {
             var output = new DataOutputStream(new BufferedOutputStream(socket.getOutputStream()));
             while (!socket.isClosed()) {
                 try (var memory = new Reservation(freeBytes)) {
-                    Optional<ByteBuffer> reply = dispatcher.serve(receive(input, memory), memory);
+                    Optional<ByteBuffer> reply =
+                            dispatcher.serve(receive(input, memory), memory, socket.getInetAddress());
                     if (reply.isPresent()) {
                         send(reply.get(), output);
                     }
@@ -69,7 +76,9 @@ final class Connection {
         allow(Limits.TRANSFER_TIMEOUT);
         memory.add(length);
         byte[] frame = new byte[length];
-        input.readFully(frame);
+        for (int start = 0; start < length; start += READ_BYTES) {
+            input.readFully(frame, start, Math.min(READ_BYTES, length - start));
+        }
         deadlineNanos = OptionalLong.empty();
         return ByteBuffer.wrap(frame);
     }
@@ -82,13 +91,13 @@ final class Connection {
     }
 
     private void allow(Duration time) {
-        deadlineNanos = OptionalLong.of(System.nanoTime() + time.toNanos());
+        deadlineNanos = OptionalLong.of(nanoClock.getAsLong() + time.toNanos());
     }
 
     /** A socket's own timeout covers neither writes, nor a client that sends a byte now and then. */
     void closeIfOverdue() {
         OptionalLong deadline = deadlineNanos;
-        if (deadline.isPresent() && System.nanoTime() - deadline.getAsLong() > 0) {
+        if (deadline.isPresent() && nanoClock.getAsLong() - deadline.getAsLong() > 0) {
             close();
         }
     }

@@ -3,6 +3,7 @@ package broker.kafka;
 import broker.api.BrokerException;
 import broker.api.BrokerException.Kind;
 import broker.api.GroupStore;
+import broker.api.Roster;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -12,8 +13,10 @@ import java.util.SequencedMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
+import org.apache.kafka.common.GroupState;
 import org.apache.kafka.common.message.JoinGroupRequestData;
 import org.apache.kafka.common.message.JoinGroupRequestData.JoinGroupRequestProtocol;
 import org.apache.kafka.common.message.JoinGroupResponseData;
@@ -28,16 +31,20 @@ import org.apache.kafka.common.protocol.Errors;
  *   <li>The oldest member, the group's leader, divides the partitions, and every member asks for its share.
  * </ol>
  *
- * <p>The broker passes subscriptions and assignments on without reading them. This class is not thread-safe.
+ * <p>The group saves its {@link Roster} at the end of each phase, before any member learns the result. So the next
+ * coordinator knows every member that may be reading a partition. This class is not thread-safe.
  */
 final class ConsumerGroup {
     /** The sender of a request. The instance id is null unless the consumer has a {@code group.instance.id}. */
     record Caller(String memberId, String instanceId, int generation) {}
 
-    /** Makes the next generation durable, and returns its number. */
+    /** What an administrator sees. */
+    record Description(GroupState state, Roster roster) {}
+
+    /** Makes a roster durable. */
     @FunctionalInterface
-    interface Generations {
-        int begin() throws BrokerException;
+    interface Store {
+        void save(Roster roster) throws BrokerException;
     }
 
     private enum Phase {
@@ -46,20 +53,49 @@ final class ConsumerGroup {
         STABLE
     }
 
-    private final Generations generations;
+    private static final byte[] NOTHING = {};
+
+    private final Store store;
     private final LongSupplier nanoClock;
     private final SequencedMap<String, GroupMember> members = new LinkedHashMap<>();
 
     /** The ids of consumers that have yet to join, and when each expires. */
     private final Map<String, Long> invitations = new HashMap<>();
 
-    private Phase phase = Phase.STABLE;
+    private Phase phase;
     private long phaseStartNanos;
     private int generation;
+    private String protocolType;
+    private String assignor;
+    private boolean mayHaveSavedMembers;
 
-    ConsumerGroup(Generations generations, LongSupplier nanoClock) {
-        this.generations = generations;
+    /** Continues from a saved roster. Each of its members gets a whole session to find this coordinator. */
+    ConsumerGroup(Roster saved, Store store, LongSupplier nanoClock) {
+        this.store = store;
         this.nanoClock = nanoClock;
+        generation = saved.generation();
+        protocolType = saved.protocolType();
+        assignor = saved.assignor();
+        enter(saved.hasAssignments() || saved.members().isEmpty() ? Phase.STABLE : Phase.JOINING);
+        saved.members().forEach(member -> members.put(member.id(), GroupMember.restore(saved, member)));
+        members.values().forEach(member -> member.seenAt(phaseStartNanos));
+        mayHaveSavedMembers = !members.isEmpty();
+    }
+
+    /** Returns whether the saved roster says all that there is to know. */
+    boolean isVacant() {
+        return size() == 0 && !mayHaveSavedMembers;
+    }
+
+    Description describe() {
+        if (members.isEmpty()) {
+            return new Description(GroupState.EMPTY, rosterOf(generation));
+        }
+        return switch (phase) {
+            case JOINING -> new Description(GroupState.PREPARING_REBALANCE, rosterOf(generation));
+            case ASSIGNING -> new Description(GroupState.COMPLETING_REBALANCE, rosterOf(generation));
+            case STABLE -> new Description(GroupState.STABLE, rosterWith(member -> member.assignment.resultNow()));
+        };
     }
 
     int size() {
@@ -74,7 +110,7 @@ final class ConsumerGroup {
         return id;
     }
 
-    CompletableFuture<JoinGroupResponseData> join(String memberId, JoinGroupRequestData request) {
+    CompletableFuture<JoinGroupResponseData> join(String memberId, JoinGroupRequestData request, Roster.Client client) {
         requireCompatible(request);
         if (invitations.containsKey(memberId)) {
             invitations.remove(memberId);
@@ -83,7 +119,8 @@ final class ConsumerGroup {
             find(memberId, request.groupInstanceId()).refuse(Errors.REBALANCE_IN_PROGRESS);
         }
         startRebalance();
-        var member = new GroupMember(memberId, request);
+        var member = new GroupMember(memberId, request, client);
+        protocolType = request.protocolType();
         members.put(memberId, member);
         advance();
         return member.joined;
@@ -93,10 +130,26 @@ final class ConsumerGroup {
     CompletableFuture<byte[]> sync(Caller caller, Map<String, byte[]> assignments) {
         GroupMember member = accept(caller, Phase.JOINING);
         if (phase == Phase.ASSIGNING && member == leader()) {
-            enter(Phase.STABLE);
-            members.forEach((id, each) -> each.assignment.complete(assignments.getOrDefault(id, new byte[0])));
+            assign(each -> assignments.getOrDefault(each.id, NOTHING));
         }
         return member.askForAssignment();
+    }
+
+    private void assign(Function<GroupMember, byte[]> shares) {
+        Roster roster = rosterWith(shares);
+        int bytes = roster.members().stream()
+                .mapToInt(member -> member.subscription().length + member.assignment().length)
+                .sum();
+        try {
+            if (bytes <= members.size() * Limits.MAX_REPLICATED_MEMBER_BYTES) {
+                store.save(roster);
+            }
+        } catch (BrokerException e) {
+            startRebalance();
+            return;
+        }
+        enter(Phase.STABLE);
+        members.values().forEach(member -> member.assignment.complete(shares.apply(member)));
     }
 
     void heartbeat(Caller caller) {
@@ -140,39 +193,71 @@ final class ConsumerGroup {
                 && members.values().stream().allMatch(GroupMember::isWaiting)) {
             beginGeneration();
         }
+        if (members.isEmpty() && mayHaveSavedMembers) {
+            saveAsEmpty();
+        }
+    }
+
+    private void saveAsEmpty() {
+        try {
+            store.save(rosterOf(generation));
+            mayHaveSavedMembers = false;
+        } catch (BrokerException e) {
+            mayHaveSavedMembers = e.kind() != Kind.INVALID; // A group that does not fit has never been saved.
+        }
     }
 
     private void beginGeneration() {
+        assignor = commonAssignor(leader().request).orElseThrow();
+        mayHaveSavedMembers = true;
         try {
-            generation = generations.begin();
+            store.save(rosterOf(generation + 1));
         } catch (BrokerException e) {
-            dissolve(e.kind() == Kind.STALE_GENERATION ? Errors.UNKNOWN_MEMBER_ID : ErrorCodes.ofGroup(e));
+            if (e.kind() == Kind.INVALID) {
+                dissolve(ErrorCodes.ofGroup(e));
+            } else {
+                enter(Phase.JOINING);
+                members.values().forEach(member -> member.refuse(ErrorCodes.ofGroup(e)));
+            }
             return;
         }
+        generation++;
         enter(Phase.ASSIGNING);
-        String assignor = commonAssignor(leader().request).orElseThrow();
         for (GroupMember member : members.values()) {
             member.joined.complete(new JoinGroupResponseData()
                     .setGenerationId(generation)
                     .setProtocolName(assignor)
                     .setLeader(leader().id)
                     .setMemberId(member.id)
-                    .setMembers(member == leader() ? subscriptions(assignor) : List.of()));
+                    .setMembers(member == leader() ? subscriptions() : List.of()));
         }
     }
 
-    private List<JoinGroupResponseMember> subscriptions(String assignor) {
+    private Roster rosterOf(int number) {
+        List<Roster.Member> list = members.values().stream()
+                .map(member -> member.describe(NOTHING, NOTHING))
+                .toList();
+        return new Roster(number, protocolType, members.isEmpty() ? "" : assignor, false, list);
+    }
+
+    private Roster rosterWith(Function<GroupMember, byte[]> shares) {
+        List<Roster.Member> list = members.values().stream()
+                .map(member -> member.describe(member.subscriptionFor(assignor), shares.apply(member)))
+                .toList();
+        return new Roster(generation, protocolType, assignor, true, list);
+    }
+
+    private List<JoinGroupResponseMember> subscriptions() {
         return members.values().stream()
                 .map(member -> new JoinGroupResponseMember()
                         .setMemberId(member.id)
                         .setGroupInstanceId(member.request.groupInstanceId())
-                        .setMetadata(member.request.protocols().find(assignor).metadata()))
+                        .setMetadata(member.subscriptionFor(assignor)))
                 .toList();
     }
 
     private void requireCompatible(JoinGroupRequestData request) {
-        boolean hasSameType =
-                members.isEmpty() || leader().request.protocolType().equals(request.protocolType());
+        boolean hasSameType = members.isEmpty() || protocolType.equals(request.protocolType());
         if (!hasSameType || commonAssignor(request).isEmpty()) {
             throw Errors.INCONSISTENT_GROUP_PROTOCOL.exception();
         }

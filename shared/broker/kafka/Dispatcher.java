@@ -3,11 +3,15 @@ package broker.kafka;
 import static java.util.Objects.requireNonNullElse;
 
 import broker.api.BrokerCore;
+import broker.api.Roster;
 import broker.membership.Membership;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.ProtocolException;
 import java.nio.ByteBuffer;
+import java.util.EnumSet;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.IntConsumer;
 import java.util.function.Supplier;
 import org.apache.kafka.common.errors.ApiException;
@@ -15,17 +19,28 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.AbstractRequest;
+import org.apache.kafka.common.requests.AlterConfigsRequest;
 import org.apache.kafka.common.requests.ApiVersionsRequest;
+import org.apache.kafka.common.requests.CreatePartitionsRequest;
 import org.apache.kafka.common.requests.CreateTopicsRequest;
+import org.apache.kafka.common.requests.DeleteGroupsRequest;
+import org.apache.kafka.common.requests.DeleteRecordsRequest;
+import org.apache.kafka.common.requests.DeleteTopicsRequest;
+import org.apache.kafka.common.requests.DescribeConfigsRequest;
+import org.apache.kafka.common.requests.DescribeGroupsRequest;
+import org.apache.kafka.common.requests.DescribeLogDirsRequest;
 import org.apache.kafka.common.requests.FetchRequest;
 import org.apache.kafka.common.requests.FindCoordinatorRequest;
 import org.apache.kafka.common.requests.HeartbeatRequest;
+import org.apache.kafka.common.requests.IncrementalAlterConfigsRequest;
 import org.apache.kafka.common.requests.InitProducerIdRequest;
 import org.apache.kafka.common.requests.JoinGroupRequest;
 import org.apache.kafka.common.requests.LeaveGroupRequest;
+import org.apache.kafka.common.requests.ListGroupsRequest;
 import org.apache.kafka.common.requests.ListOffsetsRequest;
 import org.apache.kafka.common.requests.MetadataRequest;
 import org.apache.kafka.common.requests.OffsetCommitRequest;
+import org.apache.kafka.common.requests.OffsetDeleteRequest;
 import org.apache.kafka.common.requests.OffsetFetchRequest;
 import org.apache.kafka.common.requests.ProduceRequest;
 import org.apache.kafka.common.requests.RequestHeader;
@@ -36,20 +51,38 @@ import org.apache.kafka.common.requests.SyncGroupRequest;
 
 /** Parses a request, calls its handler, and encodes the reply. A handler refuses with an {@link ApiException}. */
 final class Dispatcher {
+    /** No error code sends a client to another broker with these, so a broker without a quorum disconnects it. */
+    private static final Set<ApiKeys> NEED_QUORUM = EnumSet.of(
+            ApiKeys.METADATA,
+            ApiKeys.FIND_COORDINATOR,
+            ApiKeys.CREATE_TOPICS,
+            ApiKeys.DELETE_TOPICS,
+            ApiKeys.CREATE_PARTITIONS,
+            ApiKeys.DESCRIBE_CONFIGS,
+            ApiKeys.ALTER_CONFIGS,
+            ApiKeys.INCREMENTAL_ALTER_CONFIGS,
+            ApiKeys.LIST_GROUPS);
+
     private final MetadataHandler metadata;
-    private final CreateTopicsHandler topics;
+    private final TopicsHandler topics;
+    private final ConfigsHandler configs;
+    private final StorageHandler storage;
     private final ProduceHandler producers;
     private final FetchHandler consumers;
     private final GroupCoordinator coordinator;
     private final OffsetsHandler offsets;
+    private final GroupsHandler groups;
 
-    Dispatcher(BrokerCore core, Membership membership, IntConsumer onAcknowledged) {
+    Dispatcher(BrokerCore core, Membership membership, GroupCoordinator coordinator, IntConsumer onAcknowledged) {
         metadata = new MetadataHandler(core, membership);
-        topics = new CreateTopicsHandler(core);
+        topics = new TopicsHandler(core);
+        configs = new ConfigsHandler(core);
+        storage = new StorageHandler(core);
         producers = new ProduceHandler(core, onAcknowledged);
         consumers = new FetchHandler(core);
-        coordinator = new GroupCoordinator(core.groups(), System::nanoTime);
+        this.coordinator = coordinator;
         offsets = new OffsetsHandler(core, coordinator);
+        groups = new GroupsHandler(core, coordinator);
     }
 
     /**
@@ -57,7 +90,8 @@ final class Dispatcher {
      *
      * @throws IOException if the only way to refuse the request is to close the connection
      */
-    Optional<ByteBuffer> serve(ByteBuffer frame, Reservation memory) throws IOException, InterruptedException {
+    Optional<ByteBuffer> serve(ByteBuffer frame, Reservation memory, InetAddress sender)
+            throws IOException, InterruptedException {
         RequestHeader header = parse(() -> RequestHeader.parse(frame));
         ApiKeys api = header.apiKey();
         short version = header.apiVersion();
@@ -74,14 +108,19 @@ final class Dispatcher {
             producers.produceWithoutReply(produce);
             return Optional.empty();
         }
+        if (NEED_QUORUM.contains(api)) {
+            metadata.requireQuorum();
+        }
+        var client = new Roster.Client(requireNonNullElse(header.clientId(), ""), "/" + sender.getHostAddress());
         try {
-            return Optional.of(encode(header, handle(request, memory), version));
+            return Optional.of(encode(header, handle(request, memory, client), version));
         } catch (ApiException e) {
             return Optional.of(encode(header, request.getErrorResponse(e).data(), version));
         }
     }
 
-    private ApiMessage handle(AbstractRequest any, Reservation memory) throws IOException, InterruptedException {
+    private ApiMessage handle(AbstractRequest any, Reservation memory, Roster.Client client)
+            throws IOException, InterruptedException {
         return switch (any) {
             case ApiVersionsRequest _ -> Versions.describe(Errors.NONE);
             case MetadataRequest request -> metadata.describe(request);
@@ -91,12 +130,23 @@ final class Dispatcher {
             case ProduceRequest request -> producers.produce(request);
             case FetchRequest request -> consumers.fetch(request.data(), memory);
             case ListOffsetsRequest request -> consumers.listOffsets(request.data());
-            case JoinGroupRequest request -> coordinator.join(request);
+            case JoinGroupRequest request -> coordinator.join(request, client);
             case SyncGroupRequest request -> coordinator.sync(request.data());
             case HeartbeatRequest request -> coordinator.heartbeat(request.data());
             case LeaveGroupRequest request -> coordinator.leave(request.data());
             case OffsetCommitRequest request -> offsets.commit(request.data());
             case OffsetFetchRequest request -> offsets.fetch(request.data());
+            case DeleteTopicsRequest request -> topics.delete(request.data());
+            case CreatePartitionsRequest request -> topics.addPartitions(request.data());
+            case DescribeConfigsRequest request -> configs.describe(request.data());
+            case AlterConfigsRequest request -> configs.replace(request.data());
+            case IncrementalAlterConfigsRequest request -> configs.alter(request.data());
+            case DeleteRecordsRequest request -> storage.deleteRecords(request.data());
+            case DescribeLogDirsRequest request -> storage.describe(request.data());
+            case ListGroupsRequest request -> groups.list(request.data());
+            case DescribeGroupsRequest request -> groups.describe(request);
+            case DeleteGroupsRequest request -> groups.delete(request.data());
+            case OffsetDeleteRequest request -> groups.deleteOffsets(request.data());
             case SaslHandshakeRequest _ -> throw Errors.ILLEGAL_SASL_STATE.exception();
             default -> throw new IllegalStateException(any.apiKey() + " is listed, but has no handler");
         };

@@ -1,7 +1,9 @@
 package broker.kafka;
 
 import broker.api.BrokerException;
+import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.ApiError;
 
 /** Translates the core's failures. The code decides whether a client retries, looks for another broker or gives up. */
 final class ErrorCodes {
@@ -18,6 +20,7 @@ final class ErrorCodes {
             case SEQUENCE_CONFLICT -> Errors.OUT_OF_ORDER_SEQUENCE_NUMBER;
             case STALE_EPOCH -> Errors.INVALID_PRODUCER_EPOCH;
             case OFFSET_OUT_OF_RANGE -> Errors.OFFSET_OUT_OF_RANGE;
+            case TOO_MANY_PRODUCERS -> Errors.POLICY_VIOLATION;
             case DISK_FULL -> Errors.KAFKA_STORAGE_ERROR;
             case INVALID, TOPIC_CONFLICT, STALE_GENERATION -> Errors.INVALID_REQUEST;
         };
@@ -31,11 +34,30 @@ final class ErrorCodes {
         };
     }
 
-    static Errors ofNewTopic(BrokerException failure) {
+    /** One topic's share of an admin request. */
+    @FunctionalInterface
+    interface TopicAction {
+        void run() throws BrokerException;
+    }
+
+    /** Runs the action, and returns its error. The other topics of the request succeed or fail by themselves. */
+    static ApiError attempt(TopicAction action) {
+        try {
+            action.run();
+            return ApiError.NONE;
+        } catch (BrokerException e) {
+            return new ApiError(ofTopic(e), e.getMessage());
+        } catch (ApiException e) {
+            return ApiError.fromThrowable(e);
+        }
+    }
+
+    private static Errors ofTopic(BrokerException failure) {
         return switch (failure.kind()) {
             case TOPIC_CONFLICT -> Errors.TOPIC_ALREADY_EXISTS;
+            case NOT_FOUND -> Errors.UNKNOWN_TOPIC_OR_PARTITION;
             case INVALID -> Errors.POLICY_VIOLATION;
-            default -> Errors.REQUEST_TIMED_OUT;
+            default -> Errors.NOT_CONTROLLER; // The admin client looks for the new controller, and retries.
         };
     }
 }

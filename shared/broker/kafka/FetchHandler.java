@@ -114,6 +114,9 @@ final class FetchHandler {
                 reply.setOffset(core.fetch(partition, 0, 0).startOffset());
             } else if (timestamp == ListOffsetsRequest.LATEST_TIMESTAMP) {
                 reply.setOffset(core.fetch(partition, 0, 0).endOffset());
+            } else if (timestamp == ListOffsetsRequest.MAX_TIMESTAMP) {
+                core.newest(partition)
+                        .ifPresent(found -> reply.setOffset(found.offset()).setTimestamp(found.timestamp()));
             } else if (timestamp < 0) {
                 reply.setErrorCode(Errors.UNSUPPORTED_VERSION.code());
             } else {

@@ -1,16 +1,22 @@
 package broker.kafka;
 
+import broker.api.BrokerException;
 import broker.api.GroupStore;
+import broker.api.PartitionId;
+import broker.api.Roster;
 import broker.kafka.ConsumerGroup.Caller;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
+import org.apache.kafka.common.GroupState;
 import org.apache.kafka.common.errors.ApiException;
+import org.apache.kafka.common.errors.GroupIdNotFoundException;
 import org.apache.kafka.common.message.HeartbeatRequestData;
 import org.apache.kafka.common.message.HeartbeatResponseData;
 import org.apache.kafka.common.message.JoinGroupRequestData;
@@ -25,14 +31,10 @@ import org.apache.kafka.common.protocol.ObjectSerializationCache;
 import org.apache.kafka.common.requests.JoinGroupRequest;
 
 /**
- * Holds the {@link ConsumerGroup}s while this broker is the controller. Only generations and offsets are replicated: a
- * new controller knows no members, so they all join again, and it continues with the next generation.
- *
- * <p>One lock guards all groups. There is no timer: each request, and each waiting member, checks the timeouts.
+ * Holds the {@link ConsumerGroup}s while this broker is the controller. A new controller continues from their saved
+ * rosters, so members keep their partitions and go on committing. One lock guards all groups.
  */
 final class GroupCoordinator {
-    private static final long CHECK_INTERVAL_MILLIS = 250;
-
     private final GroupStore store;
     private final LongSupplier nanoClock;
     private final Map<String, ConsumerGroup> groups = new HashMap<>();
@@ -43,28 +45,33 @@ final class GroupCoordinator {
         this.nanoClock = nanoClock;
     }
 
-    JoinGroupResponseData join(JoinGroupRequest request) throws InterruptedException {
+    JoinGroupResponseData join(JoinGroupRequest request, Roster.Client client) throws InterruptedException {
         JoinGroupRequestData data = request.data();
         if (data.sessionTimeoutMs() < Limits.MIN_SESSION_TIMEOUT.toMillis()
                 || data.sessionTimeoutMs() > Limits.MAX_SESSION_TIMEOUT.toMillis()) {
             throw Errors.INVALID_SESSION_TIMEOUT.exception();
         }
         if (data.size(new ObjectSerializationCache(), request.version()) > Limits.MAX_MEMBER_BYTES
-                || data.protocols().size() > Limits.MAX_ASSIGNORS) {
+                || data.protocols().size() > Limits.MAX_ASSIGNORS
+                || isTooLong(data.groupInstanceId())
+                || isTooLong(data.protocolType())
+                || data.protocols().stream().anyMatch(assignor -> isTooLong(assignor.name()))) {
             throw Errors.INVALID_REQUEST.exception();
         }
-        return await(data.groupId(), startJoin(data, request.version()));
+        return await(startJoin(data, request.version(), client));
+    }
+
+    private static boolean isTooLong(String name) {
+        return name != null && name.length() > Limits.MAX_NAME_LENGTH;
     }
 
     /** A newer client gets its id first, so that a retry of the long wait does not add a second member. */
     private synchronized CompletableFuture<JoinGroupResponseData> startJoin(
-            JoinGroupRequestData request, short version) {
+            JoinGroupRequestData request, short version, Roster.Client client) {
         ConsumerGroup group = group(request.groupId());
         if (!request.memberId().isEmpty()) {
-            return group.join(request.memberId(), request);
+            return group.join(request.memberId(), request, client);
         }
-        groups.values().forEach(ConsumerGroup::advance);
-        groups.values().removeIf(other -> other.size() == 0);
         int members = groups.values().stream().mapToInt(ConsumerGroup::size).sum();
         if (members >= Limits.MAX_MEMBERS || group.size() >= Limits.MAX_MEMBERS_PER_GROUP) {
             throw Errors.GROUP_MAX_SIZE_REACHED.exception();
@@ -76,7 +83,7 @@ final class GroupCoordinator {
                     .setErrorCode(Errors.MEMBER_ID_REQUIRED.code())
                     .setMemberId(memberId));
         }
-        return group.join(memberId, request);
+        return group.join(memberId, request, client);
     }
 
     SyncGroupResponseData sync(SyncGroupRequestData request) throws InterruptedException {
@@ -92,7 +99,7 @@ final class GroupCoordinator {
         synchronized (this) {
             assignment = group(request.groupId()).sync(caller, assignments);
         }
-        return new SyncGroupResponseData().setAssignment(await(request.groupId(), assignment));
+        return new SyncGroupResponseData().setAssignment(await(assignment));
     }
 
     synchronized HeartbeatResponseData heartbeat(HeartbeatRequestData request) {
@@ -110,40 +117,97 @@ final class GroupCoordinator {
         group(groupId).checkCommit(caller);
     }
 
-    /** Also forgets the groups of an earlier term, because another broker may have coordinated them since. */
+    /** @throws GroupIdNotFoundException if the group does not exist */
+    synchronized ConsumerGroup.Description describe(String id) {
+        ConsumerGroup group = group(id);
+        if (group.isVacant() && store.roster(id).isEmpty()) {
+            throw new GroupIdNotFoundException("Group " + id + " not found.");
+        }
+        return group.describe();
+    }
+
+    synchronized Map<String, ConsumerGroup.Description> describeAll() {
+        advance();
+        if (term.isEmpty()) {
+            throw Errors.COORDINATOR_LOAD_IN_PROGRESS.exception();
+        }
+        var descriptions = new TreeMap<String, ConsumerGroup.Description>();
+        store.ids().forEach(id -> descriptions.put(id, find(id).describe()));
+        return descriptions;
+    }
+
+    synchronized void delete(String id) {
+        if (describe(id).state() != GroupState.EMPTY) {
+            throw Errors.NON_EMPTY_GROUP.exception();
+        }
+        try {
+            store.delete(id);
+        } catch (BrokerException e) {
+            throw ErrorCodes.ofGroup(e).exception();
+        }
+    }
+
+    /** Lets {@code choice} pick the partitions while no member can join. */
+    synchronized void deleteOffsets(String id, Function<Roster, Set<PartitionId>> choice) {
+        try {
+            store.deleteOffsets(id, choice.apply(describe(id).roster()));
+        } catch (BrokerException e) {
+            throw ErrorCodes.ofGroup(e).exception();
+        }
+    }
+
+    /** Applies the timeouts of all groups. A timer calls this, because dead members send no requests. */
+    synchronized void advance() {
+        followTerm();
+        groups.values().forEach(ConsumerGroup::advance);
+        groups.values().removeIf(ConsumerGroup::isVacant);
+    }
+
     synchronized void requireCoordinatorOf(String groupId) {
-        if (groupId.isEmpty() || groupId.length() > Limits.MAX_GROUP_ID_LENGTH) {
+        if (groupId.isEmpty() || isTooLong(groupId)) {
             throw Errors.INVALID_GROUP_ID.exception();
         }
-        OptionalLong current = store.controllerTerm();
-        if (!current.equals(term)) {
-            groups.values().forEach(group -> group.dissolve(Errors.NOT_COORDINATOR));
-            groups.clear();
-            term = current;
-        }
+        followTerm();
         if (term.isEmpty()) {
             throw Errors.NOT_COORDINATOR.exception();
         }
     }
 
-    /** Returns the group after applying its timeouts. An unknown group is empty, and is not kept. */
-    private synchronized ConsumerGroup group(String id) {
+    /** Loads the groups again in each term, because another broker may have coordinated them in between. */
+    private void followTerm() {
+        OptionalLong current = store.controllerTerm();
+        if (current.equals(term)) {
+            return;
+        }
+        groups.values().forEach(group -> group.dissolve(Errors.NOT_COORDINATOR));
+        groups.clear();
+        term = current;
+        if (term.isPresent()) {
+            store.ids().forEach(id -> groups.put(id, find(id)));
+        }
+    }
+
+    /** Returns the group after applying its timeouts. */
+    private ConsumerGroup group(String id) {
         requireCoordinatorOf(id);
-        ConsumerGroup group =
-                groups.containsKey(id) ? groups.get(id) : new ConsumerGroup(() -> store.beginGeneration(id), nanoClock);
+        ConsumerGroup group = find(id);
         group.advance();
         return group;
     }
 
-    private <T> T await(String groupId, CompletableFuture<T> reply) throws InterruptedException {
-        while (true) {
-            try {
-                return reply.get(CHECK_INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
-            } catch (TimeoutException stillWaiting) {
-                group(groupId); // A timeout may end the wait.
-            } catch (ExecutionException e) {
-                throw (ApiException) e.getCause();
-            }
+    /** A vacant group is not kept in memory, and an unknown group is vacant. */
+    private ConsumerGroup find(String id) {
+        if (groups.containsKey(id)) {
+            return groups.get(id);
+        }
+        return new ConsumerGroup(store.roster(id).orElse(Roster.empty(0)), roster -> store.save(id, roster), nanoClock);
+    }
+
+    private static <T> T await(CompletableFuture<T> reply) throws InterruptedException {
+        try {
+            return reply.get();
+        } catch (ExecutionException e) {
+            throw (ApiException) e.getCause();
         }
     }
 }

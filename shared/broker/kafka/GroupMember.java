@@ -1,8 +1,10 @@
 package broker.kafka;
 
+import broker.api.Roster;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.common.message.JoinGroupRequestData;
+import org.apache.kafka.common.message.JoinGroupRequestData.JoinGroupRequestProtocol;
 import org.apache.kafka.common.message.JoinGroupResponseData;
 import org.apache.kafka.common.protocol.Errors;
 
@@ -17,12 +19,45 @@ final class GroupMember {
     /** Completes when the group's leader has divided the partitions. */
     final CompletableFuture<byte[]> assignment = new CompletableFuture<>();
 
+    private final Roster.Client client;
     private boolean hasAskedForAssignment;
     private long lastSeenNanos;
 
-    GroupMember(String id, JoinGroupRequestData request) {
+    GroupMember(String id, JoinGroupRequestData request, Roster.Client client) {
         this.id = id;
         this.request = request;
+        String clientId = client.id().substring(0, Math.min(client.id().length(), Limits.MAX_NAME_LENGTH));
+        this.client = new Roster.Client(clientId, client.host());
+    }
+
+    /** Returns a member that has joined an earlier coordinator. */
+    static GroupMember restore(Roster roster, Roster.Member saved) {
+        var request = new JoinGroupRequestData()
+                .setProtocolType(roster.protocolType())
+                .setGroupInstanceId(saved.instanceId())
+                .setSessionTimeoutMs(saved.sessionTimeoutMillis())
+                .setRebalanceTimeoutMs(saved.rebalanceTimeoutMillis());
+        request.protocols()
+                .add(new JoinGroupRequestProtocol().setName(roster.assignor()).setMetadata(saved.subscription()));
+        var member = new GroupMember(saved.id(), request, saved.client());
+        member.joined.complete(new JoinGroupResponseData());
+        member.assignment.complete(saved.assignment());
+        return member;
+    }
+
+    Roster.Member describe(byte[] subscription, byte[] share) {
+        return new Roster.Member(
+                id,
+                request.groupInstanceId(),
+                client,
+                request.sessionTimeoutMs(),
+                request.rebalanceTimeoutMs(),
+                subscription,
+                share);
+    }
+
+    byte[] subscriptionFor(String assignor) {
+        return request.protocols().find(assignor).metadata();
     }
 
     void seenAt(long nanos) {

@@ -24,13 +24,14 @@ import org.slf4j.LoggerFactory;
 public final class KafkaServer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(KafkaServer.class);
     private static final Duration ACCEPT_RETRY_INTERVAL = Duration.ofSeconds(1);
+    private static final long GROUP_CHECK_MILLIS = 250;
 
     private final ServerSocketChannel listener;
     private final Dispatcher dispatcher;
     private final Set<Connection> connections = ConcurrentHashMap.newKeySet();
     private final Semaphore freeBytes = new Semaphore(Limits.MAX_BYTES_IN_FLIGHT, true);
-    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(
-            Thread.ofPlatform().name("kafka-timer").daemon().factory());
+    private final ScheduledExecutorService timer = Executors.newScheduledThreadPool(
+            2, Thread.ofPlatform().name("kafka-timer").daemon().factory());
 
     /**
      * Starts to serve on a socket that is already bound.
@@ -40,7 +41,9 @@ public final class KafkaServer implements AutoCloseable {
     public KafkaServer(
             ServerSocketChannel listener, BrokerCore core, Membership membership, IntConsumer onAcknowledged) {
         this.listener = listener;
-        this.dispatcher = new Dispatcher(core, membership, onAcknowledged);
+        var coordinator = new GroupCoordinator(core.groups(), System::nanoTime);
+        this.dispatcher = new Dispatcher(core, membership, coordinator, onAcknowledged);
+        timer.scheduleWithFixedDelay(coordinator::advance, 0, GROUP_CHECK_MILLIS, TimeUnit.MILLISECONDS);
         timer.scheduleWithFixedDelay(() -> connections.forEach(Connection::closeIfOverdue), 1, 1, TimeUnit.SECONDS);
         Thread.ofPlatform().name("kafka-acceptor").daemon().start(this::acceptAll);
     }
@@ -48,7 +51,7 @@ public final class KafkaServer implements AutoCloseable {
     private void acceptAll() {
         while (listener.isOpen()) {
             try {
-                admit(new Connection(listener.accept().socket(), dispatcher, freeBytes));
+                admit(new Connection(listener.accept().socket(), dispatcher, freeBytes, System::nanoTime));
             } catch (IOException e) {
                 if (listener.isOpen()) {
                     LOG.warn("Cannot accept a Kafka client: {}", e.getMessage());

@@ -4,14 +4,17 @@ import java.time.Duration;
 
 /** The limits that bound the memory and the time that Kafka clients can take from a broker. */
 final class Limits {
-    static final int MAX_CONNECTIONS = 256;
-    static final int MAX_FRAME_BYTES = 8 << 20;
+    /** Each of {@link #MAX_MEMBERS} consumers can have three: to bootstrap, to fetch, and to its coordinator. */
+    static final int MAX_CONNECTIONS = 4096;
+
+    /** Kafka's default. It is far above the limit for a batch, because only a request that we read can get a reply. */
+    static final int MAX_FRAME_BYTES = 100 << 20;
 
     /** Lengths and small numbers in one request. Two bytes on the wire can become a hundred on the heap. */
-    static final int MAX_FIELDS = 4096;
+    static final int MAX_FIELDS = 16_384;
 
     /** For the large requests and the fetch replies of all connections. */
-    static final int MAX_BYTES_IN_FLIGHT = 64 << 20;
+    static final int MAX_BYTES_IN_FLIGHT = 128 << 20;
 
     /** Kafka's default for {@code message.max.bytes}. It also applies to one record after decompression. */
     static final int MAX_BATCH_BYTES = (1 << 20) + 12;
@@ -25,8 +28,14 @@ final class Limits {
     /** For a member's request to join, and for its assignment. */
     static final int MAX_MEMBER_BYTES = 32 << 10;
 
+    /** If its members' subscriptions and assignments average more, a group rebalances under a new coordinator. */
+    static final int MAX_REPLICATED_MEMBER_BYTES = 4 << 10;
+
     static final int MAX_ASSIGNORS = 16;
-    static final int MAX_GROUP_ID_LENGTH = 255;
+
+    /** For a group's id, and for the other names that are replicated with it. */
+    static final int MAX_NAME_LENGTH = 255;
+
     static final int MAX_NOTE_LENGTH = 255;
 
     static final Duration MIN_SESSION_TIMEOUT = Duration.ofSeconds(6);

@@ -11,7 +11,7 @@ import broker.api.TopicSettings;
 import broker.membership.Membership;
 import broker.membership.Peer;
 import java.io.IOException;
-import java.net.URI;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -39,6 +39,11 @@ final class MetadataHandler {
     private static final Pattern NUMBERED_NAME = Pattern.compile("n(0|[1-9][0-9]{0,8})");
     private static final int NO_BROKER = -1;
 
+    /** Long enough for an election, because some clients give up when all their connections close. */
+    private static final Duration QUORUM_WAIT = Duration.ofSeconds(3);
+
+    private static final Duration QUORUM_POLL_INTERVAL = Duration.ofMillis(100);
+
     private final BrokerCore core;
     private final Membership membership;
     private final Set<String> reportedWithoutPort = ConcurrentHashMap.newKeySet();
@@ -48,13 +53,35 @@ final class MetadataHandler {
         this.membership = membership;
     }
 
-    /** @throws IOException if this broker knows nothing yet, so that the client asks another */
-    MetadataResponseData describe(MetadataRequest request) throws IOException {
+    /**
+     * A client replaces its list of brokers with each reply, so a broker that is cut off must not give one.
+     *
+     * @throws IOException if this broker has no contact with a majority, so that the client asks another
+     */
+    void requireQuorum() throws IOException, InterruptedException {
+        for (long polls = QUORUM_WAIT.dividedBy(QUORUM_POLL_INTERVAL); !hasQuorum(core.status()); polls--) {
+            if (polls == 0) {
+                throw new IOException("this broker cannot reach a majority of the brokers");
+            }
+            Thread.sleep(QUORUM_POLL_INTERVAL);
+        }
+    }
+
+    /** After a restart, Raft can be ready before gossip has delivered the other brokers' addresses. */
+    private boolean hasQuorum(BrokerStatus status) {
+        Set<String> live = liveBrokers(status);
+        long known = live.stream()
+                .map(membership::lastKnown)
+                .filter(Optional::isPresent)
+                .count();
+        return status.ready()
+                && live.contains(status.self().nodeId())
+                && known > status.brokers().size() / 2;
+    }
+
+    MetadataResponseData describe(MetadataRequest request) {
         Map<String, Errors> topics = request.isAllTopics() ? new TreeMap<>() : lookUp(request);
         BrokerStatus status = core.status();
-        if (!status.ready() && status.partitions().isEmpty()) {
-            throw new IOException("this broker has not joined its cluster yet");
-        }
         if (request.isAllTopics()) {
             status.partitions().forEach(partition -> topics.put(partition.id().topic(), Errors.NONE));
         }
@@ -62,9 +89,18 @@ final class MetadataHandler {
         var reply = new MetadataResponseData()
                 .setClusterId(status.self().clusterId().orElse(null))
                 .setControllerId(reachableId(status.controller()));
+        if (request.data().includeClusterAuthorizedOperations()) {
+            reply.setClusterAuthorizedOperations(Operations.ON_CLUSTER);
+        }
         live.forEach(nodeId -> addressOf(nodeId).ifPresent(reply.brokers()::add));
         topics.forEach((name, error) -> {
             var topic = new MetadataResponseTopic().setName(name).setErrorCode(error.code());
+            if (error == Errors.NONE) {
+                topic.setErrorCode(Errors.UNKNOWN_TOPIC_OR_PARTITION.code()); // in case it has just been deleted
+            }
+            if (request.data().includeTopicAuthorizedOperations()) {
+                topic.setTopicAuthorizedOperations(Operations.ON_TOPIC);
+            }
             for (BrokerStatus.Partition partition : status.partitions()) {
                 if (partition.id().topic().equals(name)) {
                     topic.setErrorCode(Errors.NONE.code());
@@ -107,18 +143,27 @@ final class MetadataHandler {
         }
     }
 
-    /** Includes the leaders, because gossip may wrongly have declared one dead. */
-    private Set<String> liveBrokers(BrokerStatus status) {
-        var live = new TreeSet<String>();
-        membership.peers().forEach(peer -> live.add(peer.nodeId()));
-        status.controller().ifPresent(live::add);
-        status.partitions().forEach(partition -> partition.leader().ifPresent(live::add));
+    /** The controller decides, so all brokers give the same list. Gossip would take up to minutes to notice a crash. */
+    private static Set<String> liveBrokers(BrokerStatus status) {
+        var live = new TreeSet<>(status.brokers());
+        live.removeAll(status.offline());
         return live;
+    }
+
+    /** A client may reach a leader that this broker does not, so a report counts while a majority is there to back it. */
+    private static Optional<String> leaderOf(BrokerStatus.Partition partition, Set<String> live) {
+        boolean hasMajority =
+                partition.replicas().stream().filter(live::contains).count()
+                        > partition.replicas().size() / 2;
+        if (!hasMajority && !partition.moving()) {
+            return Optional.empty();
+        }
+        return partition.leader().or(partition::reportedLeader).filter(live::contains);
     }
 
     /** Raft has no set of in-sync replicas, so the live replicas stand in for it. */
     private MetadataResponsePartition describe(BrokerStatus.Partition partition, Set<String> live) {
-        int leader = reachableId(partition.leader());
+        int leader = reachableId(leaderOf(partition, live));
         Errors error = leader == NO_BROKER ? Errors.LEADER_NOT_AVAILABLE : Errors.NONE;
         var reply = new MetadataResponsePartition()
                 .setPartitionIndex(partition.id().partition())
@@ -160,15 +205,14 @@ final class MetadataHandler {
     }
 
     private Optional<MetadataResponseBroker> addressOf(String nodeId) {
-        Optional<Peer> serving =
-                membership.lastKnown(nodeId).filter(peer -> peer.kafkaPort().isPresent());
+        Optional<String> serving = membership.lastKnown(nodeId).flatMap(Peer::kafkaAddress);
         if (serving.isEmpty() && membership.lastKnown(nodeId).isPresent()) {
             reportMissingPort(nodeId);
         }
-        return serving.map(peer -> new MetadataResponseBroker()
+        return serving.map(address -> new MetadataResponseBroker()
                 .setNodeId(idOf(nodeId))
-                .setHost(URI.create(peer.url()).getHost())
-                .setPort(peer.kafkaPort().getAsInt()));
+                .setHost(Utils.getHost(address))
+                .setPort(Utils.getPort(address)));
     }
 
     private void reportMissingPort(String nodeId) {

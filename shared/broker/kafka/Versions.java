@@ -16,7 +16,7 @@ final class Versions {
             Map.entry(ApiKeys.INIT_PRODUCER_ID, 1),
             Map.entry(ApiKeys.PRODUCE, 8),
             Map.entry(ApiKeys.FETCH, 11),
-            Map.entry(ApiKeys.LIST_OFFSETS, 5),
+            Map.entry(ApiKeys.LIST_OFFSETS, 7),
             Map.entry(ApiKeys.FIND_COORDINATOR, 2),
             Map.entry(ApiKeys.JOIN_GROUP, 5),
             Map.entry(ApiKeys.SYNC_GROUP, 3),
@@ -24,6 +24,17 @@ final class Versions {
             Map.entry(ApiKeys.LEAVE_GROUP, 2),
             Map.entry(ApiKeys.OFFSET_COMMIT, 7),
             Map.entry(ApiKeys.OFFSET_FETCH, 5),
+            Map.entry(ApiKeys.DELETE_TOPICS, 5),
+            Map.entry(ApiKeys.CREATE_PARTITIONS, 3),
+            Map.entry(ApiKeys.DESCRIBE_CONFIGS, 4),
+            Map.entry(ApiKeys.ALTER_CONFIGS, 2),
+            Map.entry(ApiKeys.INCREMENTAL_ALTER_CONFIGS, 1),
+            Map.entry(ApiKeys.DELETE_RECORDS, 2),
+            Map.entry(ApiKeys.DESCRIBE_LOG_DIRS, 4),
+            Map.entry(ApiKeys.LIST_GROUPS, 5),
+            Map.entry(ApiKeys.DESCRIBE_GROUPS, 6),
+            Map.entry(ApiKeys.DELETE_GROUPS, 2),
+            Map.entry(ApiKeys.OFFSET_DELETE, 0),
             Map.entry(ApiKeys.SASL_HANDSHAKE, 1)));
 
     private Versions() {}

@@ -1,6 +1,7 @@
 package broker.membership;
 
 import broker.api.LiveMembers;
+import broker.api.LiveMembers.Member;
 import io.scalecube.cluster.Cluster;
 import io.scalecube.cluster.ClusterImpl;
 import io.scalecube.cluster.ClusterMessageHandler;
@@ -13,7 +14,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -36,7 +36,7 @@ public final class Membership implements LiveMembers, AutoCloseable {
 
     private final UdpTransport transport;
     private final String url;
-    private final OptionalInt kafkaPort;
+    private final Optional<String> kafkaAddress;
     private final Profile profile;
     private final ScheduledExecutorService timers = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().name("metadata-timer").daemon().factory());
@@ -51,10 +51,10 @@ public final class Membership implements LiveMembers, AutoCloseable {
     private volatile Peer self;
     private volatile long reportedLoad;
 
-    public Membership(DatagramSocket socket, String url, OptionalInt kafkaPort, Profile profile) {
+    public Membership(DatagramSocket socket, String url, Optional<String> kafkaAddress, Profile profile) {
         this.transport = new UdpTransport(socket);
         this.url = url;
-        this.kafkaPort = kafkaPort;
+        this.kafkaAddress = kafkaAddress;
         this.profile = profile;
     }
 
@@ -147,7 +147,7 @@ public final class Membership implements LiveMembers, AutoCloseable {
     }
 
     private Peer describe(Member now) {
-        return new Peer(url, kafkaPort, new Member(now.nodeId(), now.raftAddress(), now.clusterId(), reportedLoad));
+        return new Peer(url, kafkaAddress, new Member(now.nodeId(), now.raftAddress(), now.clusterId(), reportedLoad));
     }
 
     private void measureLoad(Member now) {

@@ -2,18 +2,18 @@ package broker.membership;
 
 import broker.api.LiveMembers;
 import com.fasterxml.jackson.annotation.JsonInclude;
-import java.util.OptionalInt;
+import java.util.Optional;
 
 /**
  * What a broker publishes about itself.
  *
  * @param url where it serves HTTP
- * @param kafkaPort where it serves Kafka clients, on the same host, if it does
+ * @param kafkaAddress the {@code host:port} at which Kafka clients reach it, if it serves them
  * @param member its name, Raft address, cluster and load
  */
 public record Peer(
         String url,
-        @JsonInclude(JsonInclude.Include.NON_ABSENT) OptionalInt kafkaPort,
+        @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<String> kafkaAddress,
         LiveMembers.Member member) {
     public String nodeId() {
         return member.nodeId();

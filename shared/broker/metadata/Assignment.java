@@ -1,5 +1,6 @@
 package broker.metadata;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -15,6 +16,7 @@ import java.util.stream.Stream;
  * @param moving whether the latest move has yet to settle
  * @param leader the node id of the last leader that reported itself, or null
  * @param leaderTerm the Raft term of that report
+ * @param incarnation tells the topic from deleted ones of the same name: the number of deletions before its creation
  */
 public record Assignment(
         int version,
@@ -23,10 +25,13 @@ public record Assignment(
         List<Peer> founders,
         boolean moving,
         String leader,
-        long leaderTerm) {
+        long leaderTerm,
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) int incarnation) {
 
-    public static Assignment of(List<Peer> replicas) {
-        return new Assignment(0, replicas, List.of(), replicas, false, null, 0);
+    static final Assignment NONE = of(List.of(), 0);
+
+    static Assignment of(List<Peer> replicas, int incarnation) {
+        return new Assignment(0, replicas, List.of(), replicas, false, null, 0, incarnation);
     }
 
     /** Returns the peers that must keep a copy of the group. */
@@ -42,14 +47,14 @@ public record Assignment(
     Assignment moveTo(List<Peer> target) {
         List<Peer> removed =
                 holders().stream().filter(peer -> !target.contains(peer)).toList();
-        return new Assignment(version + 1, target, removed, founders, true, leader, leaderTerm);
+        return new Assignment(version + 1, target, removed, founders, true, leader, leaderTerm, incarnation);
     }
 
     Assignment settle() {
-        return new Assignment(version, replicas, List.of(), List.of(), false, leader, leaderTerm);
+        return new Assignment(version, replicas, List.of(), List.of(), false, leader, leaderTerm, incarnation);
     }
 
     Assignment withLeader(String nodeId, long term) {
-        return new Assignment(version, replicas, leaving, founders, moving, nodeId, term);
+        return new Assignment(version, replicas, leaving, founders, moving, nodeId, term, incarnation);
     }
 }

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNullElse;
 import broker.api.CoreLimits;
 import broker.api.GroupStore;
 import broker.api.PartitionId;
+import broker.api.Roster;
 import broker.api.TopicSettings;
 import broker.metadata.Command.Outcome;
 import com.fasterxml.jackson.annotation.JsonInclude;
@@ -12,18 +13,20 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
- * What the metadata group replicates: brokers, topics, assignments and committed offsets. {@link #apply} depends only
+ * What the metadata group replicates: brokers, topics, assignments and consumer groups. {@link #apply} depends only
  * on the commands and their order, so every broker computes the same state.
  */
 public final class ClusterMetadata {
     /** The metadata group has an assignment too. Its replicas are the brokers of the cluster. */
     public static final PartitionId METADATA = new PartitionId("(metadata)", 0);
 
-    /** The form in which a checkpoint stores the metadata. */
+    /** The form in which a checkpoint stores the metadata. Only format version 2 has {@code generations}. */
     public record State(
             Assignment brokers,
             List<Peer> retired,
@@ -31,56 +34,85 @@ public final class ClusterMetadata {
             Map<PartitionId, Assignment> partitions,
             Map<String, Map<PartitionId, Long>> offsets,
             @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, Integer> generations,
-            @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, Map<PartitionId, String>> notes) {
-        public static final State EMPTY =
-                new State(Assignment.of(List.of()), List.of(), Map.of(), Map.of(), Map.of(), Map.of(), Map.of());
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, Map<PartitionId, String>> notes,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, Roster> rosters,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, Long> idleSince,
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean swept,
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) int deletions,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) Set<String> offline) {
+        public static final State EMPTY = new State(
+                Assignment.NONE,
+                List.of(),
+                Map.of(),
+                Map.of(),
+                Map.of(),
+                Map.of(),
+                Map.of(),
+                Map.of(),
+                Map.of(),
+                false,
+                0,
+                Set.of());
 
         public State {
             generations = requireNonNullElse(generations, Map.of());
             notes = requireNonNullElse(notes, Map.of());
+            rosters = requireNonNullElse(rosters, Map.of());
+            idleSince = requireNonNullElse(idleSince, Map.of());
+            offline = requireNonNullElse(offline, Set.of());
         }
     }
 
     private final List<Peer> retired;
     private final SortedMap<String, TopicSettings> topics;
     private final SortedMap<PartitionId, Assignment> assignments;
-    private final SortedMap<String, Map<PartitionId, Long>> offsets;
-    private final SortedMap<String, Integer> generations;
-    private final SortedMap<String, Map<PartitionId, String>> notes;
+    private final GroupTable groups;
+    private int deletions;
+    private Set<String> offline;
 
     public ClusterMetadata(State state) {
         retired = new ArrayList<>(state.retired());
         topics = new TreeMap<>(state.topics());
         assignments = new TreeMap<>(state.partitions());
         assignments.put(METADATA, state.brokers());
-        offsets = new TreeMap<>(state.offsets());
-        generations = new TreeMap<>(state.generations());
-        notes = new TreeMap<>(state.notes());
+        groups = new GroupTable(state);
+        deletions = state.deletions();
+        offline = Set.copyOf(state.offline());
     }
 
     public synchronized Outcome apply(Command command) {
         return switch (command) {
             case Command.Register register -> register(register.peer());
             case Command.CreateTopic create -> createTopic(create);
+            case Command.AlterTopic alter -> alterTopic(alter);
+            case Command.DeleteTopic delete -> deleteTopic(delete);
+            case Command.OfPartition change -> reassign(change);
+            case Command.OfGroups change -> groups.apply(change, this::hasPartition);
+            case Command.ReportOffline report -> {
+                offline = Set.copyOf(report.nodeIds());
+                yield Outcome.DONE;
+            }
+            case Command.Barrier _ -> Outcome.UNCHANGED;
+        };
+    }
+
+    private Outcome reassign(Command.OfPartition change) {
+        PartitionId partition = change.partition();
+        Assignment current = assignments.get(partition);
+        if (current == null || current.incarnation() != change.incarnation()) {
+            return Outcome.UNCHANGED;
+        }
+        return switch (change) {
             case Command.Move move -> {
-                Assignment current = assignments.get(move.partition());
                 boolean isValid =
                         current.version() == move.version() && brokers().containsAll(move.replicas());
-                yield replaceIf(isValid, move.partition(), current.moveTo(move.replicas()));
+                yield replaceIf(isValid, partition, current.moveTo(move.replicas()));
             }
-            case Command.Settle settle -> {
-                Assignment current = assignments.get(settle.partition());
-                yield replaceIf(current.version() == settle.version(), settle.partition(), current.settle());
-            }
+            case Command.Settle settle -> replaceIf(current.version() == settle.version(), partition, current.settle());
             case Command.ReportLeader report -> {
-                Assignment current = assignments.get(report.partition());
                 Assignment updated = current.withLeader(report.nodeId(), report.term());
-                yield replaceIf(report.term() > current.leaderTerm(), report.partition(), updated);
+                yield replaceIf(report.term() > current.leaderTerm(), partition, updated);
             }
-            case Command.CommitOffsets commit -> commitOffsets(commit);
-            case Command.BeginGeneration begin -> beginGeneration(begin);
-            case Command.SetOffsets commit -> setOffsets(commit);
-            case Command.Barrier _ -> Outcome.UNCHANGED;
         };
     }
 
@@ -139,78 +171,67 @@ public final class ClusterMetadata {
         if (existing != null) {
             return existing.equals(create.settings()) ? Outcome.UNCHANGED : Outcome.CONFLICT;
         }
-        if (partitions().size() + create.replicas().size() > CoreLimits.MAX_PARTITIONS) {
-            return Outcome.LIMIT_REACHED;
-        }
-        topics.put(create.name(), create.settings());
-        for (int i = 0; i < create.replicas().size(); i++) {
-            assignments.put(
-                    new PartitionId(create.name(), i),
-                    Assignment.of(create.replicas().get(i)));
-        }
-        return Outcome.DONE;
+        return putTopic(create.name(), deletions, create.settings(), create.replicas());
     }
 
-    private Outcome commitOffsets(Command.CommitOffsets commit) {
-        if (!hasRoomFor(commit.group())) {
-            return Outcome.LIMIT_REACHED;
-        }
-        Map<PartitionId, Long> merged = committedOffsets(commit.group());
-        commit.offsets().forEach((partition, offset) -> merged.merge(partition, offset, Math::max));
-        offsets.put(commit.group(), merged);
-        return Outcome.DONE;
-    }
-
-    private Outcome beginGeneration(Command.BeginGeneration begin) {
-        if (!hasRoomFor(begin.group())) {
-            return Outcome.LIMIT_REACHED;
-        }
-        if (begin.generation() <= generation(begin.group())) {
+    private Outcome alterTopic(Command.AlterTopic alter) {
+        TopicSettings existing = topics.get(alter.name());
+        if (existing == null || incarnation(alter.name()) != alter.incarnation()) {
             return Outcome.CONFLICT;
         }
-        offsets.putIfAbsent(begin.group(), Map.of());
-        generations.put(begin.group(), begin.generation());
-        return Outcome.DONE;
+        if (!existing.equals(alter.from())) {
+            return existing.equals(alter.to()) ? Outcome.UNCHANGED : Outcome.CONFLICT;
+        }
+        return putTopic(alter.name(), alter.incarnation(), alter.to(), alter.replicas());
     }
 
-    private Outcome setOffsets(Command.SetOffsets commit) {
-        // tag::fence[]
-        boolean isMember = commit.generation() != GroupStore.NO_GENERATION;
-        if (isMember && commit.generation() != generation(commit.group())) {
-            return Outcome.CONFLICT;
-        }
-        // end::fence[]
-        if (!hasRoomFor(commit.group())) {
+    /** @param added the replicas of the topic's last partitions, which are new */
+    private Outcome putTopic(String name, int incarnation, TopicSettings settings, List<List<Peer>> added) {
+        if (partitions().size() + added.size() > CoreLimits.MAX_PARTITIONS) {
             return Outcome.LIMIT_REACHED;
         }
-        Map<PartitionId, Long> newOffsets = committedOffsets(commit.group());
-        var newNotes = new TreeMap<>(notes.getOrDefault(commit.group(), Map.of()));
-        commit.positions().forEach((partition, position) -> {
-            newOffsets.put(partition, position.offset());
-            newNotes.put(partition, position.note());
-        });
-        offsets.put(commit.group(), newOffsets);
-        notes.put(commit.group(), newNotes);
+        topics.put(name, settings);
+        int first = settings.partitions() - added.size();
+        for (int i = 0; i < added.size(); i++) {
+            assignments.put(new PartitionId(name, first + i), Assignment.of(added.get(i), incarnation));
+        }
         return Outcome.DONE;
     }
 
-    private boolean hasRoomFor(String group) {
-        return offsets.containsKey(group) || offsets.size() < CoreLimits.MAX_GROUPS;
+    private Outcome deleteTopic(Command.DeleteTopic delete) {
+        if (!topics.containsKey(delete.name()) || incarnation(delete.name()) != delete.incarnation()) {
+            return Outcome.UNCHANGED;
+        }
+        topics.remove(delete.name());
+        assignments.keySet().removeIf(partition -> partition.topic().equals(delete.name()));
+        groups.forgetTopic(delete.name());
+        deletions++;
+        return Outcome.DONE;
     }
 
-    /** Returns a consumer group's latest generation, or 0 if it has had none. */
-    public synchronized int generation(String group) {
-        return generations.getOrDefault(group, 0);
+    public int incarnation(String topic) {
+        return assignment(new PartitionId(topic, 0)).incarnation();
+    }
+
+    public synchronized boolean hasPartition(PartitionId partition) {
+        return assignments.containsKey(partition) && !partition.equals(METADATA);
+    }
+
+    /** Returns the node ids in the controller's last {@link Command.ReportOffline}. */
+    public synchronized Set<String> offline() {
+        return offline;
+    }
+
+    public synchronized Set<String> groupIds() {
+        return groups.ids();
+    }
+
+    public synchronized Optional<Roster> roster(String group) {
+        return groups.roster(group);
     }
 
     public synchronized Map<PartitionId, GroupStore.Position> positions(String group) {
-        Map<PartitionId, String> groupNotes = notes.getOrDefault(group, Map.of());
-        var positions = new TreeMap<PartitionId, GroupStore.Position>();
-        for (Map.Entry<PartitionId, Long> offset : committedOffsets(group).entrySet()) {
-            String note = groupNotes.getOrDefault(offset.getKey(), "");
-            positions.put(offset.getKey(), new GroupStore.Position(offset.getValue(), note));
-        }
-        return positions;
+        return groups.positions(group);
     }
 
     public synchronized List<Peer> brokers() {
@@ -223,7 +244,7 @@ public final class ClusterMetadata {
 
     /** Returns a partition's assignment, which has no replicas if the partition is unknown. */
     public synchronized Assignment assignment(PartitionId partition) {
-        return assignments.getOrDefault(partition, Assignment.of(List.of()));
+        return assignments.getOrDefault(partition, Assignment.NONE);
     }
 
     /** Returns the assignments of all topics' partitions, without that of the metadata group. */
@@ -234,7 +255,7 @@ public final class ClusterMetadata {
     }
 
     public synchronized Map<PartitionId, Long> committedOffsets(String group) {
-        return new TreeMap<>(offsets.getOrDefault(group, Map.of()));
+        return groups.offsetsOf(group);
     }
 
     public synchronized State state() {
@@ -243,8 +264,13 @@ public final class ClusterMetadata {
                 List.copyOf(retired),
                 new TreeMap<>(topics),
                 partitions(),
-                new TreeMap<>(offsets),
-                new TreeMap<>(generations),
-                new TreeMap<>(notes));
+                new TreeMap<>(groups.offsets),
+                Map.of(),
+                new TreeMap<>(groups.notes),
+                new TreeMap<>(groups.rosters),
+                new TreeMap<>(groups.idleSince),
+                groups.isSwept,
+                deletions,
+                new TreeSet<>(offline));
     }
 }

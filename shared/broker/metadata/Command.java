@@ -2,12 +2,14 @@ package broker.metadata;
 
 import broker.api.GroupStore;
 import broker.api.PartitionId;
+import broker.api.Roster;
 import broker.api.TopicSettings;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonSubTypes.Type;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** An entry in the metadata group's Raft log, stored as JSON. A retry is safe unless a command says otherwise. */
 @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "type")
@@ -20,6 +22,13 @@ import java.util.Map;
     @Type(value = Command.CommitOffsets.class, name = "commitOffsets"),
     @Type(value = Command.BeginGeneration.class, name = "beginGeneration"),
     @Type(value = Command.SetOffsets.class, name = "setOffsets"),
+    @Type(value = Command.AlterTopic.class, name = "alterTopic"),
+    @Type(value = Command.DeleteTopic.class, name = "deleteTopic"),
+    @Type(value = Command.ReportOffline.class, name = "reportOffline"),
+    @Type(value = Command.SaveRoster.class, name = "saveRoster"),
+    @Type(value = Command.DeleteOffsets.class, name = "deleteOffsets"),
+    @Type(value = Command.DeleteGroup.class, name = "deleteGroup"),
+    @Type(value = Command.SweepGroups.class, name = "sweepGroups"),
     @Type(value = Command.Barrier.class, name = "barrier")
 })
 public sealed interface Command {
@@ -29,23 +38,54 @@ public sealed interface Command {
     /** Creates a topic, with a list of replicas for each partition. */
     record CreateTopic(String name, TopicSettings settings, List<List<Peer>> replicas) implements Command {}
 
+    /** Changes a topic that still has the settings {@code from}, with a list of replicas for each new partition. */
+    record AlterTopic(String name, int incarnation, TopicSettings from, TopicSettings to, List<List<Peer>> replicas)
+            implements Command {}
+
+    record DeleteTopic(String name, int incarnation) implements Command {}
+
+    /** Names all the brokers that do not reply to the controller. A late retry could undo a newer report. */
+    record ReportOffline(Set<String> nodeIds) implements Command {}
+
+    /** A change to one assignment. It has no effect if the topic has been deleted, even if the name is in use again. */
+    sealed interface OfPartition extends Command {
+        PartitionId partition();
+
+        int incarnation();
+    }
+
     /** Gives a partition new replicas, if its assignment still has this version. */
-    record Move(PartitionId partition, int version, List<Peer> replicas) implements Command {}
+    record Move(PartitionId partition, int incarnation, int version, List<Peer> replicas) implements OfPartition {}
 
     /** Says that a Raft group has adopted this version of its assignment. */
-    record Settle(PartitionId partition, int version) implements Command {}
+    record Settle(PartitionId partition, int incarnation, int version) implements OfPartition {}
 
     /** Tells the brokers without a replica where to forward requests. */
-    record ReportLeader(PartitionId partition, String nodeId, long term) implements Command {}
+    record ReportLeader(PartitionId partition, int incarnation, String nodeId, long term) implements OfPartition {}
 
-    record CommitOffsets(String group, Map<PartitionId, Long> offsets) implements Command {}
+    /** A change to the consumer groups. */
+    sealed interface OfGroups extends Command {}
 
-    /** Fences the earlier generations of a consumer group. A retry is a conflict. */
-    record BeginGeneration(String group, int generation) implements Command {}
+    record CommitOffsets(String group, Map<PartitionId, Long> offsets) implements OfGroups {}
+
+    /** What logs of format version 2 have in place of {@link SaveRoster}. */
+    record BeginGeneration(String group, int generation) implements OfGroups {}
+
+    /** Stores a group's members, and fences its other generations. A late retry could undo a newer roster. */
+    record SaveRoster(String group, Roster roster) implements OfGroups {}
+
+    /** A late retry could undo a newer commit. */
+    record DeleteOffsets(String group, Set<PartitionId> partitions) implements OfGroups {}
+
+    /** A late retry could delete a new group of the same name. */
+    record DeleteGroup(String group) implements OfGroups {}
+
+    /** Removes the groups that have expired by the controller's clock. */
+    record SweepGroups(long timeMillis) implements OfGroups {}
 
     /** The commit of a Kafka client. It can move offsets backwards, so a late retry could undo a newer commit. */
     record SetOffsets(String group, int generation, Map<PartitionId, GroupStore.Position> positions)
-            implements Command {}
+            implements OfGroups {}
 
     /** Changes nothing. A broker that has applied its own barrier has applied everything committed before it. */
     record Barrier() implements Command {}

@@ -53,7 +53,7 @@ public final class Placement {
             if (!improved.equals(assignment.replicas())) {
                 count(assignment.replicas(), -1);
                 count(improved, 1);
-                moves.add(new Command.Move(partition, assignment.version(), improved));
+                moves.add(new Command.Move(partition, assignment.incarnation(), assignment.version(), improved));
             }
         });
         return moves;

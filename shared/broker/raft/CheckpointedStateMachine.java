@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import org.apache.kafka.common.message.ControllerRegistrationRequestData.Listener;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.protocol.Message;
 import org.apache.ratis.protocol.RaftGroupId;
@@ -90,7 +91,7 @@ public abstract class CheckpointedStateMachine<S> extends DurableStateMachine {
             return CompletableFuture.completedFuture(Message.valueOf(ByteString.copyFrom(reply)));
         } catch (IOException | RuntimeException e) {
             // Throwing stops the group. A failed future would let Ratis skip the entry on this replica only.
-            listener().failed(e);
+            reportFailure(e);
             throw new UncheckedIOException(new IOException(e));
         }
     }
@@ -177,7 +178,7 @@ public abstract class CheckpointedStateMachine<S> extends DurableStateMachine {
             Disk.force(directory.getParent());
             load();
         } catch (IOException | RuntimeException e) {
-            listener().failed(e);
+            reportFailure(e);
             throw e;
         }
         lifeCycleState = LifeCycle.State.RUNNING;

@@ -32,7 +32,7 @@ public abstract class DurableStateMachine extends BaseStateMachine {
     private final Listener listener;
     private volatile RaftLogDirectory logDirectory;
     private volatile HighWaterMark mark;
-    private volatile boolean isClosed;
+    private volatile boolean isClosing;
 
     DurableStateMachine(Listener listener) {
         this.listener = listener;
@@ -90,8 +90,8 @@ public abstract class DurableStateMachine extends BaseStateMachine {
             operation.run();
         } catch (IOException e) {
             // Ratis interrupts its threads when their role ends, which fails the I/O that they are doing.
-            if (!isClosed && !Thread.currentThread().isInterrupted()) {
-                listener.failed(e);
+            if (!Thread.currentThread().isInterrupted()) {
+                reportFailure(e);
             }
             throw new UncheckedIOException(e);
         }
@@ -99,12 +99,23 @@ public abstract class DurableStateMachine extends BaseStateMachine {
 
     @Override
     public void notifyLogFailed(Throwable cause, LogEntryProto entry) {
-        listener.failed(cause);
+        reportFailure(cause);
+    }
+
+    /** Stops the broker, unless the group is closing, which fails the writes and reads that are under way. */
+    protected final void reportFailure(Throwable cause) {
+        if (!isClosing) {
+            listener.failed(cause);
+        }
+    }
+
+    final void beginClosing() {
+        isClosing = true;
     }
 
     @Override
     public void close() throws IOException {
-        isClosed = true;
+        beginClosing();
         if (mark != null) {
             mark.close();
         }

@@ -154,6 +154,12 @@ public final class Group {
                                 follower.silentMillis() < electionTimeoutMillis() && follower.matchIndex() >= required);
     }
 
+    /** Returns whether a follower has not replied for this long. Only the leader knows. */
+    public boolean isSilentFor(Peer peer, Duration time) {
+        return followers().stream()
+                .anyMatch(follower -> follower.peer().equals(peer) && follower.silentMillis() > time.toMillis());
+    }
+
     /** Forces the high-water mark, and lets a group without a leader notice that a member is back. */
     void maintain() throws IOException {
         replicaOf(division).forceMark();

@@ -2,10 +2,11 @@ package broker.raft;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.Map;
+import java.util.WeakHashMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeoutException;
@@ -18,7 +19,6 @@ import org.apache.ratis.proto.RaftProtos.InstallSnapshotResult;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
-import org.apache.ratis.protocol.RaftGroupMemberId;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.util.IOUtils;
@@ -37,7 +37,9 @@ final class PeerRequests {
 
     private final RaftServer server;
     private final RaftNode.Listener listener;
-    private final Map<RaftGroupMemberId, Executor> writers = new ConcurrentHashMap<>();
+
+    /** The keys are weak, so that a deleted group leaves nothing behind. */
+    private final Map<RaftServer.Division, Executor> writers = Collections.synchronizedMap(new WeakHashMap<>());
 
     PeerRequests(RaftServer server, RaftNode.Listener listener) {
         this.server = server;
@@ -118,7 +120,8 @@ final class PeerRequests {
 
     /** Throws if too many writes are waiting. The leader then sends them again later. */
     private <T> CompletableFuture<T> inTurn(RaftServer.Division division, CheckedSupplier<T, IOException> write) {
-        Executor writer = writers.computeIfAbsent(division.getMemberId(), id -> new SerialExecutor(id + "-writer"));
+        Executor writer =
+                writers.computeIfAbsent(division, _ -> new SerialExecutor(division.getMemberId() + "-writer"));
         return CompletableFuture.supplyAsync(() -> JavaUtils.callAsUnchecked(write, CompletionException::new), writer);
     }
 

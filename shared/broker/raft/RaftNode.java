@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,6 +19,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -138,14 +140,35 @@ public final class RaftNode implements Closeable {
         groups.put(id, new Group(server.getDivision(group.getGroupId())));
     }
 
-    public void delete(UUID id) throws IOException {
-        closeGroup(id);
-        directory.deleteGroup(id);
+    public void delete(Set<UUID> ids) throws IOException {
+        closeGroups(ids);
+        for (UUID id : ids) {
+            directory.deleteGroup(id);
+        }
+    }
+
+    /** Closes the groups side by side, because each takes up to a second. */
+    private void closeGroups(Set<UUID> ids) throws IOException {
+        var results = new ArrayList<Future<UUID>>();
+        try (var threads = Executors.newCachedThreadPool()) {
+            for (UUID id : ids) {
+                results.add(threads.submit(() -> {
+                    closeGroup(id);
+                    return id;
+                }));
+            }
+        }
+        for (Future<UUID> result : results) {
+            if (result.state() == Future.State.FAILED) {
+                throw new IOException(result.exceptionNow());
+            }
+        }
     }
 
     private void closeGroup(UUID id) throws IOException {
         Group removed = groups.remove(id);
         if (removed != null) {
+            ((DurableStateMachine) removed.stateMachine()).beginClosing();
             manage(GroupManagementRequest.newRemove(
                     CLIENT, server.getId(), CallId.getAndIncrement(), RaftGroupId.valueOf(id), false, false));
         }
@@ -190,16 +213,10 @@ public final class RaftNode implements Closeable {
     @Override
     public void close() throws IOException {
         timer.close();
-        // Ratis would close the groups after we have unlocked the data directory. Each takes up to a second.
+        // Ratis would close the groups after we have unlocked the data directory.
         try (server;
-                client;
-                var threads = Executors.newCachedThreadPool()) {
-            for (UUID id : groupIds()) {
-                threads.submit(() -> {
-                    closeGroup(id);
-                    return id;
-                });
-            }
+                client) {
+            closeGroups(groupIds());
         }
     }
 }

@@ -14,13 +14,24 @@ import java.util.Optional;
  * retention, so that a replica can apply it without asking the metadata group.
  *
  * <pre>
- * entry  = retentionBytes:int64 -2:int32 append*     (format version 1 lacks the -2)
+ * entry  = retentionBytes:int64 -3:int32 timeMillis:int64 trimOffset:int64 append*
+ *        | retentionBytes:int64 -2:int32 append*     (format version 2)
+ *        | retentionBytes:int64 append*              (format version 1)
  * append = producerId:string sequence:int64 length:int32 batch
  * </pre>
+ *
+ * @param timeMillis the leader's clock, by which producers expire
+ * @param trimOffset unless it is {@link #NO_TRIM}, the replica seals its segment and deletes the records before it
  */
-public record AppendEntry(long retentionBytes, List<Append> appends) {
-    /** To a broker of version 1 this is an impossible length, so it stops instead of misreading the batches. */
+public record AppendEntry(long retentionBytes, long timeMillis, long trimOffset, List<Append> appends) {
+    /** The time of an entry from before format version 3. */
+    public static final long NO_TIME = 0;
+
+    public static final long NO_TRIM = -1;
+
+    // To an older broker these are impossible lengths, so it stops instead of misreading the entry.
     private static final int VERSION_2 = -2;
+    private static final int VERSION_3 = -3;
 
     /** The records that one request sends to one partition. */
     public record Append(Optional<ProducerSequence> sequence, Batch batch) {
@@ -35,10 +46,14 @@ public record AppendEntry(long retentionBytes, List<Append> appends) {
     }
 
     public byte[] encode() {
-        int size = Long.BYTES
+        int size = 3 * Long.BYTES
                 + Integer.BYTES
                 + appends.stream().mapToInt(Append::encodedSize).sum();
-        ByteBuffer output = ByteBuffer.allocate(size).putLong(retentionBytes).putInt(VERSION_2);
+        ByteBuffer output = ByteBuffer.allocate(size)
+                .putLong(retentionBytes)
+                .putInt(VERSION_3)
+                .putLong(timeMillis)
+                .putLong(trimOffset);
         for (Append append : appends) {
             Encoding.putBytes(output, append.producerId());
             output.putLong(append.sequence().map(ProducerSequence::sequence).orElse(0L));
@@ -49,9 +64,12 @@ public record AppendEntry(long retentionBytes, List<Append> appends) {
 
     public static AppendEntry decode(ByteBuffer input) {
         long retentionBytes = input.getLong();
-        if (input.getInt(input.position()) == VERSION_2) {
+        int version = input.getInt(input.position());
+        if (version == VERSION_2 || version == VERSION_3) {
             input.getInt();
         }
+        long timeMillis = version == VERSION_3 ? input.getLong() : NO_TIME;
+        long trimOffset = version == VERSION_3 ? input.getLong() : NO_TRIM;
         var appends = new ArrayList<Append>();
         while (input.hasRemaining()) {
             Optional<String> producerId = Optional.ofNullable(Encoding.getBytes(input))
@@ -60,6 +78,6 @@ public record AppendEntry(long retentionBytes, List<Append> appends) {
             Batch batch = Encoding.batchOf(Encoding.getBytes(input));
             appends.add(new Append(producerId.map(id -> new ProducerSequence(id, sequence)), batch));
         }
-        return new AppendEntry(retentionBytes, appends);
+        return new AppendEntry(retentionBytes, timeMillis, trimOffset, appends);
     }
 }

@@ -33,7 +33,7 @@ import tools.jackson.databind.json.JsonMapper;
  * </pre>
  */
 public final class DataDirectory implements Closeable {
-    private static final int FORMAT_VERSION = 2;
+    private static final int FORMAT_VERSION = 3;
     private static final int OLDEST_FORMAT_VERSION = 1;
     private static final String IDENTITY_FILE = "broker.json";
     private static final String DELETED = ".deleted";

@@ -27,7 +27,11 @@ public final class Disk {
     /** Returns whether the disk is too full for more records. The rest is kept for elections and metadata. */
     public static boolean isFull(Path directory) {
         File file = directory.toFile();
-        return file.getUsableSpace() < CoreLimits.MIN_FREE_DISK_BYTES && file.getTotalSpace() > 0;
+        return isFull(file.getUsableSpace()) && file.getTotalSpace() > 0;
+    }
+
+    public static boolean isFull(long usableBytes) {
+        return usableBytes < CoreLimits.MIN_FREE_DISK_BYTES;
     }
 
     public static IOException noSpaceLeft() {

@@ -2,10 +2,8 @@ package broker.storage;
 
 import broker.api.CoreLimits;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.OptionalLong;
-import java.util.SequencedMap;
 import org.apache.kafka.common.record.internal.DefaultRecordBatch;
 import org.apache.kafka.common.record.internal.RecordBatch;
 
@@ -21,21 +19,36 @@ public final class KafkaProducerTable {
     public record Receipt(int firstSequence, int lastSequence, long offset) {}
 
     /** A producer's latest batches, oldest first. It raises its epoch to start again from sequence number 0. */
-    public record Producer(long id, short epoch, List<Receipt> receipts) {}
-
-    /** Ordered by last append, so that every replica forgets the same producer. */
-    private final SequencedMap<Long, Producer> producers = new LinkedHashMap<>();
-
-    KafkaProducerTable(List<Producer> checkpointed) {
-        checkpointed.forEach(producer -> producers.put(producer.id(), producer));
+    public record Producer(Long id, short epoch, List<Receipt> receipts, long lastAppendMillis)
+            implements RecentProducers.Entry<Long, Producer> {
+        @Override
+        public Producer withLastAppend(long millis) {
+            return new Producer(id, epoch, receipts, millis);
+        }
     }
 
-    /** Returns a retry's original offset, {@link ProducerTable#CONFLICT}, {@link #STALE_EPOCH}, or nothing if new. */
+    private final RecentProducers<Long, Producer> producers;
+
+    public KafkaProducerTable(List<Producer> checkpointed, boolean mayHaveForgotten) {
+        producers = new RecentProducers<>(checkpointed, mayHaveForgotten);
+    }
+
+    void advanceTo(long millis) {
+        producers.advanceTo(millis);
+    }
+
+    /** Returns whether an unknown producer could be an expired one, which goes on with its next sequence number. */
+    public boolean mayHaveForgotten() {
+        return producers.mayHaveForgotten();
+    }
+
+    /** Returns a retry's original offset, a negative number for a refusal, or nothing if new. */
     OptionalLong lookUp(RecordBatch batch) {
         Producer producer = producers.get(batch.producerId());
         if (producer == null) {
-            boolean mayBeForgotten = producers.size() == CoreLimits.MAX_PRODUCERS;
-            return newIf(batch.baseSequence() == 0 || mayBeForgotten);
+            return producers.hasRoom()
+                    ? newIf(batch.baseSequence() == 0 || mayHaveForgotten())
+                    : OptionalLong.of(ProducerTable.FULL);
         }
         if (batch.producerEpoch() < producer.epoch()) {
             return OptionalLong.of(STALE_EPOCH);
@@ -66,13 +79,11 @@ public final class KafkaProducerTable {
         if (receipts.size() > CoreLimits.REMEMBERED_APPENDS) {
             receipts.removeFirst();
         }
-        producers.putLast(batch.producerId(), new Producer(batch.producerId(), batch.producerEpoch(), receipts));
-        if (producers.size() > CoreLimits.MAX_PRODUCERS) {
-            producers.pollFirstEntry();
-        }
+        producers.put(
+                new Producer(batch.producerId(), batch.producerEpoch(), List.copyOf(receipts), producers.nowMillis()));
     }
 
     public List<Producer> producers() {
-        return List.copyOf(producers.values());
+        return producers.toList();
     }
 }

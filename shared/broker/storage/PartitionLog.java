@@ -9,6 +9,7 @@ import broker.api.KafkaBatch;
 import broker.api.LogRecord;
 import broker.api.ReadResult;
 import broker.api.TimedOffset;
+import broker.api.TopicSettings;
 import java.io.ByteArrayOutputStream;
 import java.io.Closeable;
 import java.io.IOException;
@@ -16,12 +17,14 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.SequencedMap;
 import java.util.TreeMap;
 
@@ -67,15 +70,20 @@ public final class PartitionLog implements Closeable {
     private Segment active;
     private SegmentFile activeFile;
     private SparseIndex activeIndex;
+    private long firstActiveTimestamp;
+
+    /** The records before this offset are deleted, even if their segment has to stay for later ones. */
+    private long trimOffset;
 
     /** Opens the log as of a checkpoint: verifies the sealed segments that it lists, and deletes all others. */
-    public PartitionLog(Path directory, List<Segment> segments) throws IOException {
+    public PartitionLog(Path directory, List<Segment> segments, long trimOffset) throws IOException {
         this.directory = directory;
+        this.trimOffset = trimOffset;
         for (Segment segment : segments) {
             readSealed(directory, segment, (_, _, batch) -> noteTimestamp(segment, batch));
             sealed.put(segment.startOffset(), segment);
         }
-        long endOffset = segments.isEmpty() ? 0 : segments.getLast().endOffset();
+        long endOffset = segments.isEmpty() ? trimOffset : segments.getLast().endOffset();
         active = new Segment(endOffset, endOffset, 0);
         for (Path file : segmentFiles(directory)) {
             if (file.compareTo(pathOf(active)) > 0) {
@@ -92,12 +100,62 @@ public final class PartitionLog implements Closeable {
         long bytes = activeFile.append(offset, batch);
         activeIndex.add(offset, active.bytes());
         noteTimestamp(active, batch);
+        if (active.bytes() == 0) {
+            firstActiveTimestamp = batch.maxTimestamp();
+        }
         active = new Segment(active.startOffset(), offset + batch.count(), bytes);
         return offset;
     }
 
     private void noteTimestamp(Segment segment, Batch batch) {
         maxTimestamps.merge(segment.startOffset(), batch.maxTimestamp(), Math::max);
+    }
+
+    /** Hides the records before {@code offset}. The next {@link #seal} deletes the segments that have no others. */
+    public synchronized void trim(long offset) {
+        trimOffset = Math.clamp(offset, trimOffset, active.endOffset());
+    }
+
+    public synchronized long trimOffset() {
+        return trimOffset;
+    }
+
+    /** Returns the offset to trim to, if retention calls for a trim and a seal that no append has brought about. */
+    public synchronized OptionalLong dueTrim(TopicSettings settings, long nowMillis) throws IOException {
+        long offset = startOffset();
+        boolean isSealDue = canDropOldest(settings.retentionBytes());
+        if (settings.retentionMillis().isPresent()) {
+            long cutoff = nowMillis - settings.retentionMillis().getAsLong();
+            offset = Math.max(offset, endOfSegmentsBefore(cutoff));
+            // A trickle of appends would otherwise keep the active segment young.
+            isSealDue |= active.bytes() > 0 && timeOf(active, firstActiveTimestamp) < cutoff;
+        }
+        return isSealDue || offset > startOffset() ? OptionalLong.of(offset) : OptionalLong.empty();
+    }
+
+    private long endOfSegmentsBefore(long cutoff) throws IOException {
+        for (Map.Entry<Long, Long> newest : maxTimestamps.entrySet()) {
+            Segment segment = sealed.getOrDefault(newest.getKey(), active);
+            if (timeOf(segment, newest.getValue()) >= cutoff) {
+                return segment.startOffset();
+            }
+        }
+        return active.endOffset();
+    }
+
+    /** As in Kafka, records without a timestamp are as old as their file. */
+    private long timeOf(Segment segment, long timestamp) throws IOException {
+        return timestamp >= 0
+                ? timestamp
+                : Files.getLastModifiedTime(pathOf(segment)).toMillis();
+    }
+
+    private boolean canDropOldest(long retentionBytes) {
+        if (sealed.isEmpty()) {
+            return false;
+        }
+        Segment oldest = sealed.firstEntry().getValue();
+        return oldest.endOffset() <= trimOffset || bytes() - oldest.bytes() >= retentionBytes;
     }
 
     /** Stores the list of sealed segments durably. */
@@ -119,7 +177,7 @@ public final class PartitionLog implements Closeable {
             Files.delete(pathOf(active));
         }
         active = new Segment(active.endOffset(), active.endOffset(), 0);
-        while (sealed.size() > 1 && bytes() - sealed.firstEntry().getValue().bytes() >= retentionBytes) {
+        while (canDropOldest(retentionBytes)) {
             long dropped = sealed.pollFirstEntry().getKey();
             maxTimestamps.remove(dropped);
         }
@@ -129,7 +187,7 @@ public final class PartitionLog implements Closeable {
 
     private void startNextSegment() throws IOException {
         for (Path file : segmentFiles(directory)) {
-            if (!sealed.isEmpty() && file.compareTo(pathOf(sealed.firstEntry().getValue())) < 0) {
+            if (file.compareTo(pathOf(oldestSegment())) < 0) {
                 Files.delete(file);
             }
         }
@@ -197,13 +255,18 @@ public final class PartitionLog implements Closeable {
                 .findFirst()
                 .orElse(active.endOffset());
         var found = new ArrayList<TimedOffset>();
-        readFrom(segmentStart, (firstOffset, batch) -> {
+        readFrom(Math.max(segmentStart, startOffset()), (firstOffset, batch) -> {
             if (batch.maxTimestamp() >= timestamp) {
-                batch.toKafka().firstSince(timestamp, firstOffset).ifPresent(found::add);
+                batch.toKafka().firstSince(timestamp, firstOffset, trimOffset).ifPresent(found::add);
             }
             return found.isEmpty();
         });
         return found.stream().findFirst();
+    }
+
+    /** Finds the first record with the highest timestamp. */
+    public synchronized Optional<TimedOffset> newest() throws IOException, BrokerException {
+        return maxTimestamps.isEmpty() ? Optional.empty() : firstSince(Collections.max(maxTimestamps.values()));
     }
 
     /** Receives a batch, and returns whether it wants the next one. */
@@ -320,7 +383,11 @@ public final class PartitionLog implements Closeable {
     }
 
     private long startOffset() {
-        return sealed.isEmpty() ? active.startOffset() : sealed.firstKey();
+        return Math.max(trimOffset, oldestSegment().startOffset());
+    }
+
+    private Segment oldestSegment() {
+        return sealed.isEmpty() ? active : sealed.firstEntry().getValue();
     }
 
     private long bytes() {

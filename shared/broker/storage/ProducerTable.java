@@ -5,10 +5,8 @@ import broker.api.CoreLimits;
 import broker.api.ProducerSequence;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.OptionalLong;
-import java.util.SequencedMap;
 
 /**
  * The latest appends of each HTTP producer to one partition, by which it recognizes a retry. The table is part of the
@@ -18,22 +16,38 @@ public final class ProducerTable {
     /** Stands in for an offset when a sequence number is too old to look up, or was used for other records. */
     public static final long CONFLICT = -1;
 
+    /** Stands in for an offset when there is no room for a new producer. */
+    public static final long FULL = -3;
+
     /** One append that happened. The checksum tells a retry from a reused sequence number. */
     public record Receipt(long sequence, int checksum, long offset) {}
 
     /** A producer's latest appends, oldest first. */
-    public record Producer(String id, List<Receipt> receipts) {}
-
-    /** Ordered by last append, so that every replica forgets the same producer. */
-    private final SequencedMap<String, Producer> producers = new LinkedHashMap<>();
-
-    public ProducerTable(List<Producer> checkpointed) {
-        checkpointed.forEach(producer -> producers.put(producer.id(), producer));
+    public record Producer(String id, List<Receipt> receipts, long lastAppendMillis)
+            implements RecentProducers.Entry<String, Producer> {
+        @Override
+        public Producer withLastAppend(long millis) {
+            return new Producer(id, receipts, millis);
+        }
     }
 
-    /** Returns the original offset for a retry, {@link #CONFLICT}, or nothing for a new append. */
+    private final RecentProducers<String, Producer> producers;
+
+    public ProducerTable(List<Producer> checkpointed) {
+        producers = new RecentProducers<>(checkpointed, false);
+    }
+
+    /** Sets the time for the following appends, and forgets the producers that have expired by then. */
+    public void advanceTo(long millis) {
+        producers.advanceTo(millis);
+    }
+
+    /** Returns the original offset for a retry, {@link #CONFLICT}, {@link #FULL}, or nothing for a new append. */
     public OptionalLong lookUp(ProducerSequence sequence, Batch batch) throws IOException {
         List<Receipt> receipts = receiptsOf(sequence.producerId());
+        if (receipts.isEmpty() && !producers.hasRoom()) {
+            return OptionalLong.of(FULL);
+        }
         if (receipts.isEmpty() || sequence.sequence() > receipts.getLast().sequence()) {
             return OptionalLong.empty();
         }
@@ -51,10 +65,7 @@ public final class ProducerTable {
         if (receipts.size() > CoreLimits.REMEMBERED_APPENDS) {
             receipts.removeFirst();
         }
-        producers.putLast(sequence.producerId(), new Producer(sequence.producerId(), receipts));
-        if (producers.size() > CoreLimits.MAX_PRODUCERS) {
-            producers.pollFirstEntry();
-        }
+        producers.put(new Producer(sequence.producerId(), List.copyOf(receipts), producers.nowMillis()));
     }
 
     private List<Receipt> receiptsOf(String producerId) {
@@ -63,6 +74,6 @@ public final class ProducerTable {
     }
 
     public List<Producer> producers() {
-        return List.copyOf(producers.values());
+        return producers.toList();
     }
 }

@@ -3,15 +3,16 @@ package broker.storage;
 import broker.api.KafkaBatch;
 import broker.storage.AppendEntry.Append;
 import java.io.IOException;
-import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.apache.kafka.common.record.internal.RecordBatch;
 
 /** What a partition remembers of the producers of both APIs. An append without a producer is always new. */
 public record Producers(ProducerTable http, KafkaProducerTable kafka) {
-    public static Producers of(List<ProducerTable.Producer> http, List<KafkaProducerTable.Producer> kafka) {
-        return new Producers(new ProducerTable(http), new KafkaProducerTable(kafka));
+    /** Call this with the time of each entry, before its appends. */
+    public void advanceTo(long millis) {
+        http.advanceTo(millis);
+        kafka.advanceTo(millis);
     }
 
     /** Returns nothing for a new append, the original offset for a retry, and a negative number for a refusal. */

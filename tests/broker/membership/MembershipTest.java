@@ -13,7 +13,6 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
@@ -40,14 +39,14 @@ class MembershipTest {
     void peersLearnOfAJoinAChangeAndALeave() throws IOException {
         try (var seedSocket = new DatagramSocket(0, LOOPBACK);
                 var joinerSocket = new DatagramSocket(0, LOOPBACK);
-                var seed = new Membership(seedSocket, "url of n0", OptionalInt.of(9092), Profile.CHATTY)) {
+                var seed = new Membership(seedSocket, "url of n0", Optional.of("localhost:9092"), Profile.CHATTY)) {
             seed.join(List.of(), () -> member("n0", "ours"));
             for (String noise : List.of("", "not JSON", "null", "{}", "{\"headers\": null}")) {
                 byte[] bytes = noise.getBytes(StandardCharsets.UTF_8);
                 joinerSocket.send(new DatagramPacket(bytes, bytes.length, seedSocket.getLocalSocketAddress()));
             }
 
-            try (var joiner = new Membership(joinerSocket, "url of n1", OptionalInt.empty(), Profile.CHATTY)) {
+            try (var joiner = new Membership(joinerSocket, "url of n1", Optional.empty(), Profile.CHATTY)) {
                 var state = new AtomicReference<>(member("n1", null));
                 joiner.join(List.of("127.0.0.1:" + seedSocket.getLocalPort()), state::get);
                 await(() -> joiner.get().equals(List.of(member("n0", "ours"))));
@@ -55,7 +54,9 @@ class MembershipTest {
 
                 state.set(member("n1", "theirs"));
                 await(() -> seed.get().equals(List.of(state.get())));
-                assertEquals(List.of(new Peer("url of n0", OptionalInt.of(9092), member("n0", "ours"))), seed.peers());
+                assertEquals(
+                        List.of(new Peer("url of n0", Optional.of("localhost:9092"), member("n0", "ours"))),
+                        seed.peers());
             }
             await(() -> seed.get().isEmpty());
             assertEquals(Optional.of("url of n1"), seed.urlOf("n1"));

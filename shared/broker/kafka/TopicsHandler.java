@@ -1,0 +1,172 @@
+package broker.kafka;
+
+import broker.api.BrokerCore;
+import broker.api.BrokerException;
+import broker.api.BrokerException.Kind;
+import broker.api.CoreLimits;
+import broker.api.Names;
+import broker.api.TopicSettings;
+import java.util.Collection;
+import java.util.LinkedHashSet;
+import java.util.function.UnaryOperator;
+import org.apache.kafka.common.errors.ApiException;
+import org.apache.kafka.common.errors.InvalidPartitionsException;
+import org.apache.kafka.common.errors.InvalidReplicaAssignmentException;
+import org.apache.kafka.common.errors.InvalidReplicationFactorException;
+import org.apache.kafka.common.errors.InvalidTopicException;
+import org.apache.kafka.common.errors.PolicyViolationException;
+import org.apache.kafka.common.errors.TopicExistsException;
+import org.apache.kafka.common.message.CreatePartitionsRequestData;
+import org.apache.kafka.common.message.CreatePartitionsRequestData.CreatePartitionsTopic;
+import org.apache.kafka.common.message.CreatePartitionsResponseData;
+import org.apache.kafka.common.message.CreatePartitionsResponseData.CreatePartitionsTopicResult;
+import org.apache.kafka.common.message.CreateTopicsRequestData;
+import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableTopic;
+import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableTopicConfig;
+import org.apache.kafka.common.message.CreateTopicsResponseData;
+import org.apache.kafka.common.message.CreateTopicsResponseData.CreatableTopicResult;
+import org.apache.kafka.common.message.DeleteTopicsRequestData;
+import org.apache.kafka.common.message.DeleteTopicsResponseData;
+import org.apache.kafka.common.message.DeleteTopicsResponseData.DeletableTopicResult;
+import org.apache.kafka.common.requests.ApiError;
+
+/** Creates and deletes topics, and adds partitions to them. */
+final class TopicsHandler {
+    private static final int USE_DEFAULT = -1;
+
+    private final BrokerCore core;
+
+    TopicsHandler(BrokerCore core) {
+        this.core = core;
+    }
+
+    CreateTopicsResponseData create(CreateTopicsRequestData request) {
+        if (request.topics().size() > CoreLimits.MAX_PARTITIONS) {
+            throw tooManyPartitions();
+        }
+        var reply = new CreateTopicsResponseData();
+        for (CreatableTopic topic : request.topics()) {
+            ApiError error = ErrorCodes.attempt(() -> create(topic.name(), settingsOf(topic), request.validateOnly()));
+            reply.topics()
+                    .add(new CreatableTopicResult()
+                            .setName(topic.name())
+                            .setErrorCode(error.error().code())
+                            .setErrorMessage(error.message()));
+        }
+        return reply;
+    }
+
+    private void create(String name, TopicSettings settings, boolean isDryRun) throws BrokerException {
+        if (!Names.isValid(name)) {
+            throw new InvalidTopicException("The name of a topic must be " + Names.RULE + ".");
+        }
+        boolean isNew = !exists(name);
+        if (isNew) {
+            requireRoomFor(settings.partitions());
+        }
+        if (isNew && !isDryRun) {
+            isNew = core.createTopic(name, settings);
+        }
+        if (!isNew) {
+            throw new TopicExistsException("Topic " + name + " already exists.");
+        }
+    }
+
+    private boolean exists(String name) throws BrokerException {
+        try {
+            core.currentSettings(name);
+            return true;
+        } catch (BrokerException e) {
+            if (e.kind() != Kind.NOT_FOUND) {
+                throw e;
+            }
+            return false;
+        }
+    }
+
+    DeleteTopicsResponseData delete(DeleteTopicsRequestData request) {
+        var reply = new DeleteTopicsResponseData();
+        for (String name : new LinkedHashSet<>(request.topicNames())) {
+            ApiError error = ErrorCodes.attempt(() -> core.deleteTopic(name));
+            reply.responses()
+                    .add(new DeletableTopicResult()
+                            .setName(name)
+                            .setErrorCode(error.error().code())
+                            .setErrorMessage(error.message()));
+        }
+        return reply;
+    }
+
+    CreatePartitionsResponseData addPartitions(CreatePartitionsRequestData request) {
+        var reply = new CreatePartitionsResponseData();
+        for (CreatePartitionsTopic topic : request.topics()) {
+            ApiError error = alter(core, topic.name(), request.validateOnly(), settings -> grow(settings, topic));
+            reply.results()
+                    .add(new CreatePartitionsTopicResult()
+                            .setName(topic.name())
+                            .setErrorCode(error.error().code())
+                            .setErrorMessage(error.message()));
+        }
+        return reply;
+    }
+
+    /** Changes a topic's settings, unless {@code change} throws an {@link ApiException}. */
+    static ApiError alter(BrokerCore core, String topic, boolean isDryRun, UnaryOperator<TopicSettings> change) {
+        return ErrorCodes.attempt(() -> {
+            if (isDryRun) {
+                change.apply(core.currentSettings(topic));
+            } else {
+                core.alterTopic(topic, change);
+            }
+        });
+    }
+
+    private TopicSettings grow(TopicSettings settings, CreatePartitionsTopic topic) {
+        requireNoPlacement(topic.assignments());
+        if (topic.count() <= settings.partitions()) {
+            throw new InvalidPartitionsException("Topic " + topic.name() + " already has " + settings.partitions()
+                    + " partitions. Give a higher number.");
+        }
+        requireRoomFor(topic.count() - settings.partitions());
+        return settings.withPartitions(topic.count());
+    }
+
+    private static void requireNoPlacement(Collection<?> assignments) {
+        if (assignments != null && !assignments.isEmpty()) {
+            throw new InvalidReplicaAssignmentException("The cluster places replicas itself. Give only their number.");
+        }
+    }
+
+    private void requireRoomFor(int partitions) {
+        if (partitions > CoreLimits.MAX_PARTITIONS - core.status().partitions().size()) {
+            throw tooManyPartitions();
+        }
+    }
+
+    private static ApiException tooManyPartitions() {
+        return new PolicyViolationException("A cluster holds at most " + CoreLimits.MAX_PARTITIONS + " partitions.");
+    }
+
+    private TopicSettings settingsOf(CreatableTopic topic) {
+        requireNoPlacement(topic.assignments());
+        int partitions = topic.numPartitions();
+        if (partitions == USE_DEFAULT) {
+            partitions = TopicSettings.DEFAULT.partitions();
+        } else if (partitions < 1) {
+            throw new InvalidPartitionsException("A topic needs at least one partition.");
+        }
+        int replicas = topic.replicationFactor();
+        int brokers = core.status().brokers().size();
+        if (replicas == USE_DEFAULT) {
+            replicas = TopicSettings.DEFAULT.replicas();
+        } else if (replicas < 1 || replicas > brokers) {
+            throw new InvalidReplicationFactorException(
+                    "The replication factor must be between 1 and " + brokers + ", the number of brokers.");
+        }
+        var settings = new TopicSettings(partitions, replicas, TopicSettings.DEFAULT.retentionBytes());
+        for (CreatableTopicConfig config : topic.configs()) {
+            settings = TopicSetting.named(config.name()).set(settings, config.value());
+        }
+        return settings;
+    }
+}
