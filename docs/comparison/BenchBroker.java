@@ -5,7 +5,9 @@
 //DEPS org.slf4j:slf4j-simple:2.0.18
 //DEPS org.apache.kafka:kafka_2.13:4.4.0
 //SOURCES ApacheKafka.java
+//SOURCES Churn.java
 //SOURCES KafkaClients.java
+//SOURCES Soak.java
 //SOURCES ../../shared/tools/benchmark/*.java
 //SOURCES ../../shared/bench/Bench.java
 //RUNTIME_OPTIONS -Dorg.slf4j.simpleLogger.defaultLogLevel=off
@@ -27,6 +29,7 @@ import cli.Stamp;
 import comparison.ApacheKafka.Flush;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.EnumMap;
@@ -68,6 +71,11 @@ public final class BenchBroker implements Callable<Integer> {
     private static final int MAX_SECONDS = 600;
     private static final int MAX_PRODUCERS = 192;
     private static final int MAX_RUNS = 15;
+
+    /** The logs take some minutes to reach their retention. */
+    private static final int MIN_SOAK_MINUTES = 15;
+
+    private static final int MAX_SOAK_MINUTES = 24 * 60;
 
     private interface Starter {
         LogService start(Path folder) throws IOException, InterruptedException;
@@ -121,6 +129,14 @@ public final class BenchBroker implements Callable<Integer> {
             description = "Measure nothing. Run Apache Kafka's three brokers on 127.0.0.1 until you press Ctrl-C.")
     private boolean servesKafka;
 
+    @Option(
+            names = "--soak",
+            paramLabel = "MINUTES",
+            description =
+                    "Instead, churn producers, groups and topics under kills and partitions, and check that nothing is"
+                            + " lost and that memory, threads, files and disk level off. Needs Linux.")
+    private Integer soakMinutes;
+
     @Option(names = "--adoc", paramLabel = "OUT", description = "Also write the results to this file as AsciiDoc.")
     private Path adoc;
 
@@ -156,6 +172,10 @@ public final class BenchBroker implements Callable<Integer> {
             serveKafka();
             return ExitCodes.PASS;
         }
+        if (soakMinutes != null) {
+            soak();
+            return ExitCodes.PASS;
+        }
         var output = new Output("--adoc", adoc);
         Report report = tuning ? study() : compare();
         spec.commandLine().getOut().print(report.toText());
@@ -174,6 +194,20 @@ public final class BenchBroker implements Callable<Integer> {
             spec.commandLine().getOut().println("Apache Kafka is ready at " + kafka.bootstrapServers());
             spec.commandLine().getOut().flush();
             Thread.currentThread().join();
+        }
+    }
+
+    private void soak() throws IOException, InterruptedException {
+        if (spec.commandLine().getParseResult().matchedOptions().size() > 1) {
+            throw new UserError("--soak has its own load. Leave out the other options.");
+        }
+        UserError.unlessBetween("--soak", soakMinutes, MIN_SOAK_MINUTES, MAX_SOAK_MINUTES);
+        if (!Files.isDirectory(Path.of("/proc/self/task"))) {
+            throw new UserError("--soak counts threads and files in /proc. Run it on Linux.", ExitCodes.UNAVAILABLE);
+        }
+        try (var scratch = Scratch.in(scratchParent())) {
+            new Soak(spec.commandLine().getOut()::println)
+                    .run(BrokerProgram.build(), scratch.folder(), Duration.ofMinutes(soakMinutes));
         }
     }
 

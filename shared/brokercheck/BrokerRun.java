@@ -59,7 +59,7 @@ final class BrokerRun {
                 var cluster = startCluster(folder, testbed);
                 var clients = clientFactory.connect(cluster)) {
             var replies = new Replies();
-            var settings = new Nemesis.Settings(faults, trial.options().nemesisInterval(), seed);
+            var settings = new Nemesis.Settings(faults, trial.options().nemesisInterval(), seed, clientFactory);
             var nemesis = new Nemesis(cluster, testbed, replies, faultLog, settings);
             var brokers = new BrokersUnderTest(cluster, clients, nemesis, replies);
             brokers.warmUp();

@@ -47,7 +47,7 @@ final class Canary {
         topicNumber = (topicNumber + 1) % MAX_TOPICS;
     }
 
-    private String topic() {
+    String topic() {
         return "canary-" + topicNumber;
     }
 

@@ -1,6 +1,7 @@
 package brokercheck;
 
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -10,6 +11,11 @@ record Clients(Map<String, LogClient> byBroker) implements AutoCloseable {
     @FunctionalInterface
     interface Factory {
         Clients connect(LocalCluster cluster);
+
+        /** Returns a client that knows only {@code first} and finds the other brokers itself, if this kind can. */
+        default Optional<LogClient> bootstrapAt(BrokerProcess first) {
+            return Optional.empty();
+        }
     }
 
     static Clients http(LocalCluster cluster) {

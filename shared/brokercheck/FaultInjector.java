@@ -41,7 +41,7 @@ final class FaultInjector {
 
     void isolate(BrokerProcess broker) {
         log.fired(BrokerFault.PARTITION, "partition " + broker.id() + " from all other brokers");
-        cluster.others(broker).forEach(other -> testbed.link(broker, other).block());
+        testbed.isolate(broker);
     }
 
     void endPartitions() {

@@ -12,6 +12,7 @@ import java.net.URLClassLoader;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** Builds and loads the client that uses Kafka's library, so that no other check has to download that library. */
 final class KafkaClientLoader implements Clients.Factory {
@@ -48,12 +49,21 @@ final class KafkaClientLoader implements Clients.Factory {
     /** A Kafka client finds the leaders itself, so one serves for all brokers. */
     @Override
     public Clients connect(LocalCluster cluster) {
+        LogClient client = create(cluster.bootstrapServers());
+        return Clients.of(cluster, _ -> client);
+    }
+
+    @Override
+    public Optional<LogClient> bootstrapAt(BrokerProcess first) {
+        return Optional.of(create(Ports.LOOPBACK + ":" + first.ports().kafka()));
+    }
+
+    private LogClient create(String servers) {
         try {
-            LogClient client = loader.loadClass(CLASS)
+            return loader.loadClass(CLASS)
                     .asSubclass(LogClient.class)
                     .getConstructor(String.class)
-                    .newInstance(cluster.bootstrapServers());
-            return Clients.of(cluster, _ -> client);
+                    .newInstance(servers);
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException("cannot create " + CLASS, e);
         }

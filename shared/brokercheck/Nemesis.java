@@ -3,6 +3,7 @@ package brokercheck;
 import bench.checker.Anomaly;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -15,7 +16,7 @@ final class Nemesis {
      * @param faults those of {@code --faults}; without any, the nemesis only kills and pauses, and sends no appends
      * @param meanInterval how long a single fault lasts on average, and the time between two scenarios
      */
-    record Settings(Set<BrokerFault> faults, Duration meanInterval, long seed) {}
+    record Settings(Set<BrokerFault> faults, Duration meanInterval, long seed, Clients.Factory clients) {}
 
     private static final Duration LEADER_LOOKUP_INTERVAL = Duration.ofSeconds(1);
     private static final Duration TIME_TO_REACH_DISK = Duration.ofSeconds(1);
@@ -30,6 +31,7 @@ final class Nemesis {
     private final Schedule schedule;
     private final FaultInjector faults;
     private final Canary canary;
+    private final Clients.Factory clients;
     private final CombinedFaults combined;
     private Duration timeLimit;
 
@@ -45,6 +47,7 @@ final class Nemesis {
                 : Schedule.killsAndPauses(random);
         this.faults = new FaultInjector(cluster, testbed, log);
         this.canary = new Canary(cluster, replies, log);
+        this.clients = settings.clients();
         this.combined = new CombinedFaults(cluster, faults, canary, random);
     }
 
@@ -83,7 +86,10 @@ final class Nemesis {
         switch (scenario) {
             case KILL_LEADER -> disableLeader(faults::kill);
             case PAUSE_LEADER -> disableLeader(faults::pause);
-            case ISOLATE_LEADER -> disableLeader(faults::isolate);
+            case ISOLATE_LEADER -> {
+                var leader = canaryLeader();
+                partition(leader, anyOf(cluster.others(leader)), () -> isolateAfterAppend(leader));
+            }
             case KILL_ONE -> disable(anyBroker, faults::kill);
             case PAUSE_ONE -> disable(anyBroker, faults::pause);
             case KILL_ALL -> {
@@ -92,8 +98,7 @@ final class Nemesis {
             }
             case PARTITION_TWO -> {
                 var others = cluster.others(anyBroker);
-                faults.partition(others.getFirst(), others.getLast());
-                holdWhileServing(anyBroker);
+                partition(others.getFirst(), anyBroker, () -> faults.partition(others.getFirst(), others.getLast()));
             }
             case RESET_CONNECTIONS -> resetRepeatedly(anyBroker);
             case STALL_DISK -> stallDisk(anyBroker);
@@ -107,6 +112,38 @@ final class Nemesis {
             case WIPE_FOUNDER -> combined.wipeFounder();
             case WIPE_ONE -> combined.wipe(anyBroker);
         }
+    }
+
+    /** A client that was using {@code victim} before the fault must find the majority while the fault lasts. */
+    private void partition(BrokerProcess victim, BrokerProcess ofMajority, Runnable fault) throws InterruptedException {
+        Optional<LogClient> existing = clients.bootstrapAt(victim);
+        var name = "a client that began at " + victim.id();
+        var topic = canary.topic();
+        try {
+            existing.ifPresent(client -> requireProgress(client, name, topic));
+            fault.run();
+            holdWhileServing(ofMajority);
+            existing.ifPresent(client -> requireProgress(client, name + " finds the majority, and", topic));
+        } finally {
+            existing.ifPresent(LogClient::close);
+        }
+    }
+
+    /** A record is most at risk just after its acknowledgement. */
+    private void isolateAfterAppend(BrokerProcess leader) {
+        canary.append(leader);
+        faults.isolate(leader);
+    }
+
+    private void requireProgress(LogClient client, String name, String topic) {
+        long offset = cluster.retry(name + " appends to " + topic, () -> client.append(topic, "<progress>"));
+        cluster.await(
+                name + " reads " + topic, () -> !client.read(topic, offset).isEmpty());
+        cluster.await(name + " commits", () -> {
+            client.commit(Map.of(topic, offset));
+            return true;
+        });
+        log.note(name + " has appended, read and committed");
     }
 
     private void disableLeader(Consumer<BrokerProcess> fault) throws InterruptedException {

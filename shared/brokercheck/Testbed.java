@@ -14,19 +14,19 @@ import java.util.Set;
  * Controls the brokers' network and disks, through the files that their test hook reads. The other side is
  * {@code broker.testhook.TestHook}.
  */
-final class Testbed implements AutoCloseable {
+public final class Testbed implements AutoCloseable {
     private static final String VARIABLE = "BROKER_TEST_HOOK";
 
     private final Path folder;
     private final Map<Set<Ports>, Link> links = new HashMap<>();
 
     /** Does nothing until {@link #attach}. */
-    Testbed(Path folder) {
+    public Testbed(Path folder) {
         this.folder = folder.toAbsolutePath();
     }
 
     /** Opens a link between each two brokers, and returns {@code program} with its test hook switched on. */
-    BrokerProgram attach(BrokerProgram program, List<Ports> brokers) {
+    public BrokerProgram attach(BrokerProgram program, List<Ports> brokers) {
         try {
             Files.createDirectories(folder);
             for (int index = 0; index < brokers.size(); index++) {
@@ -64,7 +64,16 @@ final class Testbed implements AutoCloseable {
         return links.get(Set.of(one.ports(), other.ports()));
     }
 
-    void unblockLinks() {
+    /** Blocks the links between {@code broker} and all others. */
+    public void isolate(BrokerProcess broker) {
+        links.forEach((ends, link) -> {
+            if (ends.contains(broker.ports())) {
+                link.block();
+            }
+        });
+    }
+
+    public void unblockLinks() {
         links.values().forEach(Link::unblock);
     }
 

@@ -65,9 +65,16 @@ final class BrokerCheckTest {
     @Tag(RealTime.ALONE)
     void theBrokerPassesWithKafkasJavaClient() throws IOException {
         var command = new ProcessBuilder(
-                "./jbang", "check", "7", "--client=kafka", "--strict", "--time-limit=15", "--rate=50");
+                "./jbang",
+                "check",
+                "7",
+                "--client=kafka",
+                "--faults=kill,partition",
+                "--strict",
+                "--time-limit=15",
+                "--rate=50");
         String output = CommandResult.of(command).assertSucceedsWith();
-        assertTrue(output.matches("(?s).*\n7 +pass .* during [1-9][0-9]* kill.*"), output);
+        assertTrue(output.matches("(?s).*\n7 +pass .* during [1-9][0-9]* kill.* partition.*"), output);
     }
 
     @Test
