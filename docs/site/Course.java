@@ -183,7 +183,6 @@ public final class Course {
                             page("other-languages", "Other languages"),
                             page("testing", "Testing your own protocol"),
                             page("broker", "The broker"),
-                            page("judging-the-broker", "Judging the broker"),
                             page("teaching", "Teaching a class"),
                             page("carrying-on", "Extending the project"))),
             new Part(

@@ -16,6 +16,7 @@ final class Redirects {
             entry("capacity", new Target("figures", "capacity")),
             entry("debugging", new Target("reading-a-run", "debug")),
             entry("histories", new Target("commands", "judging-a-history")),
+            entry("judging-the-broker", new Target("broker", "check-7")),
             entry("launcher", new Target("setup", "build-cache")),
             entry("options", new Target("commands", "options")),
             entry("report", new Target("reading-a-run", "report")),
