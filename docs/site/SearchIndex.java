@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import org.jsoup.nodes.Document;
 import org.jsoup.nodes.Element;
@@ -50,8 +51,7 @@ final class SearchIndex {
     private void addPage(Course.Entry entry, Document page) {
         Element article = page.expectFirst("article").clone();
         article.select("svg, .bar, .anchor").remove();
-        String heading = takeText(article.expectFirst("h1"));
-        String title = entry.isChapter() ? entry.name() + " " + Course.fullTitle(entry) : heading;
+        String title = withPart(entry, takeText(article.expectFirst("h1")));
         String file = entry.name() + ".html";
         addTerms(file, title, article);
         addListingsAndRows(file, title, article);
@@ -61,6 +61,13 @@ final class SearchIndex {
             Element name = section.expectFirst("h2, h3");
             places.add(new Place(Kind.SECTION, file + "#" + name.id(), title, takeText(name), section.text()));
         }
+    }
+
+    /** Adds a chapter's part where its title lacks it, as in "8c: Persistence (Raft)". */
+    private static String withPart(Course.Entry entry, String title) {
+        String part = Course.part(entry).orElseThrow().title();
+        boolean namesPart = title.toLowerCase(Locale.ROOT).contains(part.toLowerCase(Locale.ROOT));
+        return entry.isChapter() && !namesPart ? title + " (" + part + ")" : title;
     }
 
     private void addTerms(String file, String title, Element article) {

@@ -156,7 +156,7 @@ class BookTest extends WithPress {
         assertEquals(
                 List.of(
                         "index.html The course: A page.",
-                        "1.html 1 Echo: See 1.java.",
+                        "1.html 1: Echo: See 1.java.",
                         "1.html#idea Idea: None.",
                         "code-challenges-1.java.html challenges/1.java: "),
                 found.subList(0, 4));
