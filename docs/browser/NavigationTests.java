@@ -45,6 +45,7 @@ record NavigationTests(Visitor visitor, Exhibition exhibition) {
             entry("capacity.html", "figures.html#capacity"),
             entry("debugging.html", "reading-a-run.html#debug"),
             entry("histories.html", "commands.html#judging-a-history"),
+            entry("judging-the-broker.html", "broker.html#check-7"),
             entry("launcher.html", "setup.html#build-cache"),
             entry("options.html", "commands.html#options"),
             entry("report.html", "reading-a-run.html#report"),
