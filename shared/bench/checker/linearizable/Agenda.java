@@ -28,7 +28,7 @@ final class Agenda {
     /** The effort of one turn. */
     private static final int TURN = 1_000;
 
-    private static final List<Strategy> FEW_STATES = turns(1, 1, 10);
+    private static final List<Strategy> FEW_STATES = turns(2, 1, 15);
     private static final List<Strategy> MANY_STATES = turns(4, 3, 1);
 
     private final List<Strategy> turns;
@@ -74,6 +74,11 @@ final class Agenda {
     int earliest() {
         earliest = open.nextSetBit(earliest);
         return earliest;
+    }
+
+    /** Returns the latest open interval before this one. */
+    int before(int interval) {
+        return open.previousSetBit(interval - 1);
     }
 
     /** Returns an open interval. The turns start again whenever the search gets further, so an easy one only dives. */

@@ -50,11 +50,20 @@ final class OrderSearch<S, A> {
                 return false;
             }
             freeBefore(agenda.earliest());
-            int chosen = agenda.next(budget.effort());
-            // Diving with a repeat cannot find a real order.
-            expandCheapest(frontiers.get(chosen).cheapest().repeats() == 0 ? chosen : agenda.earliest());
+            expandCheapest(nextInterval());
         }
         return true;
+    }
+
+    /** Diving with a repeat cannot find a real order, so a dive backs up to where it has a move without one. */
+    private int nextInterval() {
+        int interval = agenda.next(budget.effort());
+        while (interval > agenda.earliest()
+                && frontiers.get(interval).cheapest().repeats() > 0) {
+            budget.spend(1);
+            interval = agenda.before(interval);
+        }
+        return interval;
     }
 
     /** Returns how many completions the longest order explains. */
