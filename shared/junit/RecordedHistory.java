@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Supplier;
 
 /**
  * A history from outside the simulator, such as that of real threads or a real database. Any thread may add to it.
@@ -22,15 +21,22 @@ public final class RecordedHistory<Q> {
     static final String UNDECIDED_ADVICE =
             "Use fewer clients or a shorter run, or override key, isReadOnly or canIgnore in the state machine.";
 
+    /** An operation that may throw a checked exception, as JDBC calls do. */
+    @FunctionalInterface
+    public interface Action<R, E extends Exception> {
+        /** Returns the reply. */
+        R perform() throws E;
+    }
+
     private record Event(long nanos, Op.Type type, int operation, String client, Exchange exchange) {}
 
     private final Queue<Event> events = new ConcurrentLinkedQueue<>();
     private final AtomicInteger operations = new AtomicInteger();
 
     /** Performs and records an operation. If it throws, its outcome is unknown, and the exception passes through. */
-    public <R> R call(Q request, Supplier<R> operation) {
+    public <R, E extends Exception> R call(Q request, Action<R, E> operation) throws E {
         Event invocation = invoke(Long.toString(Thread.currentThread().threadId()), request, System.nanoTime());
-        R reply = operation.get();
+        R reply = operation.perform();
         complete(invocation, reply, System.nanoTime());
         return reply;
     }

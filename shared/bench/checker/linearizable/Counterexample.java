@@ -5,9 +5,11 @@ import bench.checker.Evidence;
 import bench.checker.PlainJson;
 import bench.checker.linearizable.ConflictSearch.Conflict;
 import bench.checker.linearizable.MachineTransitions.Observed;
+import bench.history.Op;
 import bench.history.Operation;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -23,6 +25,8 @@ record Counterexample<S, Q>(KeyHistory<S, Q> history, int misfit, List<Integer> 
     private static final int STEPS_SHOWN = 5;
     private static final int STATES_SHOWN = 3;
     private static final int MAX_STATES_REPLAYED = 1_000;
+    private static final long MILLISECOND = 1_000_000;
+    private static final long MICROSECOND = 1_000;
 
     Anomaly anomaly() {
         Conflict conflict = new ConflictSearch<>(history, misfit).find();
@@ -31,7 +35,9 @@ record Counterexample<S, Q>(KeyHistory<S, Q> history, int misfit, List<Integer> 
         lines.add(key + operation(misfit).invocation().client() + "'s " + exchange(misfit) + " cannot be linearized");
         lines.addAll(describe(conflict));
         lines.addAll(describeOrder());
-        lines.add("State after that order: " + describeState());
+        List<S> states = statesAfterOrder();
+        lines.add("State after that order: " + describeStates(states));
+        lines.addAll(describeExpected(states));
         lines.addAll(describeUnknown());
 
         List<Integer> context = conflict.others().stream()
@@ -89,7 +95,7 @@ record Counterexample<S, Q>(KeyHistory<S, Q> history, int misfit, List<Integer> 
     }
 
     /** Replays the order, because the search may have merged the real state with others. */
-    private String describeState() {
+    private List<S> statesAfterOrder() {
         List<S> states = List.of(history.machine().initial());
         for (int index : order) {
             Observed<Q> observed = history.calls().get(index).operation();
@@ -100,6 +106,10 @@ record Counterexample<S, Q>(KeyHistory<S, Q> history, int misfit, List<Integer> 
                     .limit(MAX_STATES_REPLAYED)
                     .toList();
         }
+        return states;
+    }
+
+    private String describeStates(List<S> states) {
         if (states.isEmpty()) {
             return "one of too many to list";
         }
@@ -110,11 +120,43 @@ record Counterexample<S, Q>(KeyHistory<S, Q> history, int misfit, List<Integer> 
         return states.size() > STATES_SHOWN ? shown + " or others" : shown;
     }
 
+    /** The mistake may be in the state machine, such as a reply of the wrong type. */
+    private List<String> describeExpected(List<S> states) {
+        Observed<Q> observed = history.calls().get(misfit).operation();
+        List<String> expected = states.stream()
+                .limit(STATES_SHOWN)
+                .flatMap(state -> ListedStep.replies(history.machine().step(state, observed.request())))
+                .map(reply -> contrast(reply, observed.reply()))
+                .distinct()
+                .toList();
+        return expected.isEmpty()
+                ? List.of()
+                : List.of("Expected in that state: " + observed.request() + " -> " + String.join(" or ", expected));
+    }
+
+    private static String contrast(Object expected, Object actual) {
+        if (expected == null || actual == null || !expected.toString().equals(actual.toString())) {
+            return String.valueOf(expected);
+        }
+        return expected + " (this " + expected.getClass().getSimpleName() + " does not equal the actual "
+                + actual.getClass().getSimpleName() + ")";
+    }
+
+    /** Real threads make many calls per millisecond, so the misfit's duration sets the precision. */
+    private String when(Op<Exchange> event) {
+        Operation<Exchange> operation = operation(misfit);
+        long nanos = operation.completion().timeNanos() - operation.invocation().timeNanos();
+        if (!event.hasTime() || nanos >= MILLISECOND) {
+            return event.when();
+        }
+        return String.format(Locale.ROOT, nanos >= MICROSECOND ? "%.6f s" : "%.9f s", event.timeNanos() / 1e9);
+    }
+
     private String row(int index) {
         Operation<Exchange> operation = operation(index);
-        String end = operation.isOk() ? " to " + operation.completion().when() : " onwards";
-        return "  " + operation.invocation().client() + ", "
-                + operation.invocation().when() + end + ": " + exchange(index);
+        String end = operation.isOk() ? " to " + when(operation.completion()) : " onwards";
+        return "  " + operation.invocation().client() + ", " + when(operation.invocation()) + end + ": "
+                + exchange(index);
     }
 
     private String exchange(int index) {

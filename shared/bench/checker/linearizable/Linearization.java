@@ -55,6 +55,11 @@ public final class Linearization<S, A> {
         this.budget = new Budget(patience, this.calls);
     }
 
+    /** Classes that were compiled against {@link Model} link to this signature. */
+    public Linearization(Model<S, A> model, List<Call<A>> calls, long patience) {
+        this((Transitions<S, A>) model, calls, patience);
+    }
+
     /**
      * Decides whether an order exists.
      *

@@ -6,8 +6,10 @@ import java.util.function.UnaryOperator;
 
 /** Presents a user's state machine to the search, and rejects states that would mislead it. */
 final class MachineTransitions<S, Q> implements Transitions<S, MachineTransitions.Observed<Q>> {
-    /** Hashing can cost as much as a step, so only the first steps are checked for changing their state in place. */
+    /** Hashing can cost as much as a step, so only the first steps and a sample are checked for modifying a state. */
     private static final int CHECKED_STEPS = 200;
+
+    private static final int SAMPLE_INTERVAL = 31;
 
     /**
      * @param reply may be {@link Step#UNKNOWN}
@@ -36,7 +38,8 @@ final class MachineTransitions<S, Q> implements Transitions<S, MachineTransition
         S initial = machine.initial();
         if (initial == null || !initial.equals(machine.initial())) {
             throw new IllegalArgumentException(machine.getClass().getName()
-                    + ".initial() must return equal states, and not null; use a record, List, Set, Map or Optional");
+                    + ".initial() returned " + initial + ", but a state needs equals and hashCode, and the initial one"
+                    + " must not vary; use a record, List, Set, Map or Optional, not an array or ArrayDeque");
         }
         return initial;
     }
@@ -44,7 +47,8 @@ final class MachineTransitions<S, Q> implements Transitions<S, MachineTransition
     @Override
     public List<S> next(S state, Observed<Q> operation) {
         steps++;
-        List<S> states = steps <= CHECKED_STEPS ? checkedStep(state, operation) : step(state, operation);
+        boolean isChecked = steps <= CHECKED_STEPS || steps % SAMPLE_INTERVAL == 0;
+        List<S> states = isChecked ? checkedStep(state, operation) : step(state, operation);
         if (states.size() <= 1 && !operation.isOptional()) {
             return states.isEmpty() ? states : List.of(merged(state, states.getFirst()));
         }
@@ -63,7 +67,15 @@ final class MachineTransitions<S, Q> implements Transitions<S, MachineTransition
     }
 
     private List<S> step(S state, Observed<Q> operation) {
-        return machine.step(state, operation.request()).statesAfter(operation.reply());
+        try {
+            return machine.step(state, operation.request()).statesAfter(operation.reply());
+        } catch (RuntimeException e) {
+            throw new IllegalArgumentException(
+                    machine.getClass().getName() + ".step() threw " + e + " for "
+                            + operation.request() + " in the state " + state + "; return a Step for every request in"
+                            + " every state, because the checker also tries orders that did not happen",
+                    e);
+        }
     }
 
     private List<S> checkedStep(S state, Observed<Q> operation) {

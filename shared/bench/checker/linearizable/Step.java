@@ -1,8 +1,6 @@
 package bench.checker.linearizable;
 
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 
 /**
  * The legal outcomes of one request in one state. List them with {@link #of} and {@link #or}. If they are too many, as
@@ -25,17 +23,11 @@ public interface Step<S> {
 
     /** Returns a step with one outcome. Replies are compared with {@code equals}, and may be null. */
     static <S> Step<S> of(S nextState, Object reply) {
-        Objects.requireNonNull(nextState, "a state must not be null; use an Optional or a record");
-        return actual -> actual == UNKNOWN || Objects.equals(reply, actual) ? List.of(nextState) : List.of();
+        return new ListedStep<>(null, nextState, reply);
     }
 
     /** Returns this step with one more outcome. */
     default Step<S> or(S nextState, Object reply) {
-        Step<S> alternative = of(nextState, reply);
-        return actual -> {
-            List<S> states = new ArrayList<>(statesAfter(actual));
-            states.addAll(alternative.statesAfter(actual));
-            return states;
-        };
+        return new ListedStep<>(this, nextState, reply);
     }
 }

@@ -8,6 +8,7 @@ import bench.checker.linearizable.MachineChecker.Verdict;
 import bench.checker.linearizable.Specimen.Add;
 import bench.checker.linearizable.Specimen.FifoQueue;
 import bench.checker.linearizable.Specimen.Take;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -64,7 +65,8 @@ final class MachineCheckerTest {
               client c1, 0.000 s to 0.001 s: Add[value=1] -> true
               client c1, 0.002 s to 0.003 s: Take[] -> 1
               client c1, 0.004 s to 0.005 s: Add[value=2] -> true
-            State after that order: [2]\
+            State after that order: [2]
+            Expected in that state: Take[] -> 2\
             """, failure(new FifoQueue()));
     }
 
@@ -99,9 +101,9 @@ final class MachineCheckerTest {
     @Test
     void aCallThatThrowsMayHaveTakenEffect() {
         assertThrows(
-                IllegalStateException.class,
+                IOException.class,
                 () -> recorded.call(new Add(1), () -> {
-                    throw new IllegalStateException("timeout");
+                    throw new IOException("timeout");
                 }));
         assertEquals("this history proves nothing: no operation succeeded", failure(new FifoQueue()));
         recorded.call(new Take(), () -> false);
@@ -114,6 +116,28 @@ final class MachineCheckerTest {
         recorded.addUnknown("c2", new Add(1), now);
         completed(new Take(), 2);
         assertTrue(failure(new FifoQueue()).endsWith("client c2, 0.000 s onwards: Add[value=1] -> outcome unknown"));
+    }
+
+    @Test
+    void aViolationTellsApartCloseTimesAndRepliesThatPrintAlike() {
+        recorded.add("c1", new Add(1), true, 0, 2_000);
+        recorded.add("c1", new Take(), 1L, 5_000, 8_000);
+        String message = failure(new FifoQueue());
+        assertTrue(message.contains("0.000005 s to 0.000008 s: Take[] -> 1"), message);
+        assertTrue(message.endsWith("Take[] -> 1 (this Integer does not equal the actual Long)"), message);
+    }
+
+    @Test
+    void aStepThatThrowsIsReportedWithItsRequestAndState() {
+        var partial = new FifoQueue() {
+            @Override
+            public Step<List<Integer>> step(List<Integer> queue, Record request) {
+                return Step.of(queue, queue.getFirst());
+            }
+        };
+        completed(new Take(), false);
+        var rejected = assertThrows(IllegalArgumentException.class, () -> recorded.assertLinearizable(partial));
+        assertTrue(rejected.getMessage().contains("NoSuchElementException for Take[] in the state []"));
     }
 
     @Test
