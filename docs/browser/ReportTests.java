@@ -66,6 +66,7 @@ final class ReportTests {
             String name = "report: ";
             visitor.test(name + "a chapter links to the report of its failure", page, this::followLink);
             visitor.test(name + "a click on an arrow shows its message and source", page, this::clickMessage);
+            visitor.test(name + "a value can be followed across two nodes", page, this::followValue);
             visitor.test(name + "the keys step through the events", page, this::useKeys);
             visitor.test(name + "the cluster view shares the cursor", page, this::shareCursor);
             visitor.test(name + "the diagram zooms and pans", page, this::zoomAndPan);
@@ -151,6 +152,27 @@ final class ReportTests {
         requireText(page, "#details .code:not(.fields) .marked", "new Deliver(");
         requireText(page, "#events [aria-selected=true]", "deliver");
         visitor.requireAccessible(page);
+    }
+
+    /** The total that one node returned is a sum, of which one operand came in another node's message. */
+    private void followValue(Page page) throws Wrong {
+        open(page, "report-4-adds-twice.html");
+        page.locator("#details .state [data-field=value] button").last().press("Enter");
+        requireText(page, "#provenance", "value += m.delta()");
+        press(page, "m.delta(): 10");
+        requireText(page, "#provenance", "new Apply(");
+        List<String> actors = page.locator("#provenance li b").allTextContents().stream()
+                .distinct()
+                .toList();
+        require(String.join(" ", actors).matches("n\\d n\\d c\\d"), "the value came through " + actors);
+        visitor.requireAccessible(page);
+        page.keyboard().press("Escape");
+        require(page.locator("#provenance").isHidden(), "Escape leaves the panel open");
+
+        choose(page, "#filter-type", "read_ok");
+        rows(page).last().click();
+        page.locator("#body [data-field=value]").click();
+        requireText(page, "#provenance", "in read_ok");
     }
 
     private void useKeys(Page page) throws Wrong {

@@ -81,11 +81,27 @@ class DependencyTest {
                 "bench.checker",
                 "bench.history",
                 "node"),
-        EXPLAIN_GRAPH("bench.explain.graph", "sim.event", "sim.fault", "bench.checker", "bench.history", "node"),
-        EXPLAIN_FINDING("bench.explain.finding", "bench.explain.graph", "sim.event"),
+        SLICE("bench.slice", "bench.source", "sim.event", "sim.runtime", "node", "kv"),
+        EXPLAIN_GRAPH(
+                "bench.explain.graph",
+                "bench.slice",
+                "sim.event",
+                "sim.fault",
+                "bench.checker",
+                "bench.history",
+                "node"),
+        EXPLAIN_FINDING("bench.explain.finding", "bench.slice", "bench.explain.graph", "sim.event"),
+        EXPLAIN_WHY(
+                "bench.explain.why",
+                "bench.explain.finding",
+                "bench.explain.graph",
+                "bench.slice",
+                "sim.event",
+                "bench.checker"),
         EXPLAIN_FLOW(
                 "bench.explain.flow",
-                "class sim.runtime.Probes",
+                "bench.slice",
+                "bench.explain.why",
                 "bench.explain.graph",
                 "bench.explain.finding",
                 "sim.event",
@@ -95,6 +111,7 @@ class DependencyTest {
                 "node"),
         EXPLAIN_EXPERIMENT(
                 "bench.explain.experiment",
+                "bench.slice",
                 "bench.explain.graph",
                 "bench.explain.finding",
                 "bench.shrink",
@@ -107,16 +124,10 @@ class DependencyTest {
                 "bench.checker",
                 "bench.history",
                 "node"),
-        EXPLAIN_LINES(
-                "bench.explain.lines",
-                "bench.explain.finding",
-                "bench.explain.limits",
-                "bench.explain.graph",
-                "bench.source",
-                "sim.event",
-                "bench.checker"),
+
         EXPLAIN_WAITS(
                 "bench.explain.waits",
+                "bench.explain.why",
                 "bench.explain.graph",
                 "bench.explain.finding",
                 "bench.run",
@@ -137,6 +148,7 @@ class DependencyTest {
                 "bench.history"),
         EXPLAIN(
                 "bench.explain",
+                "bench.slice",
                 "bench.explain..",
                 "bench.shrink",
                 "bench.run",
@@ -163,6 +175,7 @@ class DependencyTest {
                 "bench.check"),
         HTML_REPORT(
                 "bench.report.html",
+                "bench.slice",
                 "bench.report",
                 "bench.support",
                 "bench.explain..",

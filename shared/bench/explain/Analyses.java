@@ -44,7 +44,7 @@ final class Analyses {
                         Optional.of(Cause.COMPARED_BY_IDENTITY),
                         "%s The comparison%s took two `%s` objects with the value %s to be different."
                                 .formatted(
-                                        finding.statement(),
+                                        finding.statement().lines().findFirst().orElse(""),
                                         graph.where(first.getKey()),
                                         first.getValue().getClass().getSimpleName(),
                                         Words.quote(first.getValue().toString())),

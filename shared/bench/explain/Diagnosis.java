@@ -3,6 +3,7 @@ package bench.explain;
 import bench.explain.Explanation.Culprit;
 import bench.explain.Explanation.Line;
 import bench.explain.Explanation.Shrunk;
+import bench.explain.SuspectLines.Quote;
 import bench.explain.experiment.Experiment;
 import bench.explain.finding.Cause;
 import bench.explain.finding.Finding;
@@ -11,8 +12,8 @@ import bench.explain.finding.Premise;
 import bench.explain.graph.FailedRun;
 import bench.explain.graph.Phrases;
 import bench.explain.graph.TracedMessage;
-import bench.explain.lines.SuspectLines.Quote;
 import bench.run.Symptom;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import sim.event.Event;
@@ -21,13 +22,20 @@ import sim.event.Event;
  * Everything that is known about a failed run, before it is cut down to fit a screen.
  *
  * @param finding has no cause if {@code experiment} has refuted it
+ * @param note says what the judge could not record, or is empty
  */
-record Diagnosis(FailedRun run, Finding finding, Optional<Experiment> experiment, List<Quote> quotes) {
+record Diagnosis(FailedRun run, Finding finding, Optional<Experiment> experiment, List<Quote> quotes, String note) {
     /** The timeline gets the lines that the rest leaves of these, but no fewer than {@link #MIN_TIMELINE}. */
     private static final int TARGET_LINES = 16;
 
     private static final int MIN_TIMELINE = 6;
     private static final int MAX_TIMELINE = 8;
+
+    /** To fit a screen, an explanation loses its later steps, then a part of its timeline, and then further steps. */
+    private static final int MAX_LINES = 22;
+
+    private static final int MAIN_STEPS = 6;
+    private static final int SHORTEST_TIMELINE = 3;
 
     /** A broken invariant has two sides, each with its own messages. */
     private static final int INVARIANT_TIMELINE = 20;
@@ -36,16 +44,28 @@ record Diagnosis(FailedRun run, Finding finding, Optional<Experiment> experiment
     record Heading(String subject, long seed, String replay, Shrunk shrunk, Overrun overrun) {}
 
     Explanation explanation(Heading heading) {
+        var why = new ArrayList<>(finding.statement().lines().toList());
         if (Symptom.isBrokenInvariant(run.anomaly())) {
-            return explanation(heading, Timeline.of(run, finding, INVARIANT_TIMELINE));
+            return explanation(heading, Timeline.of(run, finding, INVARIANT_TIMELINE), why);
         }
         int room = TARGET_LINES
-                - ExplanationText.of(explanation(heading, List.of())).size();
+                - ExplanationText.of(explanation(heading, List.of(), why)).size();
         int least = heading.overrun() == null || heading.overrun().costs().isEmpty() ? MIN_TIMELINE : 0;
-        return explanation(heading, Timeline.of(run, finding, Math.clamp(room, least, MAX_TIMELINE)));
+        int events = Math.clamp(room, least, MAX_TIMELINE);
+        while (true) {
+            Explanation explanation = explanation(heading, Timeline.of(run, finding, events), why);
+            if (ExplanationText.of(explanation).size() <= MAX_LINES || why.size() <= 1) {
+                return explanation;
+            }
+            if (why.size() <= MAIN_STEPS && events > SHORTEST_TIMELINE) {
+                events--;
+            } else {
+                why.removeLast();
+            }
+        }
     }
 
-    private Explanation explanation(Heading heading, List<Line> events) {
+    private Explanation explanation(Heading heading, List<Line> events, List<String> why) {
         var cause = finding.cause()
                 .filter(each -> each.premise() != Premise.FAULT
                         || !run.graph().effectiveFaults().isEmpty());
@@ -58,17 +78,12 @@ record Diagnosis(FailedRun run, Finding finding, Optional<Experiment> experiment
                 events,
                 run.anomaly().text(),
                 cause.map(Cause::label).orElse(null),
-                finding.statement() + caveat(heading),
+                String.join("\n", why) + note,
                 experiment.map(Experiment::sentence).stream().toList(),
                 culprits(),
                 quotes,
                 cause.map(each -> each.advice(run.graph())).orElse(null),
                 heading.replay());
-    }
-
-    private String caveat(Heading heading) {
-        boolean lacksState = heading.shrunk() != null && !run.graph().trace().looksIntoNodes();
-        return lacksState ? " The run is too large to trace the nodes' state throughout." : "";
     }
 
     private List<Culprit> culprits() {

@@ -1,7 +1,7 @@
 package bench.explain;
 
+import bench.explain.SuspectLines.Quote;
 import bench.explain.finding.Overrun;
-import bench.explain.lines.SuspectLines.Quote;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.List;

@@ -2,9 +2,9 @@ package bench.explain;
 
 import bench.explain.Explanation.Line;
 import bench.explain.Explanation.Shrunk;
+import bench.explain.SuspectLines.Quote;
 import bench.explain.finding.Cost;
 import bench.explain.graph.Phrases;
-import bench.explain.lines.SuspectLines.Quote;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -75,7 +75,11 @@ public final class ExplanationText {
                 lines.addAll(paragraph.apply("Problem: ", Phrases.abbreviate(problem, LONGEST_PROBLEM)));
             }
         }
-        lines.addAll(paragraph.apply("Why: ", explanation.why()));
+        String label = "Why: ";
+        for (String step : explanation.why().split("\n")) {
+            lines.addAll(paragraph.apply(label, step));
+            label = "   - ";
+        }
         if (!explanation.experiments().isEmpty()) {
             lines.addAll(paragraph.apply("Tested: ", String.join(" ", explanation.experiments())));
         }

@@ -12,12 +12,12 @@ import bench.explain.graph.FailedRun;
 import bench.explain.graph.FaultPhrases;
 import bench.explain.graph.Phrases;
 import bench.explain.limits.MissedLimit;
-import bench.explain.lines.SuspectLines;
 import bench.run.Failure;
 import bench.run.Outcome;
 import bench.run.Script;
 import bench.run.Symptom;
 import bench.shrink.Shrinker;
+import bench.slice.Recording;
 import bench.source.NodeSource;
 import bench.source.SourceProblem;
 import java.util.List;
@@ -39,7 +39,8 @@ public final class Investigation {
      *
      * @param failure the smallest run that is known to fail, with the trial that repeats it
      */
-    public record Found(Explanation explanation, Outcome outcome, Trace trace, Failure failure) {
+    public record Found(
+            Explanation explanation, Outcome outcome, Trace trace, Failure failure, Optional<Recording> recording) {
         /** Returns every event of that run. */
         public List<String> transcript() {
             return Transcript.of(outcome.history(), trace);
@@ -64,7 +65,16 @@ public final class Investigation {
         }
     }
 
-    private record TracedRun(Outcome outcome, Trace trace) {}
+    private record TracedRun(Outcome outcome, Trace trace, Optional<Recording> recording) {
+        String note() {
+            Optional<String> problem = recording.map(Recording::problem).orElse(Optional.of(Recording.UNSUPPORTED));
+            return problem.map(reason -> " " + reason + ", so this explanation does not follow values through it.")
+                    .orElse(
+                            trace.looksIntoNodes()
+                                    ? ""
+                                    : " The run is too large to trace the nodes' state throughout.");
+        }
+    }
 
     private final Replays replays;
 
@@ -110,9 +120,9 @@ public final class Investigation {
         var graph = EventGraph.of(outcome.history(), trace);
         var limit = MissedLimit.of(failure, trial, graph);
         var run = new FailedRun(anomaly, graph, Optional.empty());
-        var diagnosis = diagnose(run, Analyses.withIdentityComparison(graph, limit.finding()), Optional.empty());
+        var diagnosis = diagnose(run, Analyses.withIdentityComparison(graph, limit.finding()), Optional.empty(), "");
         var heading = new Heading(subject, failure.seed(), replay, null, limit.overrun());
-        return new Found(diagnosis.explanation(heading), outcome, trace, failure);
+        return new Found(diagnosis.explanation(heading), outcome, trace, failure, Optional.empty());
     }
 
     private Failure withHistory(Failure failure) {
@@ -137,7 +147,7 @@ public final class Investigation {
     Found explain(String subject, Failure original, ShrunkFailure shrunk, String replay) throws SourceProblem {
         var type = original.outcome().gravest().type();
         var traced = trace(shrunk.failure(), type);
-        var graph = EventGraph.of(traced.outcome().history(), traced.trace());
+        var graph = EventGraph.of(traced.outcome().history(), traced.trace(), traced.recording());
         var anomaly = traced.outcome().failure(type).orElseThrow();
         // Nodes can break an invariant without any client, so there the background must not be left out.
         boolean needsIdleRun = traced.trace().looksIntoNodes() && !Symptom.isBrokenInvariant(anomaly);
@@ -150,35 +160,44 @@ public final class Investigation {
         // A wrong cause is worse than none, and after a stop there is no time to test one.
         boolean isDoubtful =
                 replays.isStopped() || !experiment.map(Experiment::confirms).orElse(true);
-        var diagnosis = diagnose(run, isDoubtful ? finding.withoutCause() : finding, experiment);
+        var diagnosis = diagnose(run, isDoubtful ? finding.withoutCause() : finding, experiment, traced.note());
 
         var summary = shrunk.summary(graph);
         var heading = new Heading(subject, original.seed(), replay, summary, null);
-        return new Found(diagnosis.explanation(heading), traced.outcome(), traced.trace(), shrunk.failure());
+        return new Found(
+                diagnosis.explanation(heading), traced.outcome(), traced.trace(), shrunk.failure(), graph.recording());
     }
 
-    private Diagnosis diagnose(FailedRun run, Finding finding, Optional<Experiment> experiment) throws SourceProblem {
-        return new Diagnosis(run, finding, experiment, SuspectLines.find(replays.source(), run, finding));
+    private Diagnosis diagnose(FailedRun run, Finding finding, Optional<Experiment> experiment, String note)
+            throws SourceProblem {
+        return new Diagnosis(run, finding, experiment, SuspectLines.find(replays.source(), run, finding), note);
     }
 
     /** Probes can slow a busy handler down until it is taken for an endless loop. Then the run does without them. */
     private TracedRun trace(Failure failure, String type) throws SourceProblem {
-        var full = new Trace();
-        var probed = replays.runProbed(failure.trial(), failure.seed(), full);
-        if (!full.looksIntoNodes()
+        TracedRun probed = record(failure, new Trace());
+        if (!probed.trace().looksIntoNodes()
                 && Symptom.isBrokenInvariant(failure.outcome().gravest())) {
-            full = Trace.withLinesFrom(full.events().getLast().timeNanos() - DETAILED_END_NANOS);
-            probed = replays.runProbed(failure.trial(), failure.seed(), full);
+            probed = record(
+                    failure,
+                    Trace.withLinesFrom(probed.trace().events().getLast().timeNanos() - DETAILED_END_NANOS));
         }
-        if (isAlike(failure.outcome(), probed, type)) {
-            return new TracedRun(probed, full);
+        if (isAlike(failure.outcome(), probed.outcome(), type)) {
+            return probed;
         }
         var plain = Trace.withoutStates();
         var unprobed = replays.run(failure.trial(), failure.seed(), plain);
         if (isAlike(failure.outcome(), unprobed, type)) {
-            return new TracedRun(unprobed, plain);
+            return new TracedRun(unprobed, plain, Optional.empty());
         }
         throw new Unrepeatable();
+    }
+
+    private TracedRun record(Failure failure, Trace trace) throws SourceProblem {
+        try (Recording recording = replays.record(trace)) {
+            return new TracedRun(
+                    replays.runProbed(failure.trial(), failure.seed(), trace), trace, Optional.of(recording));
+        }
     }
 
     /** How far a failing node gets before it is stopped can depend on the machine, so its counts may differ. */

@@ -30,8 +30,8 @@ public final class WireInvestigation {
                 : Optional.empty();
         var finding = limit.map(MissedLimit::finding).orElseGet(() -> Analyses.of(run));
         var overrun = limit.map(MissedLimit::overrun).orElse(null);
-        var diagnosis = new Diagnosis(run, finding, Optional.empty(), List.of());
+        var diagnosis = new Diagnosis(run, finding, Optional.empty(), List.of(), "");
         var explanation = diagnosis.explanation(new Heading(subject, failure.seed(), replay, null, overrun));
-        return new Found(explanation, failure.outcome(), trace, failure);
+        return new Found(explanation, failure.outcome(), trace, failure, Optional.empty());
     }
 }

@@ -134,12 +134,14 @@ public final class Guard {
      * @param classes the class files that were compiled together, by class name
      * @param probed whether the code is also to tell of its steps: see {@link Probe}
      */
-    static byte[] guard(byte[] classFile, Map<String, byte[]> classes, NodeSource node, boolean probed) {
+    static byte[] guard(
+            byte[] classFile, Map<String, byte[]> classes, NodeSource node, Optional<Probe.Rewrite> probed) {
         var file = classFileContext(classes);
         var parsed = file.parse(Substitutes.replaceClasses(classFile));
         var guards = new Guards(parsed, classes);
-        var guarded =
-                file.transformClass(parsed, probed ? Probe.in(parsed, classes).andThen(guards) : guards);
+        var guarded = file.transformClass(
+                parsed,
+                probed.map(rewrite -> Probe.in(parsed, rewrite).andThen(guards)).orElse(guards));
         return MonitorRewrite.apply(file, guarded, node);
     }
 

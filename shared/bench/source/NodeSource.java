@@ -153,20 +153,26 @@ public record NodeSource(Path file, String text, Optional<CompiledNode> compiled
      */
     public Nodes load() throws SourceProblem {
         var sources = withCompanions();
-        return LOADED.get(sources, () -> load(Compilation.ofNode(sources), false, true));
+        return LOADED.get(sources, () -> load(Compilation.ofNode(sources), Optional.empty(), true));
     }
 
     /** As {@link #load()}, which has tried this source out, but the nodes tell of each of their steps: see {@link Probe}. */
     public Nodes loadProbed() throws SourceProblem {
         var sources = withCompanions();
-        Nodes probed = PROBED.get(sources, () -> load(Compilation.ofNode(sources), true, false));
+        Nodes probed =
+                PROBED.get(sources, () -> load(Compilation.ofNode(sources), Optional.of(Probe.Rewrite.NONE), false));
         // Static initialisers are probed too, so a trace would differ if an earlier caller had already run them.
         return new Nodes(probed.reloader().get(), probed.reloader(), probed.hazards());
     }
 
+    /** Like {@link #loadProbed()}, with a further rewrite of each method. */
+    public Nodes loadProbed(Probe.Rewrite rewrite) throws SourceProblem {
+        return load(Compilation.ofNode(withCompanions()), Optional.of(rewrite), false);
+    }
+
     /** Loads the class files of a source that has been tried out elsewhere. None of its code runs before the run does. */
     public Nodes loadUntried(Map<String, byte[]> classes) throws SourceProblem {
-        return load(classes, false, false);
+        return load(classes, Optional.empty(), false);
     }
 
     /** The lines with which this source, run as a process, spoils its own run: see {@link Hazard}. None without our kernel. */
@@ -214,7 +220,7 @@ public record NodeSource(Path file, String text, Optional<CompiledNode> compiled
      * @throws SourceProblem where that throws, or does not come to an end
      */
     public void tryOut(Map<String, byte[]> classes, String mainClass) throws SourceProblem {
-        var loader = new GuardedLoader(guarded(classes, false), compiled);
+        var loader = new GuardedLoader(guarded(classes, Optional.empty()), compiled);
         var type = loader.named(mainClass);
         if (Node.class.isAssignableFrom(type)) tryOut(loader, classes.keySet(), constructor(type));
     }
@@ -229,7 +235,9 @@ public record NodeSource(Path file, String text, Optional<CompiledNode> compiled
     }
 
     private static boolean inheritsMain(String className, Map<String, byte[]> classes) {
-        return ClassFile.of().parse(classes.get(className)).superclass()
+        return ClassFile.of()
+                .parse(classes.get(className))
+                .superclass()
                 .map(parent -> parent.asInternalName().replace('/', '.'))
                 .filter(classes::containsKey)
                 .filter(parent -> declaresMain(classes.get(parent)) || inheritsMain(parent, classes))
@@ -246,7 +254,8 @@ public record NodeSource(Path file, String text, Optional<CompiledNode> compiled
                 && parent.get().asInternalName().equals(Node.class.getName().replace('.', '/'));
     }
 
-    private Nodes load(Map<String, byte[]> classes, boolean probed, boolean triesOut) throws SourceProblem {
+    private Nodes load(Map<String, byte[]> classes, Optional<Probe.Rewrite> probed, boolean triesOut)
+            throws SourceProblem {
         var guarded = guarded(classes, probed);
         var loader = new GuardedLoader(guarded, compiled);
         var type = nodeClass(loader, classes);
@@ -261,7 +270,7 @@ public record NodeSource(Path file, String text, Optional<CompiledNode> compiled
         return new Nodes(remaker(type), () -> remaker(reload.get()), hazards);
     }
 
-    private Map<String, byte[]> guarded(Map<String, byte[]> classes, boolean probed) {
+    private Map<String, byte[]> guarded(Map<String, byte[]> classes, Optional<Probe.Rewrite> probed) {
         var guarded = new TreeMap<String, byte[]>();
         classes.forEach((name, bytes) -> guarded.put(name, Guard.guard(bytes, classes, this, probed)));
         return guarded;

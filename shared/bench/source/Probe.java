@@ -1,95 +1,100 @@
 package bench.source;
 
+import static java.lang.constant.ConstantDescs.CD_Object;
+import static java.lang.constant.ConstantDescs.CD_String;
+import static java.lang.constant.ConstantDescs.CD_int;
+import static java.lang.constant.ConstantDescs.CD_void;
+
 import java.lang.classfile.Attributes;
-import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassModel;
 import java.lang.classfile.ClassTransform;
 import java.lang.classfile.CodeBuilder;
 import java.lang.classfile.CodeElement;
 import java.lang.classfile.CodeModel;
 import java.lang.classfile.CodeTransform;
+import java.lang.classfile.Instruction;
 import java.lang.classfile.Opcode;
 import java.lang.classfile.instruction.ArrayStoreInstruction;
 import java.lang.classfile.instruction.FieldInstruction;
 import java.lang.classfile.instruction.InvokeInstruction;
 import java.lang.classfile.instruction.LineNumber;
-import java.lang.classfile.instruction.ReturnInstruction;
 import java.lang.constant.ClassDesc;
-import java.lang.constant.ConstantDescs;
 import java.lang.constant.MethodTypeDesc;
-import java.util.HashMap;
-import java.util.Map;
 import sim.runtime.Probes;
 
-/**
- * Tells of every step that may change something, and of every answer that is given back, which line took it, and which fields
- * were looked at. Classes are changed to do so as they are loaded, and only for runs that are to be explained.
- */
-final class Probe {
-    private static final ClassDesc SELF = ClassDesc.of(Probes.class.getName());
-    private static final MethodTypeDesc FILE_AND_LINE =
-            MethodTypeDesc.of(ConstantDescs.CD_void, ConstantDescs.CD_String, ConstantDescs.CD_int);
+/** Rewrites a method so that it tells a trace which lines it runs, which fields it reads, and when state may change. */
+public final class Probe implements CodeTransform {
+    private static final ClassDesc PROBES = ClassDesc.of(Probes.class.getName());
+    private static final MethodTypeDesc FILE_AND_LINE = MethodTypeDesc.of(CD_void, CD_String, CD_int);
+    private static final MethodTypeDesc NAME = MethodTypeDesc.of(CD_void, CD_String);
+    private static final MethodTypeDesc COMPARED = FILE_AND_LINE.insertParameterTypes(0, CD_Object, CD_Object);
 
-    private static final MethodTypeDesc NAME = MethodTypeDesc.of(ConstantDescs.CD_void, ConstantDescs.CD_String);
+    /** A rewrite that sees each method as the compiler left it. */
+    @FunctionalInterface
+    public interface Rewrite {
+        Rewrite NONE = (_, _) -> CodeTransform.ACCEPT_ALL;
 
-    private Probe() {}
+        CodeTransform of(String file, CodeModel method);
+    }
 
-    /** @param classes the class files that were compiled together, by class name */
-    static ClassTransform in(ClassModel type, Map<String, byte[]> classes) {
-        boolean isRecord = type.superclass()
-                .filter(parent -> parent.asInternalName().equals("java/lang/Record"))
-                .isPresent(); // whose fields are read after the handler
-        var file = type.findAttribute(Attributes.sourceFile())
+    private final String file;
+    private final boolean reportsReturns;
+    private final CodeTransform rewrite;
+    private int line;
+
+    private Probe(String file, boolean reportsReturns, CodeTransform rewrite) {
+        this.file = file;
+        this.reportsReturns = reportsReturns;
+        this.rewrite = rewrite;
+    }
+
+    static ClassTransform in(ClassModel type, Rewrite rewrite) {
+        // The kernel calls a record's accessors after the handler has ended.
+        boolean isRecord = type.findAttribute(Attributes.record()).isPresent();
+        String file = type.findAttribute(Attributes.sourceFile())
                 .map(source -> source.sourceFile().stringValue())
                 .orElse("?");
-        Map<ClassDesc, ClassModel> own = new HashMap<>();
-        classes.forEach(
-                (name, bytes) -> own.put(ClassDesc.of(name), ClassFile.of().parse(bytes)));
         return ClassTransform.transformingMethods((method, element) -> {
             if (element instanceof CodeModel code) {
-                var branches = new BranchProbe(file, code, new Branches(code, own));
-                method.transformCode(code, branches.andThen(new Steps(file, !isRecord)));
+                method.transformCode(code, new Probe(file, !isRecord, rewrite.of(file, code)));
             } else {
                 method.with(element);
             }
         });
     }
 
-    private static final class Steps implements CodeTransform {
-        private final String file;
-        private final boolean tellsOfReturns;
-        private int line;
+    @Override
+    public void atStart(CodeBuilder code) {
+        rewrite.atStart(code);
+    }
 
-        Steps(String file, boolean tellsOfReturns) {
-            this.file = file;
-            this.tellsOfReturns = tellsOfReturns;
-        }
+    @Override
+    public void atEnd(CodeBuilder code) {
+        rewrite.atEnd(code);
+    }
 
-        @Override
-        public void accept(CodeBuilder code, CodeElement element) {
-            if (tellsOfReturns && element instanceof ReturnInstruction end && end.opcode() == Opcode.ARETURN)
-                tell(code);
-            code.with(element);
-            if (element instanceof LineNumber number) {
-                line = number.line();
-                code.loadConstant(file).loadConstant(line).invokestatic(SELF, "reached", FILE_AND_LINE);
-            }
-            if (mayChangeSomething(element)) tell(code);
-            if (element instanceof FieldInstruction field && field.opcode() == Opcode.GETFIELD)
-                code.loadConstant(field.name().stringValue()).invokestatic(SELF, "looked", NAME);
+    @Override
+    public void accept(CodeBuilder code, CodeElement element) {
+        Opcode opcode = element instanceof Instruction instruction ? instruction.opcode() : Opcode.NOP;
+        if (opcode == Opcode.ARETURN && reportsReturns) {
+            report(code, "stepped", FILE_AND_LINE);
+        } else if (opcode == Opcode.IF_ACMPEQ || opcode == Opcode.IF_ACMPNE) {
+            report(code.dup2(), "comparedReferences", COMPARED);
         }
+        rewrite.accept(code, element);
+        if (element instanceof LineNumber number) {
+            line = number.line();
+            report(code, "reached", FILE_AND_LINE);
+        } else if (element instanceof InvokeInstruction
+                || element instanceof ArrayStoreInstruction
+                || opcode == Opcode.PUTFIELD) {
+            report(code, "stepped", FILE_AND_LINE);
+        } else if (element instanceof FieldInstruction field && opcode == Opcode.GETFIELD) {
+            code.loadConstant(field.name().stringValue()).invokestatic(PROBES, "looked", NAME);
+        }
+    }
 
-        private void tell(CodeBuilder code) {
-            code.loadConstant(file).loadConstant(line).invokestatic(SELF, "stepped", FILE_AND_LINE);
-        }
-
-        private static boolean mayChangeSomething(CodeElement element) {
-            return switch (element) {
-                case InvokeInstruction call -> !call.owner().matches(SELF);
-                case ArrayStoreInstruction store -> true;
-                case FieldInstruction field -> field.opcode() == Opcode.PUTFIELD;
-                default -> false;
-            };
-        }
+    private void report(CodeBuilder code, String probe, MethodTypeDesc type) {
+        code.loadConstant(file).loadConstant(line).invokestatic(PROBES, probe, type);
     }
 }

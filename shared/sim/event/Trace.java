@@ -13,6 +13,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -56,6 +57,7 @@ public final class Trace implements Recorder {
     private final List<Event.Changed> initialFields = new ArrayList<>();
     private final List<Timer> timers = new ArrayList<>();
     private LongSupplier clock;
+    private BooleanSupplier mayHaveChanged = () -> true;
     private long linesFromNanos;
     private boolean walksStacks = true;
     private int tasks;
@@ -126,6 +128,11 @@ public final class Trace implements Recorder {
         }
     }
 
+    /** Saves the comparison of a node's state after those steps at which {@code test} rules a change out. */
+    public void compareStateOnlyIf(BooleanSupplier test) {
+        mayHaveChanged = test;
+    }
+
     /** Passes each later event to {@code subscriber}, also when the trace itself has stopped recording. */
     public void subscribe(Consumer<Event> subscriber) {
         subscribers.add(subscriber);
@@ -182,7 +189,7 @@ public final class Trace implements Recorder {
         return List.copyOf(fieldReads.getOrDefault(task, List.of()));
     }
 
-    /** Returns the branches at which a task skipped a store or a send, in order. */
+    /** Returns the branches at which a task skipped a store or a send, as far as {@link Probes#skipped} was told. */
     public List<Decision> decisions(int task) {
         return List.copyOf(decisions.getOrDefault(task, List.of()));
     }
@@ -313,7 +320,9 @@ public final class Trace implements Recorder {
 
         @Override
         public void stepped(String file, int line) {
-            if (clock.getAsLong() >= linesFromNanos) {
+            if (!mayHaveChanged.getAsBoolean()) {
+                lastPlaces.put(task.number, new Place(file, line));
+            } else if (clock.getAsLong() >= linesFromNanos) {
                 look(task, new Place(file, line));
             }
         }

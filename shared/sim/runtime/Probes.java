@@ -48,6 +48,11 @@ public final class Probes {
         LISTENER.remove();
     }
 
+    /** Whether the calling thread's steps are being reported. */
+    public static boolean isObserved() {
+        return LISTENER.get() != null;
+    }
+
     /** Runs code that may call a node's methods on the judge's behalf, without reporting those as the node's steps. */
     public static <T> T unobserved(Supplier<T> code) {
         Listener listener = LISTENER.get();

@@ -24,6 +24,7 @@
 //SOURCES ../../bench/run/*.java
 //SOURCES ../../bench/search/*.java
 //SOURCES ../../bench/shrink/*.java
+//SOURCES ../../bench/slice/*.java
 //SOURCES ../../bench/source/*.java
 //SOURCES ../../bench/store/*.java
 //SOURCES ../../bench/support/*.java

@@ -12,6 +12,8 @@ import bench.explain.flow.DataFlow;
 import bench.run.Outcome;
 import bench.run.Script;
 import bench.run.Trial;
+import bench.slice.RecordedProgram;
+import bench.slice.Recording;
 import bench.source.NodeSource;
 import bench.source.SourceProblem;
 import bench.workload.Workload;
@@ -20,9 +22,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Supplier;
 import java.util.stream.IntStream;
-import node.Node;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -80,26 +80,32 @@ class DataFlowTest {
         TracedFailure run = set("--node-count 2", ONE_ELEMENT, SEND_ONCE + """
             on(Copy.class, (Copy m) -> { if (m.count() > 1) seen.add(m.element()); });
             """);
-        assertFinding(run.finding(), null, 4, "n1 received 701 in n0's `copy`", "never stored it", "`1 > 1` was false");
+        assertFinding(
+                run.finding(),
+                null,
+                4,
+                "n1 received 701 in n0's `copy`",
+                "never stored it",
+                "`m.count() <= 1` (1 <= 1)");
         assertWire(run, null, "n1 received 701 in n0's `copy`", "later n1 replied `[]`");
     }
 
     @Tag("long")
     @ParameterizedTest
     @CsvSource(delimiter = '~', quoteCharacter = '\'', textBlock = """
-        if (m.element() <= 800) return;                     ~ `701 <= 800` was true
-        if (m.element() / 2.0 < 400) return;                ~ `350.5 < 400.0` was true
-        if (!seen.contains(m.element())) return;            ~ `contains(701)` was false
-        if (id().equals("n1")) return;                      ~ `n1.equals(n1)` was true
-        if (id().compareTo("n0") > 0) return;               ~ `n1.compareTo(n0) > 0` was true
-        Long last = null; if (last == null) return;         ~ `last == null` was true
-        boolean busy = m.count() > 0; if (busy) return;     ~ `busy` was true
-        for (var peer : peers()) if (peer.isEmpty() || m.count() == 2) ~ `1 == 2` was false
+        if (m.element() <= 800) return;                     ~ `m.element() <= 800` (701 <= 800)
+        if (m.element() / 2.0 < 400) return;                ~ `(double) m.element() / 2.0 < 400.0` (350.5 < 400.0)
+        if (!seen.contains(m.element())) return;            ~ `!seen.contains(701)`
+        if (id().equals("n1")) return;                      ~ `id().equals("n1")` ("n1".equals("n1"))
+        if (id().compareTo("n0") > 0) return;               ~ `id().compareTo("n0") > 0` (1 > 0)
+        Long last = null; if (last == null) return;         ~ `last == null`
+        boolean busy = m.count() > 0; if (busy) return;     ~ `m.count() > 0` (1 > 0)
+        for (var peer : peers()) if (peer.isEmpty() || m.count() == 2) ~ `!peer.isEmpty()` (!"n0".isEmpty()) and `m.count() != 2` (1 != 2)
         """)
     void showsTheBranchThatSkippedAStore(String guard, String decision) throws Exception {
         String handler = "on(Copy.class, (Copy m) -> { " + guard + " seen.add(m.element()); });\n";
         TracedFailure run = set("--node-count 2", ONE_ELEMENT, SEND_ONCE + handler);
-        assertFinding(run.finding(), null, 4, "n1 skipped the call of `add` because " + decision + " at line 4");
+        assertFinding(run.finding(), null, 4, "n1 skipped `add()` at line 4, because " + decision + " at line 4");
     }
 
     @Test
@@ -110,10 +116,7 @@ class DataFlowTest {
                 seen.forEach(element -> send(peers().getFirst(), new Copy(element, 0))); });
             """);
         assertFinding(
-                run.finding(),
-                null,
-                3,
-                "n0 skipped the call of `forEach` at line 4 because `1 < 5` was true at line 3");
+                run.finding(), null, 3, "n0 skipped `send()` at line 4, because `seen.size() < 5` (1 < 5) at line 3");
     }
 
     @Test
@@ -123,7 +126,11 @@ class DataFlowTest {
                 after(Duration.ofSeconds(300), () -> send(peers().getFirst(), new Copy(m.element(), 0)));
                 return new AddOk(); });
             """);
-        assertFinding(run.finding(), Cause.LATE_TIMER, 3, "n0 had set a timer of 300.0 s at line 3");
+        assertFinding(
+                run.finding(),
+                Cause.LATE_TIMER,
+                3,
+                "n0 had set a timer of 300.0 s, from `Duration.ofSeconds(300)` at line 3");
     }
 
     @Test
@@ -138,9 +145,9 @@ class DataFlowTest {
                 run.finding(),
                 Cause.INTERLEAVED,
                 4,
-                "read `sum` at line 2 and waited at line 3",
-                "Meanwhile n0 changed `sum` from 0 to 10",
-                "went on and changed it from 10 to 100 at line 4");
+                "read `sum` (0) at line 2, and awaited `sleep(Duration.ofMillis(50))` at line 3",
+                "`add` set `sum` to 10",
+                "Then the first task changed `sum` from 10 to 100 at line 4");
     }
 
     @Test
@@ -149,7 +156,8 @@ class DataFlowTest {
             on(Add.class, m -> { long old = lin.read("sum").orElse(0L); sleep(Duration.ofMillis(50));
                 lin.write("sum", old + m.delta()); return new AddOk(); });
             """ + READ_KEY);
-        assertFinding(run.finding(), Cause.INTERLEAVED_IN_STORE, 3, "read nothing from key `sum`", "from 10 to 100");
+        assertFinding(
+                run.finding(), Cause.INTERLEAVED_IN_STORE, 3, "read key `sum` of lin-kv (null)", "from 10 to 100");
         assertWire(run, Cause.OVERWRITTEN, "n1 changed key `sum` of lin-kv from 10 to 100");
     }
 
@@ -302,12 +310,15 @@ class DataFlowTest {
                 .toList();
         Trial trial = cues.isEmpty() ? generated : generated.with(distinct(generated.workload(), new Script(cues)));
         Path file = Files.writeString(directory.resolve("wrong.java"), source);
-        Supplier<Node> nodes = NodeSource.read(file).loadProbed();
+        var program = new RecordedProgram(NodeSource.read(file));
         for (long seed = 1; seed <= 20; seed++) {
             Trace trace = new Trace();
-            Outcome outcome = Runs.simulate(nodes, trial, seed, trace);
-            if (outcome.failsFor(anomalyType) && outcome.gravest().type().equals(anomalyType)) {
-                return new TracedFailure(outcome.gravest(), outcome, trace, DataFlow::analyse);
+            try (Recording recording = program.record(trace)) {
+                Outcome outcome = Runs.simulate(program.nodes(), trial, seed, trace);
+                if (outcome.failsFor(anomalyType) && outcome.gravest().type().equals(anomalyType)) {
+                    return new TracedFailure(
+                            outcome.gravest(), outcome, trace, Optional.of(recording), DataFlow::analyse);
+                }
             }
         }
         throw new AssertionError("no seed has the anomaly " + anomalyType);

@@ -227,6 +227,6 @@ class FailedRequestsTest {
                 .filter(found -> found.type().equals(anomalyType))
                 .findFirst()
                 .orElseThrow(() -> new AssertionError(outcome.anomalies()));
-        return new TracedFailure(anomaly, outcome, trace, FailedRequests::analyse);
+        return new TracedFailure(anomaly, outcome, trace, Optional.empty(), FailedRequests::analyse);
     }
 }

@@ -106,7 +106,10 @@ class InvestigationTest {
         String why = Subject.of("challenges/exercises/6b-bug-timestamps.java", trial)
                 .explain()
                 .why();
-        assertTrue(why.matches("For key \\d+, n0 stored .*70\\d; n1 stored .*isNewerThan.* was false at line .*"), why);
+        assertTrue(
+                why.matches("(?s)For key \\d+, n0 stored .*70\\d; n1 stored .*`time == other.time`.*came from"
+                        + " .*getEpochSecond.*"),
+                why);
     }
 
     @Tag("long")

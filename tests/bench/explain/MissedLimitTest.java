@@ -70,7 +70,7 @@ class MissedLimitTest {
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', textBlock = """
         # node                                   | fact                    | line
-        tests/gallery/nodes/broadcast-peer-by-peer | It waited longest at    | rpc(
+        tests/gallery/nodes/broadcast-peer-by-peer | times one after another | rpc(
         tests/gallery/nodes/broadcast-shows-later  | and then                | inbox.add(
         tests/gallery/nodes/3d-long-batches      | after a timer fired     | new Gossip(
         challenges/variants/3d-grid              | 0 ms waiting to be sent | rpc(

@@ -5,18 +5,24 @@ import bench.explain.finding.Finding;
 import bench.explain.graph.EventGraph;
 import bench.explain.graph.FailedRun;
 import bench.run.Outcome;
+import bench.slice.Recording;
 import java.util.Optional;
 import java.util.function.Function;
 import sim.event.Trace;
 
 /** A failed run, and the analysis that a test applies to it. */
-record TracedFailure(Anomaly anomaly, Outcome outcome, Trace trace, Function<FailedRun, Optional<Finding>> analysis) {
+record TracedFailure(
+        Anomaly anomaly,
+        Outcome outcome,
+        Trace trace,
+        Optional<Recording> recording,
+        Function<FailedRun, Optional<Finding>> analysis) {
     Finding finding() {
-        return analyse(trace);
+        return analyse(graph());
     }
 
     EventGraph graph() {
-        return EventGraph.of(outcome.history(), trace);
+        return EventGraph.of(outcome.history(), trace, recording);
     }
 
     String advice() {
@@ -25,11 +31,10 @@ record TracedFailure(Anomaly anomaly, Outcome outcome, Trace trace, Function<Fai
 
     /** Returns what the analysis would find if the nodes were processes. */
     Finding fromWire() {
-        return analyse(Wire.of(trace));
+        return analyse(EventGraph.of(outcome.history(), Wire.of(trace)));
     }
 
-    private Finding analyse(Trace events) {
-        EventGraph graph = EventGraph.of(outcome.history(), events);
+    private Finding analyse(EventGraph graph) {
         return analysis.apply(new FailedRun(anomaly, graph, Optional.empty())).orElseThrow();
     }
 }

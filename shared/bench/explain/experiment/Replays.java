@@ -4,6 +4,8 @@ import bench.run.Outcome;
 import bench.run.Simulation;
 import bench.run.Trial;
 import bench.shrink.Shrinker;
+import bench.slice.RecordedProgram;
+import bench.slice.Recording;
 import bench.source.NodeSource;
 import bench.source.SourceProblem;
 import java.util.function.Supplier;
@@ -48,6 +50,13 @@ public final class Replays {
     public Outcome run(Trial trial, long seed, Trace trace) {
         afterEachRun.run();
         return Simulation.run(nodes, trial.workload(), trial, seed, trace);
+    }
+
+    /** Records the next run of {@link #runProbed}, which must use the same trace. */
+    public Recording record(Trace trace) throws SourceProblem {
+        var program = new RecordedProgram(source);
+        probedNodes = program.nodes();
+        return program.record(trace);
     }
 
     /** Makes a run in which the nodes report each line that they execute and each change of their state. */

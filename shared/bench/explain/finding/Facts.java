@@ -2,11 +2,14 @@ package bench.explain.finding;
 
 import bench.explain.graph.EventGraph;
 import bench.explain.graph.TracedTask;
+import bench.slice.Fork;
+import bench.slice.Step;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedSet;
+import java.util.stream.Stream;
 import sim.event.Place;
 
 /** Builds a {@link Finding}. Events and lines rank in the order in which they are added, except for links. */
@@ -14,12 +17,15 @@ public final class Facts {
     private static final int MAX_EVENTS = 8;
     private static final int MAX_LINES = 12;
     private static final int MAX_LINKS = 3;
+    private static final int LEADING_STEPS = 3;
     private static final int LAST_LINES_OF_TASK = 4;
 
     private final EventGraph graph;
     private final List<String> sentences = new ArrayList<>();
     private final SequencedSet<Integer> events = new LinkedHashSet<>();
     private final SequencedSet<Place> lines = new LinkedHashSet<>();
+    private final SequencedSet<String> details = new LinkedHashSet<>();
+    private final SequencedSet<Place> linesOfSteps = new LinkedHashSet<>();
     private Cause cause;
 
     public Facts(EventGraph graph) {
@@ -43,6 +49,22 @@ public final class Facts {
             sentences.remove(1);
         }
         return say(fact + graph.where(event) + rest);
+    }
+
+    /** Adds a sentence about recorded steps, on a line of its own. The last ones are dropped if the screen is full. */
+    public void detail(String sentence, List<Step> steps) {
+        details.add("\n" + sentence + ".");
+        // What is wrong with a loop is usually in its bounds, which later sentences explain.
+        steps.forEach(step -> step.place()
+                .ifPresent(step.fork().filter(Fork::controlsLoop).isPresent() ? lines::addFirst : linesOfSteps::add));
+    }
+
+    public boolean hasDetails() {
+        return !details.isEmpty();
+    }
+
+    public void citeFirst(List<Step> steps) {
+        steps.reversed().forEach(step -> step.place().ifPresent(linesOfSteps::addFirst));
     }
 
     public Facts because(Cause pattern) {
@@ -86,9 +108,17 @@ public final class Facts {
     public Finding toFinding(List<Integer> culprits) {
         return new Finding(
                 Optional.ofNullable(cause),
-                String.join(" ", sentences),
+                (String.join(" ", sentences) + String.join("", details)).strip(),
                 events.stream().limit(MAX_EVENTS).toList(),
                 culprits,
-                lines.stream().limit(MAX_LINES).toList());
+                Stream.of(
+                                linesOfSteps.stream().limit(LEADING_STEPS),
+                                lines.stream().limit(2),
+                                linesOfSteps.stream(),
+                                lines.stream())
+                        .flatMap(places -> places)
+                        .distinct()
+                        .limit(MAX_LINES)
+                        .toList());
     }
 }

@@ -69,6 +69,11 @@ record Addend(Memory memory, TracedMessage request, long amount, List<Long> amou
     }
 
     @Override
+    public long number() {
+        return amount;
+    }
+
+    @Override
     public String toString() {
         return "the add of " + amount;
     }

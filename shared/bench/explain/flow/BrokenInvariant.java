@@ -1,10 +1,12 @@
 package bench.explain.flow;
 
+import bench.explain.finding.Facts;
 import bench.explain.finding.Finding;
 import bench.explain.graph.EventGraph;
 import bench.explain.graph.TracedMessage;
 import bench.explain.graph.TracedTask;
 import bench.explain.graph.Words;
+import bench.explain.why.Why;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -101,7 +103,14 @@ public final class BrokenInvariant {
         String statement = Stream.of(summary().stream(), sides.stream().map(this::describe), crashInBetween().stream())
                 .flatMap(sentences -> sentences)
                 .collect(Collectors.joining(" "));
-        return new Finding(Optional.empty(), statement, events, triggers, suspectLines(changes));
+        var facts = new Facts(graph).say(statement);
+        new Why(graph, facts)
+                .reached(
+                        sides.reversed().stream().map(Inputs::event).toList(),
+                        failure.isStop() ? "declared it" : "failed");
+        facts.cite(suspectLines(changes));
+        Finding found = facts.toFinding(triggers);
+        return new Finding(Optional.empty(), found.statement(), events, triggers, found.lines());
     }
 
     /** Returns the calls that led to the failure, and then the lines that made the state. */

@@ -7,6 +7,7 @@ import bench.explain.graph.EventGraph;
 import bench.explain.graph.FailedRun;
 import bench.explain.graph.TracedMessage;
 import bench.explain.graph.Words;
+import bench.explain.why.Why;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -14,6 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Explains failures in which a value is wrong or missing, by following the data.
@@ -21,6 +23,7 @@ import java.util.stream.Collectors;
  * <p>{@link Witnesses} translates the checker's evidence into a {@link Witness}, such as "702 should be in this reply".
  * From there on nothing depends on the workload: a {@link ForwardSlice} has everywhere that the value went, a
  * {@link BackwardSlice} has everything that the reply was made from, and the finding says where they fail to meet.
+ * If the run was recorded, {@link Why} and {@link WhyNot} then say what the code did there.
  */
 public final class DataFlow {
     /** Anomalies whose evidence is an operation, although nothing is wrong with a value in it. */
@@ -53,19 +56,37 @@ public final class DataFlow {
         BackwardSlice read = new BackwardSlice(memory, witness.reply());
         WrongValue wrong = new WrongValue(memory, read, facts);
         switch (witness) {
-            case Witness.Missing missing -> explainMissing(memory, missing, read, facts);
+            case Witness.Missing missing -> explainMissing(run, memory, missing, read, facts);
             case Witness.Diverged diverged -> {
                 reportOrders(run, memory, diverged, facts);
-                explainMissing(memory, diverged.missing(), read, facts);
+                explainMissing(run, memory, diverged.missing(), read, facts);
+            }
+            case Witness.OwnWrite(var value, var reply) -> {
+                wrong.explainComputation(Words.reply(reply) + ", which did not read its own " + value);
+                value.whyNot(run.graph(), facts).ifPresent(whyNot -> {
+                    boolean isExplained = whyNot.read(reply, run.anomaly().evidence());
+                    if (!isExplained) {
+                        reply.sender().ifPresent(whyNot::kept);
+                    }
+                });
             }
             case Witness.Extra extra -> wrong.explainExtra(extra.value());
             case Witness.Collision both -> wrong.explainCollision(both.what(), new BackwardSlice(memory, both.other()));
             case Witness.Miscomputed miscomputed -> wrong.explainComputation(miscomputed.observation());
             case Witness.WrongSum(var reply) -> {
-                if (!new CounterAudit(memory, read, facts).explain() && !wrong.reportRace(read)) {
+                if (!new CounterAudit(memory, read, facts).explain() && !wrong.reportStaleRead(read)) {
                     wrong.explainComputation(Words.reply(reply));
                 }
             }
+        }
+        boolean isAboutAbsence = witness instanceof Witness.Missing || witness instanceof Witness.Diverged;
+        var why = new Why(run.graph(), facts);
+        boolean isExplained = facts.hasDetails()
+                || why.checkedThenActed(run.evidence().stream()
+                        .flatMap(each -> each.reply().stream())
+                        .toList());
+        if (!isExplained && !isAboutAbsence) {
+            why.replied(repliesOf(run, witness), run.anomaly().evidence());
         }
         int start = switch (witness) {
             case Witness.Missing missing -> missing.value().request().sent();
@@ -79,9 +100,30 @@ public final class DataFlow {
         return facts.toFinding(culprits(run.graph(), facts.firstEvent().orElseThrow(), read.end()));
     }
 
-    private static void explainMissing(Memory memory, Witness.Missing missing, BackwardSlice read, Facts facts) {
+    /** Returns the replies that contradict each other. */
+    private static List<TracedMessage> repliesOf(FailedRun run, Witness witness) {
+        Stream<TracedMessage> others = switch (witness) {
+            case Witness.Collision both -> Stream.of(both.other());
+            case Witness.Miscomputed _ -> run.evidence().reversed().stream().flatMap(each -> each.reply().stream());
+            default -> Stream.empty();
+        };
+        return Stream.concat(Stream.of(witness.reply()), others)
+                .distinct()
+                .limit(2)
+                .toList();
+    }
+
+    private static void explainMissing(
+            FailedRun run, Memory memory, Witness.Missing missing, BackwardSlice read, Facts facts) {
         Value value = missing.value();
-        new MissingValue(memory, value, new ForwardSlice(memory, value), read, facts).explain(missing.instead());
+        new MissingValue(
+                        memory,
+                        value,
+                        new ForwardSlice(memory, value),
+                        read,
+                        run.anomaly().evidence(),
+                        facts)
+                .explain(missing.instead());
     }
 
     /** Says in which order each replica stored the key's values in the fields that its read used. */

@@ -7,6 +7,7 @@ import bench.explain.graph.Phrases;
 import bench.explain.graph.TracedMessage;
 import bench.explain.graph.TracedTask;
 import bench.explain.graph.Words;
+import bench.explain.why.Why;
 import java.util.Optional;
 import node.RpcError;
 import sim.event.Event;
@@ -62,6 +63,9 @@ final class Exceptions {
             facts.say("A task on " + threw.node() + " ended with an uncaught " + type
                     + run.graph().where(id));
             facts.show(id);
+            if (!facts.hasDetails()) {
+                new Why(run.graph(), facts).threw(id);
+            }
         }
     }
 }

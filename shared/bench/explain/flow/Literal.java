@@ -54,6 +54,11 @@ final class Literal implements Value {
     }
 
     @Override
+    public long number() {
+        return number;
+    }
+
+    @Override
     public int horizon() {
         return horizon;
     }

@@ -1,5 +1,6 @@
 package bench.explain.flow;
 
+import bench.checker.Evidence;
 import bench.explain.finding.Cause;
 import bench.explain.finding.Facts;
 import bench.explain.flow.ForwardSlice.Holding;
@@ -10,18 +11,23 @@ import bench.explain.graph.Endpoints;
 import bench.explain.graph.TracedMessage;
 import bench.explain.graph.TracedTask;
 import bench.explain.graph.Words;
+import bench.explain.why.Why;
+import bench.explain.why.WhyNot;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Finds where the forward slice of a value and the backward slice of a reply fail to meet. It starts next to the reply
  * and works towards the writer: the cells that were read, other cells, the node's inbox, and then the network.
  */
-record MissingValue(Memory memory, Value value, ForwardSlice trail, BackwardSlice read, Facts facts) {
+record MissingValue(
+        Memory memory, Value value, ForwardSlice trail, BackwardSlice read, Evidence evidence, Facts facts) {
     void explain(Optional<Value> instead) {
         String reader = read.author();
         Optional<Holding> holding = nearestHolding();
@@ -38,7 +44,9 @@ record MissingValue(Memory memory, Value value, ForwardSlice trail, BackwardSlic
             Write gain = late.get().gain();
             facts.say(gain.node() + " stored " + value + " in " + gain.cell() + " "
                     + memory.graph().when(gain.time()) + tooLate());
-            decisions().notReturned(read, gain.cell());
+            read.storeReads().stream()
+                    .filter(each -> each.cell().equals(gain.cell()))
+                    .forEach(each -> whyNot().ifPresent(whyNot -> whyNot.awaited(each.request())));
             facts.show(gain.event()).show(read.end());
         } else if (!arrivals.isEmpty()) {
             arrived(arrivals, instead);
@@ -65,8 +73,12 @@ record MissingValue(Memory memory, Value value, ForwardSlice trail, BackwardSlic
                 .findFirst();
     }
 
-    private Decisions decisions() {
-        return new Decisions(memory, value, trail, facts);
+    private Optional<WhyNot> whyNot() {
+        return value.whyNot(memory.graph(), facts);
+    }
+
+    private Why why() {
+        return new Why(memory.graph(), facts);
     }
 
     private String tooLate() {
@@ -99,37 +111,45 @@ record MissingValue(Memory memory, Value value, ForwardSlice trail, BackwardSlic
         } else {
             facts.say(stored + ", but " + Words.reply(read.reply()));
             if (!read.reads(cell) && read.isComplete()) {
-                notRead(cell);
+                notRead(holding.gain());
+            }
+            if (!facts.hasDetails() && Value.payload(read.reply()).valueStream().anyMatch(JsonNode::isContainer)) {
+                whyNot().ifPresent(whyNot -> whyNot.returned(read.tasks()));
+            }
+            boolean isExplained = facts.hasDetails()
+                    || whyNot().map(whyNot -> whyNot.read(read.reply(), evidence))
+                            .orElse(false);
+            if (!isExplained) {
+                why().replied(List.of(read.reply()), evidence);
             }
             facts.show(read.end());
         }
         facts.show(holding.gain().event());
     }
 
-    private void notRead(Cell cell) {
+    private void notRead(Write gain) {
+        Cell cell = gain.cell();
         facts.say("The handler did not read that " + (cell.isInStore() ? "key" : "field"));
         Collection<StoreRead> others = read.storeReads();
         if (cell.isInStore() && !others.isEmpty()) {
             facts.say("It read "
                     + Words.some(
                             others.stream().map(each -> Words.quote(each.cell().name()))));
+            why().sent(others.iterator().next().request(), "key");
+            memory.graph().messageOf(gain.event()).ifPresent(write -> why().sent(write, "key"));
             others.stream().limit(2).forEach(each -> facts.show(each.request().sent()));
         }
     }
 
     private void overwritten(String stored, Write gain, Write removal) {
         // A replica may only copy the result of a race at another node.
-        Optional<AwaitRace> race = AwaitRace.behind(memory, gain, removal)
-                .or(() -> trail.holdings(_ -> true).stream()
-                        .flatMap(other ->
-                                other.removal().flatMap(end -> AwaitRace.behind(memory, other.gain(), end)).stream())
-                        .filter(other -> other.intruder()
-                                .cell()
-                                .name()
-                                .equals(gain.cell().name()))
-                        .findFirst());
-        if (race.isPresent()) {
-            race.get().report(facts);
+        Stream<Write> removals = trail
+                .holdings(cell -> cell.name().equals(gain.cell().name()))
+                .stream()
+                .flatMap(other -> other.removal().stream());
+        boolean isRace = Stream.concat(Stream.of(removal), removals).anyMatch(each -> why().raced(each.event()));
+        if (isRace) {
+            facts.say(stored + ", but it did not stay there");
             return;
         }
         boolean isGoneFromNode =
@@ -141,6 +161,7 @@ record MissingValue(Memory memory, Value value, ForwardSlice trail, BackwardSlic
         if (isGoneFromNode && !isRegister) {
             facts.because(Cause.OVERWRITTEN);
         }
+        why().changed(removal.event());
     }
 
     /** The value reached the node that composed the reply, but no cell is known to have held it in time. */
@@ -170,7 +191,7 @@ record MissingValue(Memory memory, Value value, ForwardSlice trail, BackwardSlic
         } else {
             facts.say(received + (isNeverStored ? " and never stored it" : ", but later " + Words.reply(read.reply())));
             if (trail.holdingsAt(node).isEmpty()) {
-                decisions().notStored(first);
+                whyNot().ifPresent(whyNot -> whyNot.stored(first));
             }
             facts.citeEndOf(message.request().flatMap(TracedMessage::sender).orElse(first));
         }

@@ -9,6 +9,7 @@ import bench.explain.graph.FaultPhrases;
 import bench.explain.graph.TracedMessage;
 import bench.explain.graph.TracedTask;
 import bench.explain.graph.Words;
+import bench.explain.why.Why;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -51,9 +52,18 @@ record Transport(Memory memory, Value value, ForwardSlice trail, String target, 
 
     /** Reports the most specific cause that is known. */
     private void reportCause(String sender, List<TracedMessage> sent, int lastMove) {
-        boolean isReported =
-                reportEnd(sender) || new Decisions(memory, value, trail, facts).notSent(sender, target, lastMove, end);
-        if (!isReported) {
+        boolean hasEnded = reportEnd(sender);
+        if (hasEnded) {
+            return;
+        }
+        if (!sent.isEmpty()) {
+            generalCause(sent).ifPresent(facts::because);
+        }
+        Optional<TracedTask> arrival = trail.arrivalsAt(sender).stream().findFirst();
+        boolean isExplained = value.whyNot(memory.graph(), facts)
+                .map(whyNot -> whyNot.sent(sender, arrival, target, lastMove, end))
+                .orElse(false);
+        if (!isExplained) {
             generalCause(sent).ifPresent(facts::because);
         }
     }
@@ -91,6 +101,7 @@ record Transport(Memory memory, Value value, ForwardSlice trail, String target, 
         String request = target + "'s " + Words.quote(query.text());
         facts.say(query.dest() + " had " + value + ", but left it out of its reply to " + request
                 + " and of all later replies");
+        value.whyNot(memory.graph(), facts).ifPresent(whyNot -> whyNot.returned(query.deliveries()));
         facts.show(query.replies().getFirst().sent()).show(query.sent());
         memory.writes().stream()
                 .filter(write -> write.node().equals(target))
@@ -155,13 +166,11 @@ record Transport(Memory memory, Value value, ForwardSlice trail, String target, 
             return false;
         }
         Holding holding = last.get();
-        Optional<AwaitRace> race =
-                holding.removal().flatMap(removal -> AwaitRace.behind(memory, holding.gain(), removal));
+        var why = new Why(memory.graph(), facts);
+        boolean isRace = holding.crash().isEmpty() && why.raced(holding.end());
         if (holding.crash().isPresent()) {
             facts.say(sender + " crashed " + memory.graph().when(holding.end())).because(Cause.LOST_IN_RESTART);
-        } else if (race.isPresent()) {
-            race.get().report(facts);
-        } else {
+        } else if (!isRace) {
             List<Holding> together = ended.stream()
                     .filter(other -> isSameLineOfTask(other.end(), holding.end()))
                     .toList();
@@ -170,6 +179,13 @@ record Transport(Memory memory, Value value, ForwardSlice trail, String target, 
                             + memory.graph().where(holding.end()) + ", " + memory.during(holding.end()));
             boolean isStillHeld = holdings.stream().anyMatch(other -> other.covers(end, end));
             facts.because(isStillHeld ? Cause.FORGOTTEN : Cause.OVERWRITTEN);
+            boolean wasNotPutBack = memory.graph()
+                    .taskOf(holding.end())
+                    .flatMap(task -> value.whyNot(memory.graph(), facts).map(whyNot -> whyNot.kept(task)))
+                    .orElse(false);
+            if (!wasNotPutBack) {
+                why.changed(holding.end());
+            }
         }
         facts.show(holding.end());
         return true;

@@ -7,6 +7,7 @@ import bench.explain.graph.TracedMessage;
 import bench.explain.graph.TracedOperation;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
@@ -60,6 +61,7 @@ final class TxnWitnesses {
             case "G1a", "duplicate-elements" -> named.flatMap(write -> witness(write, first, Witness.Extra::new));
             case "dirty-update" ->
                 named.flatMap(write -> witness(write, run.evidence().getLast(), Witness.Extra::new));
+            case "internal" -> missedOwnWrite(first).flatMap(write -> witness(write, first, Witness.OwnWrite::new));
             case "G1b" -> named.flatMap(write -> witness(lastWrite(write), first, Witness.Missing::new));
             case "diverged", "incompatible-order" ->
                 missed(write -> reads.stream().anyMatch(read -> read.sees(write)))
@@ -87,6 +89,19 @@ final class TxnWitnesses {
                                 write.op().value()))
                 .toList();
         return new Witness.Diverged(missing, key, values);
+    }
+
+    private static Optional<Step> missedOwnWrite(TracedOperation txn) {
+        var latest = new HashMap<Object, Step>();
+        for (MicroOp op : ((Txn) txn.operation().action()).txn()) {
+            var step = new Step(txn, op);
+            if (!op.isRead()) {
+                latest.put(op.key(), step);
+            } else if (latest.containsKey(op.key()) && !step.sees(latest.get(op.key()))) {
+                return Optional.of(latest.get(op.key()));
+            }
+        }
+        return Optional.empty();
     }
 
     /** Returns the last write of the same transaction to the same key. */

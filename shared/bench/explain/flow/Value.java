@@ -1,9 +1,13 @@
 package bench.explain.flow;
 
+import bench.explain.finding.Facts;
 import bench.explain.flow.Memory.Cell;
 import bench.explain.graph.Bodies;
 import bench.explain.graph.Endpoints;
+import bench.explain.graph.EventGraph;
 import bench.explain.graph.TracedMessage;
+import bench.explain.why.WhyNot;
+import java.util.Optional;
 import node.Json;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -12,6 +16,14 @@ import tools.jackson.databind.node.ObjectNode;
 interface Value {
     /** Returns the request in which the client wrote it. */
     TracedMessage request();
+
+    /** Returns the number in that request. */
+    long number();
+
+    /** Returns nothing if the run has no recording. */
+    default Optional<WhyNot> whyNot(EventGraph graph, Facts facts) {
+        return graph.recording().map(_ -> new WhyNot(graph, facts, request(), number(), toString()));
+    }
 
     /** Returns how many times a message contains the value. */
     int countIn(TracedMessage message);

@@ -15,6 +15,9 @@ sealed interface Witness {
         }
     }
 
+    /** A transaction did not read its own write. */
+    record OwnWrite(Value value, TracedMessage reply) implements Witness {}
+
     /** Replicas disagree about a key, and one of them misses a value. {@code writes} are all values of that key. */
     record Diverged(Missing missing, Object key, List<Value> writes) implements Witness {
         @Override

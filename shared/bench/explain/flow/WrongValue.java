@@ -84,17 +84,18 @@ record WrongValue(Memory memory, BackwardSlice read, Facts facts) {
             facts.because(Cause.LOST_IN_RESTART).show(read.end()).show(crash.get());
         } else if (!isSameNode && areLocal) {
             facts.say(nodes + " each chose " + what + " locally");
-            facts.because(Cause.UNCOORDINATED).show(read.end());
-        } else if (!reportRace(read) && !reportRace(earlier)) {
+            facts.because(Cause.UNCOORDINATED);
+        } else if (!reportStaleRead(read) && !reportStaleRead(earlier)) {
             explainComputation(nodes + (isSameNode ? " gave out " + what + " twice" : " both gave out " + what));
         }
         earlier.cite(facts);
     }
 
-    /** Reports a race if there was one, and otherwise the observation and the last change of the reply's inputs. */
+    /** Without a recording, the last change of the reply's inputs is all that is known. */
     void explainComputation(String observation) {
         facts.say(observation);
-        if (!reportRace(read)) {
+        boolean isStale = reportStaleRead(read);
+        if (!isStale && memory.graph().recording().isEmpty()) {
             facts.show(read.end());
             read.inputs().stream()
                     .findFirst()
@@ -103,27 +104,12 @@ record WrongValue(Memory memory, BackwardSlice read, Facts facts) {
         }
     }
 
-    /** Reports an input that was out of date: a stale read, or a cell that changed during an await. */
-    boolean reportRace(BackwardSlice slice) {
+    /** Returns whether a store gave the slice an old value. */
+    boolean reportStaleRead(BackwardSlice slice) {
         Optional<StoreRead> stale =
                 slice.storeReads().stream().filter(StoreRead::isStale).findFirst();
-        if (stale.isPresent()) {
-            reportStale(stale.get());
-            return true;
-        }
-        for (Write write : slice.inputs()) {
-            // A read of a store includes every write before it.
-            boolean wasSeen = slice.storeReads().stream()
-                    .anyMatch(each -> each.cell().equals(write.cell()) && each.time() > write.time());
-            Optional<AwaitRace> race = slice.tasks().stream()
-                    .flatMap(task -> AwaitRace.find(memory, task, write).stream())
-                    .findFirst();
-            if (race.isPresent() && !wasSeen && !slice.made(write)) {
-                race.get().report(facts);
-                return true;
-            }
-        }
-        return false;
+        stale.ifPresent(this::reportStale);
+        return stale.isPresent();
     }
 
     void reportStale(StoreRead stale) {

@@ -2,6 +2,8 @@ package bench.explain.graph;
 
 import bench.history.History;
 import bench.history.Operation;
+import bench.slice.Recording;
+import bench.slice.Step;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collections;
@@ -46,6 +48,7 @@ public final class EventGraph {
     private final Map<Integer, Operation<?>> historyByInvocation = new HashMap<>();
     private final Map<String, TracedOperation> openByClient = new HashMap<>();
     private final Map<RequestId, List<TracedMessage>> requests = new HashMap<>();
+    private Optional<Recording> recording = Optional.empty();
     private Attribution attribution;
     private long startNanos;
 
@@ -61,6 +64,26 @@ public final class EventGraph {
         }
         trace.events().forEach(graph::add);
         return graph;
+    }
+
+    /** Returns the graph of a recorded run. A recording with a problem is left out. */
+    public static EventGraph of(History<?> history, Trace trace, Optional<Recording> recording) {
+        EventGraph graph = of(history, trace);
+        graph.recording = recording.filter(each -> each.problem().isEmpty());
+        return graph;
+    }
+
+    public Optional<Recording> recording() {
+        return recording;
+    }
+
+    /** See {@link Recording#stepAt}. */
+    public Optional<Step> stepAt(int id) {
+        return recording.flatMap(each -> each.stepAt(id));
+    }
+
+    public Optional<TracedTask> task(int number) {
+        return Optional.ofNullable(tasks.get(number));
     }
 
     public History<?> history() {
@@ -117,13 +140,15 @@ public final class EventGraph {
         };
     }
 
-    /** Returns {@code " at line 30"}, or {@code " at 4.java:30"} if several files ran. It is empty without a line. */
+    /** Returns {@code " at line 30"}, or {@code " at 4.java:30"} for a further file. It is empty without a line. */
     public String where(int id) {
         return placeOf(id).map(this::where).orElse("");
     }
 
     public String where(Place place) {
-        return " at " + (isOnlyFile(place.file()) ? "line " + place.line() : place);
+        boolean isMainFile =
+                recording.map(each -> each.mainFile().equals(place.file())).orElseGet(() -> isOnlyFile(place.file()));
+        return " at " + (isMainFile ? "line " + place.line() : place);
     }
 
     private boolean isOnlyFile(String file) {

@@ -7,10 +7,13 @@ import bench.explain.graph.Endpoints;
 import bench.explain.graph.EventGraph;
 import bench.explain.graph.TracedMessage;
 import bench.explain.graph.TracedOperation;
+import bench.explain.graph.TracedTask;
+import bench.explain.graph.Words;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import sim.event.Event;
 
 /**
  * Splits the stable latency of one value into time in the network and time at nodes. The latency runs from the
@@ -49,6 +52,7 @@ record CriticalPath(EventGraph graph, StableLatency latency) {
                 + (hidden == 0 ? "" : ", and then " + hidden + " ms at " + route.getLast()));
         if (held > 0) {
             facts.say(longestWait(hops.getFirst()));
+            reportAwaits(hops.getFirst(), facts);
         }
         facts.show(message.sent());
         read.get().requests().forEach(request -> facts.show(request.sent()));
@@ -65,6 +69,44 @@ record CriticalPath(EventGraph graph, StableLatency latency) {
                 .filter(task -> task.message().isEmpty() && graph.nanos(task.start()) > graph.nanos(hop.received()));
         return "It waited longest at " + message.src() + ", which sent it" + graph.where(message.sent())
                 + (timer.isPresent() ? " after a timer fired" : "");
+    }
+
+    /** Says what the sending task was waiting for while the node held the value. */
+    private void reportAwaits(Hop hop, Facts facts) {
+        TracedMessage late = hop.message();
+        var awaits = new ArrayList<Integer>();
+        long millis = 0;
+        // Each round of a periodic task is started by the round before it.
+        for (TracedTask task : graph.tasks()) {
+            if (task.events().getLast() > hop.received()
+                    && task.start() < late.sent()
+                    && task.caused(late)
+                    && late.sender().isPresent()) {
+                List<Integer> events = task.events();
+                for (int i = 1; i < events.size() - 1; i++) {
+                    int resumed = events.get(i + 1);
+                    if (graph.event(events.get(i)) instanceof Event.Awaits
+                            && hop.received() < resumed
+                            && resumed < late.sent()) {
+                        awaits.add(events.get(i));
+                        millis += elapsedMillis(resumed) - elapsedMillis(Math.max(events.get(i), hop.received()));
+                    }
+                }
+            }
+        }
+        if (millis > 0) {
+            facts.say("For " + millis + " ms of that, the sending task awaited "
+                    + Words.some(awaits.stream().map(this::awaited))
+                    + (awaits.size() == 1 ? "" : ", " + awaits.size() + " times one after another"));
+            awaits.forEach(facts::cite);
+        }
+    }
+
+    private String awaited(int await) {
+        Optional<TracedMessage> request = graph.messageOf(await - 1)
+                .filter(each -> each.sender().equals(graph.taskOf(await)) && each.expectsReply());
+        return request.map(each -> "the reply to " + Words.quote(each.type())).orElse("a timer or another task")
+                + graph.where(await);
     }
 
     private long heldMillis(Hop hop) {

@@ -8,17 +8,20 @@ import bench.explain.graph.FailedRun;
 import bench.explain.graph.TracedMessage;
 import bench.explain.graph.TracedOperation;
 import bench.explain.graph.Words;
+import bench.explain.why.Why;
 import bench.run.Failover;
 import bench.run.Liveness;
 import bench.run.Outcome;
 import bench.run.Refusals;
 import bench.run.Symptom;
 import java.util.Comparator;
+import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import sim.event.Event;
 import sim.event.Undisturbed;
@@ -29,6 +32,17 @@ import sim.event.Undisturbed;
  */
 public final class FailedRequests {
     private static final Set<String> SETUP = Set.of("init", "topology");
+
+    /** The anomalies of a cluster that makes no progress, and how far before its evidence the stall is looked at. */
+    private static final Set<String> STALLS = Set.of(
+            "no leader",
+            "unstable leader",
+            "never ok",
+            Liveness.UNRESPONSIVE,
+            Refusals.OUT_OF_SERVICE,
+            Failover.NO_FAILOVER);
+
+    private static final long STALL_NANOS = 2_000_000_000;
 
     private final FailedRun run;
     private final EventGraph graph;
@@ -46,7 +60,22 @@ public final class FailedRequests {
     public static Optional<Finding> analyse(FailedRun run) {
         var analysis = new FailedRequests(run);
         analysis.followAnomaly();
+        analysis.addDetails();
         return analysis.facts.firstEvent().map(origin -> analysis.facts.toFinding(List.of(origin)));
+    }
+
+    private void addDetails() {
+        if (STALLS.contains(run.anomaly().type()) && !run.evidence().isEmpty()) {
+            IntSummaryStatistics ends = run.evidence().stream()
+                    .mapToInt(each -> each.completed().orElse(graph.size() - 1))
+                    .summaryStatistics();
+            long since = graph.nanos(ends.getMin()) - STALL_NANOS;
+            int start = (int) IntStream.range(0, graph.size())
+                    .takeWhile(id -> graph.nanos(id) < since)
+                    .count();
+            RepeatedExchange.report(graph, start, ends.getMax(), facts);
+        }
+        facts.firstEvent().filter(_ -> !facts.hasDetails()).ifPresent(new Why(graph, facts)::threw);
     }
 
     private void followAnomaly() {
@@ -60,7 +89,14 @@ public final class FailedRequests {
                     Refusals.OUT_OF_SERVICE,
                     Failover.NO_FAILOVER,
                     "false error" -> failedOperation(run.evidence()::contains);
-            case "malformed answer" -> run.evidence().stream().findFirst().ifPresent(this::follow);
+            case "malformed answer" ->
+                run.evidence().stream().findFirst().ifPresent(operation -> {
+                    follow(operation);
+                    new Why(graph, facts)
+                            .replied(
+                                    operation.reply().stream().toList(),
+                                    run.anomaly().evidence());
+                });
             case "exception" ->
                 graph.idsOf(Event.Threw.class)
                         .filter(chain::isUnintendedException)

@@ -232,7 +232,7 @@ final class EventEncoder {
         return endpoints.add(new RunData.Endpoint(name, Endpoints.isClient(name) ? "client" : serverRole));
     }
 
-    private int place(Optional<Place> place) {
+    int place(Optional<Place> place) {
         return place.map(found -> places.add(new RunData.SourceLine(found.file(), found.line())))
                 .orElse(NONE);
     }

@@ -61,6 +61,9 @@ public final class HtmlReport {
         var events = new EventEncoder(outcome.history(), trace, startNanos, operations, pool);
         List<RunData.InitialField> initialFields = events.initialFields(trace);
         List<RunData.Timer> timers = events.timers(trace);
+        Optional<Provenance> provenance = run.recording()
+                .map(recording -> new ProvenanceEncoder(recording, trace.events(), events, pool)
+                        .encode(run.explanation().orElseThrow().culprits()));
         OptionalInt maxLength = TextBudget.maxLength(pool.values(), TEXT_BUDGET_CHARS);
         List<String> texts = pool.values().stream()
                 .map(text -> TextBudget.cut(text, maxLength.orElse(Integer.MAX_VALUE)))
@@ -88,6 +91,7 @@ public final class HtmlReport {
                 events.places(),
                 run.sources().stream().map(HtmlReport::source).toList(),
                 run.trace().isEmpty() ? outcome.log() : List.of(),
+                provenance.orElse(null),
                 texts);
     }
 

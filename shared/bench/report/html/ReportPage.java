@@ -61,6 +61,7 @@ public final class ReportPage {
             "event-list.js",
             "source.js",
             "details.js",
+            "provenance.js",
             "controls.js",
             "summary.js",
             "cycle.js",

@@ -2,6 +2,7 @@ package bench.report.html;
 
 import bench.explain.Explanation;
 import bench.run.Outcome;
+import bench.slice.Recording;
 import bench.source.NodeSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,24 +26,26 @@ public record ReportedRun(
         Optional<Trace> trace,
         List<NodeSource> sources,
         Optional<Explanation> explanation,
+        Optional<Recording> recording,
         List<String> notes) {
     /** Returns a run without sources, an explanation or notes. */
     public static ReportedRun of(String subject, String replay, Outcome outcome, Optional<Trace> trace) {
-        return new ReportedRun(subject, replay, outcome, trace, List.of(), Optional.empty(), List.of());
+        return new ReportedRun(
+                subject, replay, outcome, trace, List.of(), Optional.empty(), Optional.empty(), List.of());
     }
 
     public ReportedRun withSources(List<NodeSource> files) {
-        return new ReportedRun(subject, replay, outcome, trace, List.copyOf(files), explanation, notes);
+        return new ReportedRun(subject, replay, outcome, trace, List.copyOf(files), explanation, recording, notes);
     }
 
     /** Returns this run with an explanation, whose message numbers and times must be those of this run's trace. */
-    public ReportedRun explainedBy(Explanation explained) {
-        return new ReportedRun(subject, replay, outcome, trace, sources, Optional.of(explained), notes);
+    public ReportedRun explainedBy(Explanation explained, Optional<Recording> recorded) {
+        return new ReportedRun(subject, replay, outcome, trace, sources, Optional.of(explained), recorded, notes);
     }
 
     public ReportedRun withNote(String note) {
         var more = new ArrayList<>(notes);
         more.add(note);
-        return new ReportedRun(subject, replay, outcome, trace, sources, explanation, List.copyOf(more));
+        return new ReportedRun(subject, replay, outcome, trace, sources, explanation, recording, List.copyOf(more));
     }
 }

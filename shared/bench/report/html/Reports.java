@@ -36,7 +36,7 @@ public final class Reports {
             Explanation explanation = found.explanation();
             ReportedRun explained = ReportedRun.of(name, replay, found.outcome(), Optional.of(found.trace()))
                     .withSources(sources(node))
-                    .explainedBy(explanation);
+                    .explainedBy(explanation, found.recording());
             if (explanation.shrunk() == null) {
                 return explained;
             }

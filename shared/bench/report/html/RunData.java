@@ -1,6 +1,7 @@
 package bench.report.html;
 
 import com.fasterxml.jackson.annotation.JsonFormat;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
 import java.util.Map;
 
@@ -15,6 +16,7 @@ import java.util.Map;
  * @param explanation null if there is none
  * @param kinds the names of the {@link Kind} constants, in order
  * @param log the nodes' log, if it is not among the events
+ * @param provenance null unless the run was recorded
  */
 record RunData(
         int version,
@@ -37,6 +39,7 @@ record RunData(
         List<SourceLine> places,
         List<Source> sources,
         List<String> log,
+        @JsonInclude(JsonInclude.Include.NON_NULL) Provenance provenance,
         List<String> texts) {
     static final int NONE = -1;
 

@@ -159,6 +159,10 @@ class Details {
 }
 
 function fieldRow(name, value, isMarked, attributes = {}) {
+  const isTraceable = "data-field" in attributes && document.body.classList.contains("recorded");
   return element("div", { class: isMarked ? "marked" : "", ...attributes },
-    element("span", { class: "name" }, longText(name)), ": ", longText(value));
+    isTraceable
+      ? element("button", { type: "button", class: "link name", title: "Where did this value come from?" }, name)
+      : element("span", { class: "name" }, longText(name)),
+    ": ", longText(value));
 }

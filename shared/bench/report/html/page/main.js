@@ -24,6 +24,9 @@ function showExplorer(explorer) {
   setUpOverview(explorer, diagram);
   setUpControls(explorer, diagram);
   new Details(explorer);
+  if (run.data.provenance) {
+    new ProvenancePanel(explorer);
+  }
   if (run.messages.length > 0) {
     showCluster(explorer);
   }

@@ -47,8 +47,10 @@ function figures(run) {
 
 function showExplanation(explorer, { why, experiments, advice, timeline, lines, costs }) {
   byId("explanation").hidden = false;
+  const [statement, ...steps] = why.split("\n");
   setChildren(byId("why"),
-    element("p", {}, withCode(why)),
+    element("p", {}, withCode(statement)),
+    steps.length > 0 && element("ul", {}, steps.map(step => element("li", {}, withCode(step)))),
     experiments.length > 0 && element("p", {}, element("b", {}, "Tested: "), experiments.join(" ")),
     advice && element("p", { class: "advice" }, withCode(advice)));
   setChildren(byId("timeline"),

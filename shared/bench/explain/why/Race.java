@@ -1,0 +1,106 @@
+package bench.explain.why;
+
+import bench.explain.finding.Cause;
+import bench.explain.finding.Facts;
+import bench.explain.graph.EventGraph;
+import bench.slice.Location;
+import bench.slice.Step;
+import bench.slice.Step.Kind;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import sim.event.Event;
+
+/** A task used a location before and after an await, and another task changed it in between. */
+record Race(Step before, Step intruder, Step after) {
+    /** Returns the race that an access began or ended. */
+    static Optional<Race> around(Step access, EventGraph graph) {
+        if (!access.touchesState() || access.is(Kind.PART) || access.task() == 0) {
+            return Optional.empty();
+        }
+        Location location = access.location().orElseThrow();
+        Step own = null;
+        Step intruder = null;
+        for (Step next : location.owner().accesses()) {
+            if (!location.overlaps(next.location().orElseThrow())) {
+                continue;
+            }
+            if (next.task() != access.task()) {
+                intruder = own != null && next.isChange() && !isRewrite(next) ? next : intruder;
+                continue;
+            }
+            var race = new Race(own, intruder, next);
+            // One call can make several changes.
+            boolean isEnd = next.event() == access.event()
+                    && next.id() <= access.id()
+                    && next.isChange() == access.isChange()
+                    && next.place().equals(access.place());
+            boolean isInvolved = isEnd || next.isChange() && !access.isChange() && access.id() < next.id();
+            if (intruder != null && isInvolved && !race.isHandled(graph)) {
+                return Optional.of(race.undoingIntruder());
+            }
+            own = next;
+            intruder = null;
+        }
+        return Optional.empty();
+    }
+
+    private static boolean isRewrite(Step change) {
+        return change.is(Kind.WRITE)
+                && change.scalar().isPresent()
+                && change.scalar().equals(change.replaced().flatMap(Step::scalar));
+    }
+
+    /** Of the changes that one call made, the one that undid the other task's says most. */
+    private Race undoingIntruder() {
+        return after.location().orElseThrow().owner().accesses().stream()
+                .filter(access -> access.task() == after.task()
+                        && access.event() == after.event()
+                        && access.replaced().equals(Optional.of(intruder)))
+                .findFirst()
+                .map(undoing -> new Race(before, intruder, undoing))
+                .orElse(this);
+    }
+
+    /** A task expects a change if it uses cas, polls in a loop, or is woken by the task that made the change. */
+    private boolean isHandled(EventGraph graph) {
+        boolean polls = !after.isChange() && before.place().equals(after.place());
+        boolean isWoken = graph.task(intruder.task()).stream()
+                .flatMap(task -> task.events().stream())
+                .anyMatch(id -> graph.event(id) instanceof Event.Signalled signal && signal.waiter() == after.task());
+        boolean isDuplicateRequest = after.isChange()
+                && after.source().filter(source -> source.is(Kind.SENT)).equals(before.source())
+                && before.source().isPresent();
+        return polls
+                || isDuplicateRequest
+                || isWoken
+                || after.method().equals("cas")
+                || before.method().equals("cas") && !before.isChange();
+    }
+
+    void report(StepWords words, Facts facts) {
+        EventGraph graph = words.graph();
+        boolean isInStore = after.location().orElseThrow().owner().isStore();
+        Optional<Integer> await = words.task(after).orElseThrow().events().reversed().stream()
+                .filter(id -> id <= intruder.event() && graph.event(id) instanceof Event.Awaits && !isInStore)
+                .findFirst();
+        Optional<Step> call = await.flatMap(graph::stepAt);
+        String waited = call.map(each -> ", and awaited " + StepWords.code(each) + words.at(each))
+                .orElse("");
+        facts.citeFirst(Stream.of(Optional.of(after), Optional.of(before), call)
+                .flatMap(Optional::stream)
+                .toList());
+        facts.detail(words.actor(before) + " " + words.action(before) + waited, List.of());
+        facts.detail("Meanwhile " + words.actor(intruder) + " " + words.action(intruder), List.of(intruder));
+        facts.detail(
+                "Then the first task " + words.action(after)
+                        + (after.isChange() && !before.isChange() ? ", when what it had read was out of date" : ""),
+                List.of());
+        Stream.of(after, intruder, before)
+                .flatMap(step -> words.event(step).stream())
+                .forEach(facts::show);
+        if (!isInStore || after.isChange()) {
+            facts.because(isInStore ? Cause.INTERLEAVED_IN_STORE : Cause.INTERLEAVED);
+        }
+    }
+}

@@ -1,0 +1,301 @@
+package bench.explain.why;
+
+import bench.checker.Evidence;
+import bench.explain.finding.Cause;
+import bench.explain.finding.Facts;
+import bench.explain.graph.EventGraph;
+import bench.explain.graph.Phrases;
+import bench.explain.graph.TracedMessage;
+import bench.explain.graph.TracedTask;
+import bench.explain.graph.Words;
+import bench.slice.Fork;
+import bench.slice.Recording;
+import bench.slice.Slice;
+import bench.slice.Step;
+import bench.slice.Step.Kind;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import sim.event.Timer;
+
+/** Answers "why did this value go no further?" from a run's recording. Each method returns whether it found out. */
+public final class WhyNot {
+
+    private final EventGraph graph;
+    private final Recording recording;
+    private final Facts facts;
+    private final StepWords words;
+    private final Why why;
+    private final Taint taint;
+    private final String value;
+    private final Map<String, Set<String>> fieldsWithValue = new HashMap<>();
+
+    /**
+     * @param graph has a recording
+     * @param request the message in which a client wrote {@code number}
+     * @param value its name in a sentence
+     */
+    public WhyNot(EventGraph graph, Facts facts, TracedMessage request, long number, String value) {
+        this.graph = graph;
+        this.recording = graph.recording().orElseThrow();
+        this.facts = facts;
+        this.words = new StepWords(graph);
+        this.why = new Why(graph, facts);
+        this.taint = new Taint(recording, graph.stepAt(request.sent()).orElseThrow(), number);
+        this.value = value;
+    }
+
+    /** Looks at the task that got the value: a handler, or the sender of the request whose reply had it. */
+    public boolean stored(TracedTask arrival) {
+        TracedTask task = arrival.message()
+                .flatMap(TracedMessage::request)
+                .flatMap(TracedMessage::sender)
+                .orElse(arrival);
+        boolean isForwarded = recording.stepsOf(task.number()).stream()
+                .anyMatch(step -> step.is(Kind.SENT) && words.message(step).expectsReply() && taint.isIn(step));
+        return report(omissions(task, Omission.STORES)
+                .filter(each -> each.step().event() >= arrival.start())
+                .filter(each -> !isForwarded
+                        || each.step()
+                                .fork()
+                                .flatMap(fork -> fork.takenUse(Omission.SENDS))
+                                .isEmpty()));
+    }
+
+    /** Looks for a call with which a task tried to store the value, without effect. */
+    public boolean kept(TracedTask task) {
+        return report(omissions(task, _ -> false).filter(each -> Omission.isRefusedStore(each.step(), taint)));
+    }
+
+    /** Looks at the tasks that made a reply, although their node or a store had the value. */
+    public boolean returned(List<TracedTask> tasks) {
+        return report(tasks.reversed().stream().flatMap(task -> nearValue(task, Omission.STORES)));
+    }
+
+    /** Looks at what a task did after a store had told it that a key, which the value reached later, was empty. */
+    public boolean awaited(TracedMessage read) {
+        Set<Step> answers = read.replies().stream()
+                .flatMap(reply -> graph.stepAt(reply.sent()).flatMap(Step::control).stream())
+                .collect(Collectors.toSet());
+        return report(read.sender().stream()
+                .flatMap(task -> omissions(task, Omission.STORES))
+                .filter(each -> nearInputs(each).anyMatch(answers::contains))
+                .sorted(Comparator.comparingInt(each -> each.step().id())));
+    }
+
+    /** Looks for a call or a branch that chose what a reply had, instead of this value. */
+    public boolean read(TracedMessage reply, Evidence evidence) {
+        for (Step wrong : why.valuesOf(reply, evidence)) {
+            for (Step copy : wrong.copies()) {
+                if (copy.is(Kind.RESULT)
+                        && copy.touchesState()
+                        && copy.task() == wrong.task()
+                        && !taint.isIn(copy)
+                        && copy.operands().stream().skip(1).anyMatch(taint::isIn)) {
+                    facts.detail(
+                            StepWords.code(copy) + words.at(copy) + " was given " + value + ", but returned "
+                                    + StepWords.value(copy) + " from " + StepWords.target(copy),
+                            List.of(copy));
+                    why.explain(List.of(wrong));
+                    return true;
+                }
+                Optional<Step> branch =
+                        copy.control().filter(control -> control.is(Kind.BRANCH) && control.task() == wrong.task());
+                if (branch.filter(each -> reportBypass(each, wrong)).isPresent()) {
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
+
+    private boolean reportBypass(Step branch, Step wrong) {
+        Fork fork = branch.fork().orElseThrow();
+        for (Step write : recording.steps().subList(0, branch.id()).reversed()) {
+            boolean isInReach = write.task() == branch.task()
+                    || write.touchesState() && write.node().equals(branch.node());
+            if (write.is(Kind.WRITE) && isInReach && write.location().isPresent() && taint.isIn(write)) {
+                String name = variableOf(write);
+                Optional<Fork.Use> use = fork.skippedUse(name::equals)
+                        .filter(_ -> fork.takenUse(name::equals).isEmpty());
+                if (use.isPresent() && !Condition.isRoutine(branch)) {
+                    Condition condition = Condition.of(branch);
+                    facts.citeFirst(condition.tests());
+                    facts.detail(write.node() + " " + words.action(write), List.of(write));
+                    facts.detail(
+                            "It returned " + StepWords.value(wrong) + " because " + condition.text(words)
+                                    + ", so the code" + graph.where(use.get().place()) + " that uses "
+                                    + Words.quote(name) + " did not run",
+                            List.of());
+                    facts.cite(List.of(use.get().place()));
+                    why.explain(List.of(wrong));
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
+
+    /** Looks at what {@code sender} did between two events: when the value first arrived, and in the background. */
+    public boolean sent(String sender, Optional<TracedTask> arrival, String target, int after, int before) {
+
+        Stream<Omission> onArrival = arrival.stream()
+                .flatMap(task -> Stream.concat(
+                        omissions(task, Omission.SENDS),
+                        omissions(task, Omission.STORES).filter(this::testsValue)));
+        Stream<Omission> later = background(sender).flatMap(task -> nearValue(task, Omission.SENDS));
+        return report(Stream.concat(onArrival, later)
+                        .filter(each ->
+                                after <= each.step().event() && each.step().event() < before)
+                        .filter(each -> !isAboutAnotherNode(each, target))
+                        .filter(each -> testsValue(each) || !wasMadeUpFor(each)))
+                || reportTimer(sender, after, before);
+    }
+
+    private static String variableOf(Step write) {
+        return write.location().orElseThrow().name().split("\\W")[0];
+    }
+
+    private Stream<TracedTask> background(String node) {
+        return graph.tasks().stream()
+                .filter(task -> task.node().equals(node) && task.message().isEmpty());
+    }
+
+    private Stream<Omission> omissions(TracedTask task, Predicate<String> wanted) {
+        return Omission.among(recording.stepsOf(task.number()), taint, wanted).stream();
+    }
+
+    /** Returns the omissions of a task that had the value, or else those that skipped a use of a field with the value. */
+    private Stream<Omission> nearValue(TracedTask task, Predicate<String> wanted) {
+        if (hadValue(task)) {
+            return omissions(task, wanted);
+        }
+        Set<String> fields = fieldsWithValue.computeIfAbsent(
+                task.node(),
+                node -> recording.steps().stream()
+                        .filter(step -> step.is(Kind.WRITE)
+                                && step.touchesState()
+                                && step.node().equals(node)
+                                && taint.isIn(step))
+                        .map(WhyNot::variableOf)
+                        .collect(Collectors.toSet()));
+        return omissions(task, wanted)
+                .filter(each -> each.step()
+                        .fork()
+                        .flatMap(fork -> fork.skippedUse(fields::contains))
+                        .isPresent())
+                .sorted(Comparator.comparing(each -> nearInputs(each).noneMatch(this::isFromSameTask)));
+    }
+
+    /** Whether a step read something that a task wrote when it had the value, such as an index. */
+    private boolean isFromSameTask(Step read) {
+        return read.touchesState()
+                && read.inputs().stream()
+                        .filter(Step::isChange)
+                        .anyMatch(change ->
+                                words.task(change).filter(this::hadValue).isPresent());
+    }
+
+    private boolean hadValue(TracedTask task) {
+        return recording.stepsOf(task.number()).stream().anyMatch(taint::isIn);
+    }
+
+    private boolean testsValue(Omission omission) {
+        return nearInputs(omission).anyMatch(step -> taint.depthIn(step) == 0);
+    }
+
+    /** Returns the steps of the same task whose values went into the omission. */
+    private static Stream<Step> nearInputs(Omission omission) {
+        Step step = omission.step();
+        return Slice.withinTask(step.is(Kind.BRANCH) ? Condition.of(step).tests() : List.of(step)).stream();
+    }
+
+    private static boolean isAboutAnotherNode(Omission omission, String target) {
+        List<String> nodes = nearInputs(omission)
+                .flatMap(step -> step.scalar().stream())
+                .filter(text ->
+                        text.matches("n\\d+") && !text.equals(omission.step().node()))
+                .toList();
+        return !nodes.isEmpty() && !nodes.contains(target);
+    }
+
+    /** Whether the node later went the other way at the same branch, so that the branch only delayed the send. */
+    private boolean wasMadeUpFor(Omission omission) {
+        Step branch = omission.step();
+        return branch.fork()
+                .filter(fork -> recording
+                        .steps()
+                        .subList(branch.id(), recording.steps().size())
+                        .stream()
+                        .anyMatch(later -> later.task() != branch.task()
+                                && later.node().equals(branch.node())
+                                && later.fork().filter(fork::isOppositeOf).isPresent()))
+                .isPresent();
+    }
+
+    private boolean report(Stream<Omission> candidates) {
+        Optional<Omission> first = candidates.findFirst();
+        first.ifPresent(omission -> {
+            Optional<Condition> condition =
+                    omission.condition(taint, recording.stepsOf(omission.step().task()));
+            List<Step> tests = condition.map(Condition::tests).orElse(List.of());
+            facts.detail(
+                    omission.sentence(words, taint, value)
+                            + condition
+                                    .map(each -> ", because " + each.text(words))
+                                    .orElse(""),
+                    Stream.concat(
+                                    tests.stream(),
+                                    omission.step().copies().stream().limit(2))
+                            .toList());
+
+            boolean isExplained = tests.stream().anyMatch(why::reportIndependence);
+
+            if (!isExplained) {
+                why.explain(condition.map(Condition::operands).orElseGet(omission::arguments));
+            }
+            words.task(omission.step())
+                    .flatMap(TracedTask::lastPlace)
+                    .ifPresent(end -> facts.cite(List.of(end))); // It may acknowledge the value.
+            omission.skipped().ifPresent(use -> facts.cite(List.of(use.place())));
+        });
+        return first.isPresent();
+    }
+
+    /** A timer that is still pending matters only if no background task of the sender has looked at the value since. */
+    private boolean reportTimer(String sender, int after, int before) {
+        long end = graph.event(before).timeNanos();
+        Optional<Timer> pending = graph.trace().timers().stream()
+                .filter(timer -> timer.node().equals(sender) && timer.event() < before && timer.dueNanos() > end)
+                .filter(timer ->
+                        timer.delay().toNanos() > (end - graph.event(after).timeNanos()) / 2)
+                .filter(timer -> background(sender)
+                        .noneMatch(task -> task.start() > Math.max(after, timer.event()) && hadValue(task)))
+                .min(Comparator.comparing(Timer::dueNanos));
+        pending.ifPresent(timer -> {
+            Optional<Step> delay = recording.steps().reversed().stream()
+                    .filter(step -> step.is(Kind.CALL)
+                            && step.event() <= timer.event()
+                            && (step.task() == 0 || step.node().equals(sender)))
+                    .flatMap(call -> call.operands().stream())
+                    .filter(operand ->
+                            operand.scalar().equals(Optional.of(timer.delay().toString())))
+                    .map(Step::origin)
+                    .findFirst();
+            facts.detail(
+                    sender + " had set a timer of " + Phrases.time(timer.delay().toNanos())
+                            + delay.map(step -> ", from " + StepWords.withValues(step) + words.at(step))
+                                    .orElse("")
+                            + ", which had not fired by the read " + graph.when(before),
+                    delay.stream().toList());
+            facts.because(Cause.LATE_TIMER).cite(timer.place().stream().toList());
+        });
+        return pending.isPresent();
+    }
+}
