@@ -33,6 +33,7 @@ record NavigationTests(Visitor visitor, Exhibition exhibition) {
             entry("lin-kv", "glossary.html#services"),
             entry("lost updates", "consistency-models.html#lost-update"),
             entry("run maelstrom", "setup.html#maelstrom"),
+            entry("run maelstorm", "setup.html#maelstrom"),
             entry("how do I debug a failure", "reading-a-run.html"),
             entry("test my own protocol", "testing.html"),
             entry("troublesh", "setup.html#troubleshooting"),

@@ -50,13 +50,22 @@
     return loading;
   }
 
-  /** Returns, for each word that matters, the stems that match it. An unknown word may be only half typed. */
-  function parse(query, { engine, vocabulary }) {
+  /** Returns the stems that match a word. An unknown word may be only half typed, or have one typo. */
+  function stemsFor(word, { engine, vocabulary }) {
+    if (stem(word) in engine.invertedIndex) {
+      return [stem(word)];
+    }
+    const completions = vocabulary.filter(known => known.startsWith(word));
+    return completions.length > 0
+      ? [...new Set(completions.map(stem))]
+      : engine.tokenSet.intersect(lunr.TokenSet.fromFuzzyString(stem(word), 1)).toArray();
+  }
+
+  /** Returns, for each word that matters, the stems that match it. */
+  function parse(query, index) {
     const words = wordsOf(query);
     const keywords = words.filter(lunr.stopWordFilter);
-    return (keywords.length > 0 ? keywords : words).map(word => stem(word) in engine.invertedIndex
-      ? [stem(word)]
-      : [...new Set(vocabulary.filter(known => known.startsWith(word)).map(stem))]);
+    return (keywords.length > 0 ? keywords : words).map(word => stemsFor(word, index));
   }
 
   /** Returns the places with the most of the words, best first. A heading with several of them counts extra. */
