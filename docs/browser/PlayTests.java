@@ -31,6 +31,7 @@ final class PlayTests {
         test("play: a cut link loses a value, and the saved test shows it", 1300, this::loseValue);
         test("play: a crashed leader is replaced", 400, this::crashLeader);
         test("play: figure 8 of the Raft paper takes 20 presses", 1300, this::buildFigure8);
+        test("play: a phone shows the whole name of a nested list", 400, this::readLongName);
     }
 
     private void test(String name, int width, Visitor.Test test) {
@@ -81,6 +82,18 @@ final class PlayTests {
             page.locator("#actions .when").click();
             play.press("Previous event");
             require(play.leader().equals(first), "going back does not bring back " + first);
+        }
+        visitor.excuseRequestsTo(play.origin());
+    }
+
+    private void readLongName(Page page) throws Wrong {
+        var play = new PlayPage(root, page, "5c");
+        try (play) {
+            play.press("Start over", "Send", "Skip 1 s");
+            Object fits = page.locator(".field-list > .field-name:has-text('peersByName')")
+                    .first()
+                    .evaluate("name => name.scrollWidth <= name.clientWidth");
+            require(Boolean.TRUE.equals(fits), "the name is cut off");
         }
         visitor.excuseRequestsTo(play.origin());
     }

@@ -82,14 +82,14 @@ final class Operations<A> {
 
     /** @throws UserError if the workload has no such operation, or does not allow it in this plan */
     A accept(String name, String value, Plan plan, long nowNanos) {
-        A operation = parse(name, value);
+        A operation = parse(name, value, plan);
         Stream<Object> others = script(plan, nowNanos).cues().stream().map(Script.Cue::action);
         RequestRules.check(workload.name(), operation, writesOf(others));
         return operation;
     }
 
-    private A parse(String name, String value) {
-        Example example = examples(Plan.EMPTY).stream()
+    private A parse(String name, String value, Plan plan) {
+        Example example = examples(plan).stream()
                 .filter(each -> each.operation().equals(name))
                 .findFirst()
                 .orElseThrow(

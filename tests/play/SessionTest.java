@@ -246,6 +246,20 @@ class SessionTest {
     }
 
     @Test
+    void aRefusalSuggestsAValueThatIsStillUnused() {
+        open("3c", STARTER);
+        var malformed = new Command.Request("n0", "broadcast", "[1,");
+        for (int sent = 1; sent <= 2; sent++) {
+            UserError refusal = assertThrows(UserError.class, () -> at(100, malformed));
+            String suggestion = refusal.getMessage().replaceFirst(".* such as (.*)\\.", "$1");
+
+            PageState state = at(100, new Command.Request("n0", "broadcast", suggestion));
+
+            assertEquals(sent, state.actions().size());
+        }
+    }
+
+    @Test
     void aPartitionReplacesTheOneBefore() {
         open("3c", STARTER);
         at(100, new Command.Partition("n4"));

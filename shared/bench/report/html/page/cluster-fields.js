@@ -170,7 +170,7 @@ class ClusterFields {
    * @param {Player} player
    */
   #row({ name, time, condition }, { fields, omitted }, lists, player) {
-    const nameWidth = Math.min(14, Math.max(0, ...lists.map(list => list.name.length)));
+    const nameWidth = Math.max(0, ...lists.map(list => list.name.length));
     /** @type {(field: NamedField, kind: string) => Attributes} */
     const attributes = (field, kind) =>
       ({ class: isFresh(field, player) ? `${kind} fresh` : kind, ...stateFieldAttributes(name, field.name, time) });
@@ -245,7 +245,7 @@ class ClusterFields {
     const cells = field.elements.slice(start).map(text => withHue(
       element("span", { class: "cell", title: texts[text] }, cellText(texts[text])), this.palette.hueOf(text)));
     return element("div", attributes,
-      element("span", { class: "field-name", title: field.name }, field.name),
+      element("span", { class: "field-name" }, field.name),
       element("span", { class: "cells", style: `--cell-width: ${width}ch` },
         start > 0 && element("span", { class: "field-name", title: "Earlier elements" }, `${formatCount(start)} +`),
         field.elements.length === 0 ? element("span", { class: "field-name" }, "empty") : cells));
