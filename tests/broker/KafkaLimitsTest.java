@@ -11,8 +11,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiConsumer;
+import org.apache.kafka.common.Node;
 import org.apache.kafka.common.message.ApiVersionsRequestData;
 import org.apache.kafka.common.message.DescribeGroupsRequestData;
+import org.apache.kafka.common.message.FindCoordinatorRequestData;
 import org.apache.kafka.common.message.JoinGroupRequestData;
 import org.apache.kafka.common.message.JoinGroupRequestData.JoinGroupRequestProtocol;
 import org.apache.kafka.common.message.JoinGroupResponseData;
@@ -24,6 +26,7 @@ import org.apache.kafka.common.message.SyncGroupRequestData;
 import org.apache.kafka.common.message.SyncGroupRequestData.SyncGroupRequestAssignment;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.protocol.ObjectSerializationCache;
+import org.apache.kafka.common.requests.FindCoordinatorResponse;
 import org.apache.kafka.common.requests.JoinGroupResponse;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -37,10 +40,13 @@ class KafkaLimitsTest {
 
     @Test
     void theLimitsAreExactAndCanBeReachedTogether(@TempDir Path folder) throws Exception {
-        try (var broker =
-                new TestBroker(folder, "n0").launch("--kafka-port=" + port).awaitHealthy()) {
+        try (var broker = new TestBroker(folder, "n0")
+                .launch("--kafka-port=" + port, "--advertised-address=localhost:19092")
+                .awaitHealthy()) {
             broker.put("/topics/t", "{}").assertOk();
             KafkaWire wire = connect();
+            Node advertised = ((FindCoordinatorResponse) wire.call(new FindCoordinatorRequestData(), 2)).node();
+            assertEquals("localhost:19092", advertised.host() + ":" + advertised.port());
             checkJoining(wire);
             checkAssignmentAndCommit(wire);
             fillWithMembers(wire);
@@ -49,10 +55,10 @@ class KafkaLimitsTest {
             }
             assertEquals("offset 0", wires.getLast().produce("t", batch(0, 0, 1)));
             List<KafkaWire> consumers = wires.subList(1, 1001);
-for (KafkaWire consumer : consumers) {
-consumer.send(fetchRequest("t", 0), 11);
-}
-for (KafkaWire consumer : consumers) {
+            for (KafkaWire consumer : consumers) {
+                consumer.send(fetchRequest("t", 0), 11);
+            }
+            for (KafkaWire consumer : consumers) {
                 assertEquals(0, consumer.receiveBatch().baseOffset());
             }
             connect().assertDisconnected();
@@ -135,7 +141,6 @@ for (KafkaWire consumer : consumers) {
             JoinGroupRequestData join = joinRequest("full " + group, "range");
             for (int member = 0; member < 100; member++) {
                 assertEquals(Errors.MEMBER_ID_REQUIRED, wire.errorOf(join, 5));
-                
             }
             assertEquals(Errors.GROUP_MAX_SIZE_REACHED, wire.errorOf(join, 5));
         }

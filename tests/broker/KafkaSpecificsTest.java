@@ -16,9 +16,13 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import org.apache.kafka.clients.admin.Config;
+import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.TransactionalIdAuthorizationException;
 import org.apache.kafka.common.header.internals.RecordHeader;
 import org.apache.kafka.common.message.MetadataRequestData;
@@ -48,9 +52,7 @@ class KafkaSpecificsTest {
     @BeforeAll
     static void start(@TempDir Path folder) throws Exception {
         port = CoreCluster.freePort();
-        broker = new TestBroker(folder, "alpha")
-                .launch(FLAG + port, "--advertised-address=localhost:" + port)
-                .awaitHealthy();
+        broker = new TestBroker(folder, "alpha").launch(FLAG + port).awaitHealthy();
         kafka = new KafkaFixture("127.0.0.1:" + port);
     }
 
@@ -156,9 +158,20 @@ class KafkaSpecificsTest {
     }
 
     @Test
-    void clientsAreSentToTheAdvertisedAddress() throws Exception {
-        assertEquals(
-                "localhost", kafka.admin.describeCluster().controller().get().host());
+    void aLoneBrokerNeedsOneReplicaInSyncAndHolds64Partitions() throws Exception {
+        var topic =
+                new NewTopic(newName(), Optional.empty(), Optional.empty()).configs(Map.of("min.insync.replicas", "1"));
+        kafka.admin.createTopics(List.of(topic)).all().get();
+        var resource = new ConfigResource(ConfigResource.Type.TOPIC, topic.name());
+        Config settings =
+                kafka.admin.describeConfigs(List.of(resource)).all().get().get(resource);
+
+        assertEquals("1", settings.get("min.insync.replicas").value());
+        assertFails(
+                Errors.POLICY_VIOLATION,
+                kafka.admin
+                        .createPartitions(Map.of(topic.name(), NewPartitions.increaseTo(65)))
+                        .all());
     }
 
     @Test

@@ -6,6 +6,7 @@ import broker.api.Batch;
 import broker.api.CoreLimits;
 import broker.api.KafkaBatch;
 import broker.api.LogRecord;
+import broker.api.ProducerIds;
 import broker.api.ProducerSequence;
 import broker.storage.AppendEntry.Append;
 import broker.storage.KafkaProducerTable;
@@ -91,17 +92,17 @@ class ProducerTableTest {
         producers.advanceTo(START);
         for (int id = 0; id < 10_000; id++) {
             Append append = append(isKafka, id, 0);
-            assertEquals(NEW, producers.lookUp(append));
+            assertEquals(NEW, producers.lookUp(append, 0));
             producers.remember(append, id);
         }
         Append newcomer = append(isKafka, 10_000, 0);
 
         producers.advanceTo(START + 900_000);
-        assertEquals(OptionalLong.of(ProducerTable.FULL), producers.lookUp(newcomer));
-        assertEquals(OptionalLong.of(0), producers.lookUp(append(isKafka, 0, 0)), "a retry");
-        assertEquals(NEW, producers.lookUp(append(isKafka, 0, 1)));
+        assertEquals(OptionalLong.of(ProducerTable.FULL), producers.lookUp(newcomer, 0));
+        assertEquals(OptionalLong.of(0), producers.lookUp(append(isKafka, 0, 0), 0), "a retry");
+        assertEquals(NEW, producers.lookUp(append(isKafka, 0, 1), 0));
         producers.advanceTo(START + 900_001);
-        assertEquals(NEW, producers.lookUp(newcomer));
+        assertEquals(NEW, producers.lookUp(newcomer, 0));
         producers.remember(newcomer, 10_000);
         assertEquals(
                 10_000, table.producers().size() + producers.kafka().producers().size());
@@ -114,10 +115,18 @@ class ProducerTableTest {
         producers.remember(append(true, 7, 0), 0);
 
         producers.advanceTo(START + DAY);
-        assertEquals(CONFLICT, producers.lookUp(append(true, 7, 2)));
+        assertEquals(CONFLICT, producers.lookUp(append(true, 7, 2), 0));
         producers.advanceTo(START + DAY + 1);
         assertEquals(List.of(), producers.kafka().producers());
-        assertEquals(NEW, producers.lookUp(append(true, 7, 1)));
+        assertEquals(NEW, producers.lookUp(append(true, 7, 1), 0));
+    }
+
+    @Test
+    void onlyAProducerFromBeforeADeletionMayContinueItsSequenceInANewTopic() throws IOException {
+        var producers = new Producers(table, new KafkaProducerTable(List.of(), false));
+
+        assertEquals(NEW, producers.lookUp(append(true, ProducerIds.after(2), 8), 3));
+        assertEquals(CONFLICT, producers.lookUp(append(true, ProducerIds.after(3), 8), 3));
     }
 
     private static Append append(boolean isKafka, long producer, int sequence) {

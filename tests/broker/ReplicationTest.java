@@ -9,6 +9,7 @@ import static testing.Texts.assertContains;
 import broker.api.BrokerException;
 import broker.api.BrokerException.Kind;
 import broker.api.BrokerStatus;
+import broker.api.CoreLimits;
 import broker.api.LogRecord;
 import broker.api.PartitionId;
 import broker.api.TopicSettings;
@@ -251,6 +252,27 @@ class ReplicationTest {
                 {"topic":"events","partition":0,"offset":1,"value":"newer"}
                 {"topic":"events","partition":0,"offset":2,"value":"newest"}
                 """, export.toString());
+        }
+    }
+
+    @Test
+    void aLeaderDeletesNothingByARetentionThatNoControllerConfirms() throws Exception {
+        try (var cluster = new CoreCluster(root)) {
+            cluster.start("n0", "n1");
+            cluster.retry(
+                    broker -> broker.createTopic("events", new TopicSettings(1, 1, CoreLimits.MIN_RETENTION_BYTES)));
+            String leader = cluster.leaderOf(EVENTS, "n0");
+            String other = leader.equals("n0") ? "n1" : "n0";
+            cluster.stop(other);
+            for (int i = 0; i < 10; i++) {
+                cluster.append(EVENTS, "p", i, "x".repeat(1_000_000));
+            }
+            assertEquals(10, cluster.valuesFrom(EVENTS, 0).size());
+
+            cluster.start(other);
+            cluster.await(
+                    "retention has caught up",
+                    () -> cluster.broker(leader).status().self().storedBytes() < 2 * MIB);
         }
     }
 

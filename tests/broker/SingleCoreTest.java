@@ -105,7 +105,7 @@ class SingleCoreTest {
             }
 
             String checkpoint = read(files(".*\\.checkpoint").getFirst());
-Path raftLog = files("log_inprogress_.*").stream()
+            Path raftLog = files("log_inprogress_.*").stream()
                     .filter(file -> read(file).contains("half written"))
                     .findAny()
                     .orElseThrow();

@@ -50,12 +50,13 @@ class StoredFormatTest {
         String appendsHex = ("0000000170" + "0000000000000007" + "0000004e" + BATCH_HEX)
                 + ("ffffffff" + "0000000000000000" + "0000004e" + BATCH_HEX);
         String version2 = "0000000000010000" + "fffffffe" + appendsHex;
-        String version3 = "0000000000010000" + "fffffffd" + "0000000000000009" + "0000000000000004" + appendsHex;
-        var entry = new AppendEntry(65536, 9, 4, appends);
+        String version3 =
+                "0000000000010000" + "fffffffd" + "00000002" + "0000000000000009" + "0000000000000004" + appendsHex;
+        var entry = new AppendEntry(65536, 2, 9, 4, appends);
 
         assertEquals(version3, HexFormat.of().formatHex(entry.encode()));
         assertEquals(entry, decode(version3));
-        assertEquals(new AppendEntry(65536, AppendEntry.NO_TIME, AppendEntry.NO_TRIM, appends), decode(version2));
+        assertEquals(new AppendEntry(65536, 0, AppendEntry.NO_TIME, AppendEntry.NO_TRIM, appends), decode(version2));
     }
 
     private static AppendEntry decode(String hex) {

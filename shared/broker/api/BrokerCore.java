@@ -69,6 +69,9 @@ public interface BrokerCore extends AutoCloseable {
     /** Deletes the records before {@code offset}. Only the leader serves this. */
     void deleteRecords(PartitionId partition, long offset) throws BrokerException;
 
+    /** Returns an id for an idempotent Kafka producer, without contacting another broker. */
+    long newProducerId();
+
     GroupStore groups();
 
     Path dataDirectory();

@@ -25,6 +25,11 @@ public record TopicSettings(
         return new TopicSettings(count, replicas, retentionBytes, retentionMillis);
     }
 
+    /** Returns the settings that are in effect in a cluster of this size. */
+    public TopicSettings on(int brokers) {
+        return new TopicSettings(partitions, Math.min(replicas, brokers), retentionBytes, retentionMillis);
+    }
+
     public TopicSettings withRetentionBytes(long bytes) {
         return new TopicSettings(partitions, replicas, bytes, retentionMillis);
     }

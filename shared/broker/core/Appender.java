@@ -12,6 +12,7 @@ import broker.storage.AppendEntry;
 import broker.storage.AppendEntry.Append;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,6 +33,9 @@ import org.apache.ratis.protocol.RaftClientReply;
  * does not wait, and batches grow with the load.
  */
 final class Appender {
+    private static final long KEEP_ALL = Long.MAX_VALUE;
+    private static final Duration CONFIRMATION_TIMEOUT = Duration.ofSeconds(1);
+
     /** The result is the first offset, or empty if the append was not proposed. It fails if that is unknown. */
     private record Waiting(Append append, CompletableFuture<OptionalLong> result) {}
 
@@ -113,26 +117,45 @@ final class Appender {
             batch.forEach(waiting -> waiting.result().complete(OptionalLong.empty()));
             return;
         }
-        var entry = new AppendEntry(
-                topic.get().retentionBytes(),
-                System.currentTimeMillis(),
-                AppendEntry.NO_TRIM,
-                batch.stream().map(Waiting::append).toList());
+        List<Append> appends = batch.stream().map(Waiting::append).toList();
+        int bytes = appends.stream().mapToInt(Append::encodedSize).sum();
+        boolean seals = PartitionStateMachine.of(group.get())
+                .wouldFillSegment(bytes, topic.get().retentionBytes());
+        AppendEntry entry = entry(seals ? confirmedRetention() : KEEP_ALL, AppendEntry.NO_TRIM, appends);
         ByteBuffer offsets = commit(group.get(), entry);
         batch.forEach(waiting -> waiting.result().complete(OptionalLong.of(offsets.getLong())));
     }
 
     /** Makes every replica seal its active segment, and delete the records before {@code offset}. */
     void trim(Group group, long offset) throws BrokerException {
-        long retentionBytes =
-                Topics.settingsIn(cluster.metadata(), partition.topic()).retentionBytes();
         try {
-            commit(group, new AppendEntry(retentionBytes, System.currentTimeMillis(), offset, List.of()));
+            commit(group, entry(confirmedRetention(), offset, List.of()));
         } catch (IOException | ExecutionException | TimeoutException e) {
             throw new BrokerException(
                     Kind.OUTCOME_UNKNOWN,
                     "A majority of the replicas of " + partition + " did not confirm the deletion. A retry is safe.");
         }
+    }
+
+    /**
+     * A seal deletes records by its entry's retention. After a restart or during a partition, our metadata can have a
+     * shorter one than the topic has now. So nothing is deleted unless the controller confirms it.
+     */
+    private long confirmedRetention() {
+        if (cluster.metadataGroup().flatMap(Group::leader).isEmpty()) {
+            return KEEP_ALL;
+        }
+        try {
+            return Topics.settingsIn(cluster.freshMetadata(CONFIRMATION_TIMEOUT), partition.topic())
+                    .retentionBytes();
+        } catch (BrokerException unconfirmed) {
+            return KEEP_ALL;
+        }
+    }
+
+    private AppendEntry entry(long retentionBytes, long trimOffset, List<Append> appends) {
+        int incarnation = cluster.metadata().incarnation(partition.topic());
+        return new AppendEntry(retentionBytes, incarnation, System.currentTimeMillis(), trimOffset, appends);
     }
 
     private static ByteBuffer commit(Group group, AppendEntry entry)

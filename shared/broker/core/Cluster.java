@@ -115,8 +115,12 @@ final class Cluster {
      * after a pause it may have been replaced without knowing. Committing an entry proves that it has not.
      */
     ClusterMetadata freshMetadata() throws BrokerException {
+        return freshMetadata(REQUEST_TIMEOUT);
+    }
+
+    ClusterMetadata freshMetadata(Duration timeout) throws BrokerException {
         try {
-            submit(new Command.Barrier());
+            submit(new Command.Barrier(), Deadline.after(timeout));
         } catch (BrokerException e) {
             throw noMajority();
         }
@@ -125,8 +129,11 @@ final class Cluster {
 
     /** Commits a command through the metadata group's leader, and waits until this broker has applied it too. */
     Outcome submit(Command command) throws BrokerException {
+        return submit(command, Deadline.after(REQUEST_TIMEOUT));
+    }
+
+    private Outcome submit(Command command, Deadline deadline) throws BrokerException {
         byte[] entry = MetadataStateMachine.encode(command);
-        Deadline deadline = Deadline.after(REQUEST_TIMEOUT);
         boolean wasSent = false;
         while (!deadline.hasPassed()) {
             Optional<Group> group = metadataGroup();

@@ -137,7 +137,7 @@ public final class Export {
             AppendEntry entry = AppendEntry.decode(bytes);
             producers.advanceTo(entry.timeMillis());
             for (AppendEntry.Append append : entry.appends()) {
-                if (producers.lookUp(append).isEmpty()) {
+                if (producers.lookUp(append, entry.incarnation()).isEmpty()) {
                     producers.remember(append, nextOffset);
                     writeBatch(partition, append.batch());
                 }

@@ -88,16 +88,17 @@ final class Housekeeping implements AutoCloseable {
         }
     }
 
-    private void applyRetention() throws BrokerException {
-        for (PartitionId partition : cluster.metadata().partitions().keySet()) {
-            Optional<Group> led = cluster.group(partition).filter(Group::isLeader);
-            if (led.isPresent()
-                    && dueTrim(led.get(), cluster.metadata(), partition).isPresent()) {
-                // Metadata that is behind could have a shorter retention than the topic has now.
-                OptionalLong offset = dueTrim(led.get(), cluster.freshMetadata(), partition);
-                if (offset.isPresent()) {
-                    cluster.appender(partition).trim(led.get(), offset.getAsLong());
-                }
+    private void applyRetention() {
+        cluster.metadata().partitions().keySet().forEach(partition -> attempt(() -> applyRetentionTo(partition)));
+    }
+
+    private void applyRetentionTo(PartitionId partition) throws BrokerException {
+        Optional<Group> led = cluster.group(partition).filter(Group::isLeader);
+        if (led.isPresent() && dueTrim(led.get(), cluster.metadata(), partition).isPresent()) {
+            // Metadata that is behind could have a shorter retention than the topic has now.
+            OptionalLong offset = dueTrim(led.get(), cluster.freshMetadata(), partition);
+            if (offset.isPresent()) {
+                cluster.appender(partition).trim(led.get(), offset.getAsLong());
             }
         }
     }

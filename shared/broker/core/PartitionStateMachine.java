@@ -96,7 +96,7 @@ final class PartitionStateMachine extends CheckpointedStateMachine<PartitionStat
         producers.advanceTo(entry.timeMillis());
         ByteBuffer offsets = ByteBuffer.allocate(Long.BYTES * entry.appends().size());
         for (Append append : entry.appends()) {
-            offsets.putLong(appendOnce(append));
+            offsets.putLong(appendOnce(append, entry.incarnation()));
             loggedBytesSinceCheckpoint += append.batch().size();
         }
         entriesSinceCheckpoint++;
@@ -110,8 +110,17 @@ final class PartitionStateMachine extends CheckpointedStateMachine<PartitionStat
         return offsets.array();
     }
 
+    /** Returns whether appends of this size would fill the active segment. */
+    synchronized boolean wouldFillSegment(int bytes, long retentionBytes) {
+        return Math.max(log.activeBytes(), loggedBytesSinceCheckpoint) + bytes >= segmentBytes(retentionBytes);
+    }
+
+    private static long segmentBytes(long retentionBytes) {
+        return Math.min(MAX_SEGMENT_BYTES, retentionBytes / MIN_SEGMENTS_PER_RETENTION);
+    }
+
     private boolean isSealDue(AppendEntry entry) {
-        long segmentBytes = Math.min(MAX_SEGMENT_BYTES, entry.retentionBytes() / MIN_SEGMENTS_PER_RETENTION);
+        long segmentBytes = segmentBytes(entry.retentionBytes());
         // An entry of an older format must seal what it sealed on the replicas that applied it before the upgrade.
         boolean isRaftLogFull = entry.timeMillis() != AppendEntry.NO_TIME && loggedBytesSinceCheckpoint >= segmentBytes;
         return isRaftLogFull
@@ -131,8 +140,8 @@ final class PartitionStateMachine extends CheckpointedStateMachine<PartitionStat
 
     // tag::apply[]
     /** Returns the offset of the first record. A retry gets its original offset. */
-    private long appendOnce(Append append) throws IOException {
-        OptionalLong earlier = producers.lookUp(append);
+    private long appendOnce(Append append, int incarnation) throws IOException {
+        OptionalLong earlier = producers.lookUp(append, incarnation);
         if (earlier.isPresent()) {
             return earlier.getAsLong();
         }

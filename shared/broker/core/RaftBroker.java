@@ -12,6 +12,7 @@ import broker.api.GroupStore;
 import broker.api.KafkaBatch;
 import broker.api.LiveMembers;
 import broker.api.PartitionId;
+import broker.api.ProducerIds;
 import broker.api.ProducerSequence;
 import broker.api.ReadResult;
 import broker.api.TimedOffset;
@@ -274,6 +275,11 @@ public final class RaftBroker implements BrokerCore {
     @Override
     public Map<PartitionId, Long> committedOffsets(String group) throws BrokerException {
         return cluster.freshMetadata().committedOffsets(group);
+    }
+
+    @Override
+    public long newProducerId() {
+        return ProducerIds.after(cluster.metadata().deletions());
     }
 
     @Override

@@ -51,7 +51,8 @@ final class ConfigsHandler {
         if (resource.resourceType() != ConfigResource.Type.TOPIC.id()) {
             return List.of();
         }
-        TopicSettings topic = core.currentSettings(resource.resourceName());
+        TopicSettings topic = core.currentSettings(resource.resourceName())
+                .on(core.status().brokers().size());
         List<String> wanted = requireNonNullElse(resource.configurationKeys(), List.of());
         return Stream.of(TopicSetting.values())
                 .filter(setting -> wanted.isEmpty() || wanted.contains(setting.key))

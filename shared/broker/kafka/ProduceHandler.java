@@ -7,7 +7,6 @@ import broker.api.KafkaBatch;
 import broker.api.Names;
 import broker.api.PartitionId;
 import java.net.ProtocolException;
-import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -30,19 +29,17 @@ final class ProduceHandler {
     private final BrokerCore core;
     private final IntConsumer onAcknowledged;
     private final BatchValidator validator = new BatchValidator();
-    private final SecureRandom random = new SecureRandom();
 
     ProduceHandler(BrokerCore core, IntConsumer onAcknowledged) {
         this.core = core;
         this.onAcknowledged = onAcknowledged;
     }
 
-    /** As in stage 2, a random id needs no coordination. It only has to differ from those that a partition remembers. */
     InitProducerIdResponseData newProducerId(InitProducerIdRequestData request) {
         if (request.transactionalId() != null) {
             throw ErrorCodes.NO_TRANSACTIONS.exception();
         }
-        return new InitProducerIdResponseData().setProducerId(random.nextLong(Long.MAX_VALUE));
+        return new InitProducerIdResponseData().setProducerId(core.newProducerId());
     }
 
     /** Appends to all the partitions at once. Each succeeds or fails by itself. */

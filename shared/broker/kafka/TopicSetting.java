@@ -3,6 +3,7 @@ package broker.kafka;
 import broker.api.CoreLimits;
 import broker.api.TopicSettings;
 import java.util.OptionalLong;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.common.errors.InvalidConfigurationException;
 import org.apache.kafka.common.requests.DescribeConfigsResponse.ConfigType;
@@ -45,7 +46,7 @@ enum TopicSetting {
             case RETENTION_MS -> String.valueOf(topic.retentionMillis().orElse(UNLIMITED));
             case CLEANUP_POLICY -> "delete";
             case MAX_MESSAGE_BYTES -> String.valueOf(Limits.MAX_BATCH_BYTES);
-            case MIN_INSYNC_REPLICAS -> String.valueOf(topic.replicas() / 2 + 1);
+            case MIN_INSYNC_REPLICAS -> String.valueOf(majorityOf(topic));
         };
     }
 
@@ -54,7 +55,7 @@ enum TopicSetting {
     }
 
     TopicSettings set(TopicSettings topic, String value) {
-        if (valueIn(topic).equals(value)) {
+        if (isAlreadyMet(topic, value)) {
             return topic;
         }
         return switch (this) {
@@ -66,6 +67,19 @@ enum TopicSetting {
                 throw new InvalidConfigurationException(
                         "This broker supports only " + key + "=" + valueIn(topic) + " for this topic.");
         };
+    }
+
+    /** Every append waits for a majority, which also meets any lower minimum. */
+    private boolean isAlreadyMet(TopicSettings topic, String value) {
+        if (this == MIN_INSYNC_REPLICAS) {
+            return IntStream.rangeClosed(1, majorityOf(topic))
+                    .anyMatch(count -> String.valueOf(count).equals(value));
+        }
+        return valueIn(topic).equals(value);
+    }
+
+    private static int majorityOf(TopicSettings topic) {
+        return topic.replicas() / 2 + 1;
     }
 
     private OptionalLong parseLimit(String text, long min) {

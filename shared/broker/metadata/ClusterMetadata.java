@@ -209,6 +209,10 @@ public final class ClusterMetadata {
         return Outcome.DONE;
     }
 
+    public synchronized int deletions() {
+        return deletions;
+    }
+
     public int incarnation(String topic) {
         return assignment(new PartitionId(topic, 0)).incarnation();
     }

@@ -3,6 +3,7 @@ package broker.storage;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import broker.api.Batch;
+import broker.api.ProducerIds;
 import broker.api.ProducerSequence;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -14,16 +15,18 @@ import java.util.Optional;
  * retention, so that a replica can apply it without asking the metadata group.
  *
  * <pre>
- * entry  = retentionBytes:int64 -3:int32 timeMillis:int64 trimOffset:int64 append*
+ * entry  = retentionBytes:int64 -3:int32 incarnation:int32 timeMillis:int64 trimOffset:int64 append*
  *        | retentionBytes:int64 -2:int32 append*     (format version 2)
  *        | retentionBytes:int64 append*              (format version 1)
  * append = producerId:string sequence:int64 length:int32 batch
  * </pre>
  *
+ * @param incarnation the topic's, for {@link ProducerIds#predates}
  * @param timeMillis the leader's clock, by which producers expire
  * @param trimOffset unless it is {@link #NO_TRIM}, the replica seals its segment and deletes the records before it
  */
-public record AppendEntry(long retentionBytes, long timeMillis, long trimOffset, List<Append> appends) {
+public record AppendEntry(
+        long retentionBytes, int incarnation, long timeMillis, long trimOffset, List<Append> appends) {
     /** The time of an entry from before format version 3. */
     public static final long NO_TIME = 0;
 
@@ -47,11 +50,12 @@ public record AppendEntry(long retentionBytes, long timeMillis, long trimOffset,
 
     public byte[] encode() {
         int size = 3 * Long.BYTES
-                + Integer.BYTES
+                + 2 * Integer.BYTES
                 + appends.stream().mapToInt(Append::encodedSize).sum();
         ByteBuffer output = ByteBuffer.allocate(size)
                 .putLong(retentionBytes)
                 .putInt(VERSION_3)
+                .putInt(incarnation)
                 .putLong(timeMillis)
                 .putLong(trimOffset);
         for (Append append : appends) {
@@ -68,6 +72,7 @@ public record AppendEntry(long retentionBytes, long timeMillis, long trimOffset,
         if (version == VERSION_2 || version == VERSION_3) {
             input.getInt();
         }
+        int incarnation = version == VERSION_3 ? input.getInt() : 0;
         long timeMillis = version == VERSION_3 ? input.getLong() : NO_TIME;
         long trimOffset = version == VERSION_3 ? input.getLong() : NO_TRIM;
         var appends = new ArrayList<Append>();
@@ -78,6 +83,6 @@ public record AppendEntry(long retentionBytes, long timeMillis, long trimOffset,
             Batch batch = Encoding.batchOf(Encoding.getBytes(input));
             appends.add(new Append(producerId.map(id -> new ProducerSequence(id, sequence)), batch));
         }
-        return new AppendEntry(retentionBytes, timeMillis, trimOffset, appends);
+        return new AppendEntry(retentionBytes, incarnation, timeMillis, trimOffset, appends);
     }
 }

@@ -1,6 +1,7 @@
 package broker.storage;
 
 import broker.api.CoreLimits;
+import broker.api.ProducerIds;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
@@ -43,11 +44,12 @@ public final class KafkaProducerTable {
     }
 
     /** Returns a retry's original offset, a negative number for a refusal, or nothing if new. */
-    OptionalLong lookUp(RecordBatch batch) {
+    OptionalLong lookUp(RecordBatch batch, int incarnation) {
         Producer producer = producers.get(batch.producerId());
         if (producer == null) {
+            boolean mayBeContinuing = mayHaveForgotten() || ProducerIds.predates(batch.producerId(), incarnation);
             return producers.hasRoom()
-                    ? newIf(batch.baseSequence() == 0 || mayHaveForgotten())
+                    ? newIf(batch.baseSequence() == 0 || mayBeContinuing)
                     : OptionalLong.of(ProducerTable.FULL);
         }
         if (batch.producerEpoch() < producer.epoch()) {

@@ -16,11 +16,13 @@ public record Producers(ProducerTable http, KafkaProducerTable kafka) {
     }
 
     /** Returns nothing for a new append, the original offset for a retry, and a negative number for a refusal. */
-    public OptionalLong lookUp(Append append) throws IOException {
+    public OptionalLong lookUp(Append append, int incarnation) throws IOException {
         if (append.sequence().isPresent()) {
             return http.lookUp(append.sequence().get(), append.batch());
         }
-        return idempotentBatchOf(append).map(kafka::lookUp).orElse(OptionalLong.empty());
+        return idempotentBatchOf(append)
+                .map(batch -> kafka.lookUp(batch, incarnation))
+                .orElse(OptionalLong.empty());
     }
 
     public void remember(Append append, long offset) throws IOException {
