@@ -12,7 +12,7 @@ sealed interface Action {
 
     record Load(long timeNanos, boolean isOn) implements Action {}
 
-    record FireTimer(long timeNanos, Effect.EarlyTimer effect) implements Action {}
+    record FireTimer(long timeNanos, Effect effect) implements Action {}
 
     record BeginFault(long timeNanos, Fault kind, Effect effect) implements Action {}
 

@@ -18,6 +18,7 @@ import java.util.stream.Stream;
 import sim.SentMessage;
 import sim.event.Event;
 import sim.fault.Cut;
+import sim.fault.EarlyTimer;
 import sim.fault.Effect;
 import sim.fault.Fault;
 import sim.service.Services;
@@ -144,7 +145,7 @@ record Editor(Plan plan, Replay latest, Operations<?> operations, Options option
         if (!isRunning) {
             throw new UserError(node + " has no running timer \"" + timer + "\" now. Pause, and choose another one.");
         }
-        return plan.with(new Action.FireTimer(nowNanos, new Effect.EarlyTimer(node, timer)));
+        return plan.with(new Action.FireTimer(nowNanos, new EarlyTimer(node, timer).effect()));
     }
 
     private static boolean separates(Effect effect, String node, List<String> others) {

@@ -23,6 +23,7 @@ import sim.event.Event;
 import sim.event.NodeTimer;
 import sim.event.Trace;
 import sim.fault.Act;
+import sim.fault.EarlyTimer;
 import sim.fault.Effect;
 import sim.fault.Fault;
 import sim.fault.FaultSchedule;
@@ -273,7 +274,7 @@ public final class Cluster<N extends Node> {
         if (!running.contains(timer)) {
             throw new IllegalArgumentException(id + " has no running timer \"" + timer + "\"; it has " + running);
         }
-        var effect = new Effect.EarlyTimer(id, timer);
+        var effect = new EarlyTimer(id, timer).effect();
         begin(Fault.CLOCK, effect);
         endAll(effect::equals);
     }

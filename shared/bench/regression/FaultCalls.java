@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import sim.fault.Cut;
+import sim.fault.EarlyTimer;
 import sim.fault.Effect;
 import sim.fault.Fault;
 import sim.fault.FaultSchedule;
@@ -29,7 +30,8 @@ record FaultCalls(JavaExpressions java) {
             case Effect.Crash(String node) -> call(".crash", start, end, node);
             case Effect.Pause(String node) -> call(".pause", start, end, node);
             case Effect.PowerLoss _ -> call(".powerLoss", start, end);
-            case Effect.EarlyTimer(String node, String timer) -> call(".fireTimer", start, node, timer);
+            case Effect.Fate fate ->
+                EarlyTimer.of(fate).flatMap(early -> call(".fireTimer", start, early.node(), early.timer()));
             case Effect.Clock(String node, long nanos) -> call(".skewClock", start, end, node, Duration.ofNanos(nanos));
             default -> Optional.empty();
         };

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import sim.fault.Act;
 import sim.fault.Cut;
+import sim.fault.EarlyTimer;
 import sim.fault.Effect;
 
 /**
@@ -43,12 +44,11 @@ public final class FaultInjector {
                 engine.server(id).pause();
             }
         });
-        if (act.effect() instanceof Effect.EarlyTimer(String node, String name)) {
-            engine.server(node).runningTimers().stream()
-                    .filter(timer -> timer.name().equals(name))
-                    .findFirst()
-                    .ifPresent(timer -> engine.loop().after(0, timer::fire));
-        }
+        EarlyTimer.of(act.effect())
+                .flatMap(early -> engine.server(early.node()).runningTimers().stream()
+                        .filter(timer -> timer.name().equals(early.timer()))
+                        .findFirst())
+                .ifPresent(timer -> engine.loop().after(0, timer::fire));
     }
 
     /**

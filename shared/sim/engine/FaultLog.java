@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.LongSupplier;
 import sim.fault.Act;
+import sim.fault.EarlyTimer;
 import sim.fault.Effect;
 import sim.fault.Fault;
 import sim.fault.FaultSchedule;
@@ -50,7 +51,7 @@ public final class FaultLog {
 
     void began(Act act) {
         add(act);
-        if (act.effect().affectsNodes()) {
+        if (act.effect().affectsNodes() || EarlyTimer.of(act.effect()).isPresent()) {
             struck(act);
         }
         if (act.effect() instanceof Effect.Slow slow) {
@@ -161,7 +162,7 @@ public final class FaultLog {
     private FaultSchedule.Entry scheduled(Entry entry, long originNanos) {
         Act act = entry.act;
         Duration start = Duration.ofNanos(Math.max(0, act.beginNanos() - originNanos));
-        if (act.effect() instanceof Effect.Fate fate) {
+        if (act.effect() instanceof Effect.Fate fate && EarlyTimer.of(fate).isEmpty()) {
             return new FaultSchedule.OnMessage(act.fault(), start, entry.skip, fate);
         }
         long endNanos = entry.endNanos >= 0 ? entry.endNanos : nanoTime.getAsLong() + OVERHANG_NANOS;

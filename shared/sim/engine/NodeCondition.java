@@ -35,7 +35,6 @@ public final class NodeCondition {
             case Effect.Slow slow -> paceNanos += slow.paceNanos();
             case Effect.Clock clock -> clockOffsetNanos += clock.offsetNanos();
             case Effect.Crash _ -> isDown = true;
-            case Effect.EarlyTimer _ -> {}
         }
     }
 

@@ -67,7 +67,4 @@ public sealed interface Effect permits Cut, Effect.Fate, Effect.Spike, Effect.Of
             return new Clock(node, sign * (long) Chance.logUniform(1e6, 3600e9, random));
         }
     }
-
-    /** The node's next timer of this name fires now, if it has one. This clock fault is never drawn at random. */
-    record EarlyTimer(String node, String timer) implements OfNode {}
 }

@@ -34,7 +34,7 @@ public record FaultSchedule(List<Entry> entries) {
             if (start.isNegative() || end.compareTo(start) < 0) {
                 throw new IllegalArgumentException("a fault cannot last from " + start + " to " + end);
             }
-            if (effect instanceof Effect.Fate) {
+            if (effect instanceof Effect.Fate && EarlyTimer.of(effect).isEmpty()) {
                 throw new IllegalArgumentException("a fault of a single message has no duration; use OnMessage");
             }
         }
@@ -59,6 +59,7 @@ public record FaultSchedule(List<Entry> entries) {
                 case OnMessage fault ->
                     ids.addAll(List.of(fault.fate().src(), fault.fate().dest()));
                 case Interval fault when fault.effect() instanceof Effect.OfNode effect -> ids.add(effect.node());
+                case Interval fault when fault.effect() instanceof Effect.Fate timer -> ids.add(timer.dest());
                 case Interval fault
                 when fault.effect() instanceof Cut cut -> {
                     ids.addAll(cut.deafTo().keySet());
@@ -102,7 +103,7 @@ public record FaultSchedule(List<Entry> entries) {
 
     /** Fires a node's next timer of this name early, if one is running then. The cluster view shows the names. */
     public FaultSchedule fireTimer(Duration time, String node, String timer) {
-        return with(new Interval(Fault.CLOCK, time, time, new Effect.EarlyTimer(node, timer)));
+        return with(new Interval(Fault.CLOCK, time, time, new EarlyTimer(node, timer).effect()));
     }
 
     /** Adds the loss of the first message that {@code src} sends to {@code dest} at {@code start} or later. */

@@ -5,6 +5,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import sim.fault.Act;
 import sim.fault.Cut;
+import sim.fault.EarlyTimer;
 import sim.fault.Effect;
 import sim.fault.Fault;
 
@@ -33,13 +34,15 @@ public final class FaultPhrases {
     public static String begin(Act act) {
         return switch (act.effect()) {
             case Cut cut -> (act.fault() == Fault.PARTITION ? "partition: " : "partial partition: ") + sides(cut);
-            case Effect.Fate fate -> fate(fate);
+            case Effect.Fate fate ->
+                EarlyTimer.of(fate)
+                        .map(early -> early.node() + "'s timer \"" + early.timer() + "\" fires early")
+                        .orElseGet(() -> fate(fate));
             case Effect.Spike(long delayNanos) -> "latency rises by " + Phrases.time(delayNanos);
             case Effect.Slow slow -> slow.node() + " is slow";
             case Effect.Pause(String node) -> node + " is paused";
             case Effect.Crash(String node) -> node + " crashes";
             case Effect.PowerLoss _ -> "power loss: all nodes crash";
-            case Effect.EarlyTimer(String node, String timer) -> node + "'s timer \"" + timer + "\" fires early";
             case Effect.Clock(String node, long offsetNanos) ->
                 node + "'s clock is " + Phrases.time(Math.abs(offsetNanos)) + (offsetNanos > 0 ? " ahead" : " behind");
         };
@@ -58,13 +61,15 @@ public final class FaultPhrases {
     public static String end(Act act) {
         return switch (act.effect()) {
             case Cut _ -> act.fault() == Fault.PARTITION ? "the partition heals" : "the partial partition heals";
-            case Effect.Fate _ -> "the " + noun(act.fault()) + " is over";
+            case Effect.Fate fate ->
+                EarlyTimer.of(fate)
+                        .map(early -> early.node() + "'s timers run normally again")
+                        .orElse("the " + noun(act.fault()) + " is over");
             case Effect.Spike _ -> "latency is back to normal";
             case Effect.Slow slow -> slow.node() + " is back to normal speed";
             case Effect.Pause(String node) -> node + " resumes";
             case Effect.Crash(String node) -> node + " restarts";
             case Effect.PowerLoss _ -> "all nodes restart";
-            case Effect.EarlyTimer early -> early.node() + "'s timers run normally again";
             case Effect.Clock clock -> clock.node() + "'s clock is correct again";
         };
     }
