@@ -11,7 +11,6 @@ import bench.check.SeedChoice;
 import bench.check.StressRuns;
 import bench.check.Subject;
 import bench.check.Target;
-import bench.checker.Findings;
 import bench.checker.linearizable.StateMachine;
 import bench.run.Arguments;
 import bench.run.Limits;
@@ -281,9 +280,7 @@ public final class WorkloadCheck {
             CheckResult result = Checks.run(CheckRequest.of(subject, runs.trials(), runs.options())
                     .with(runs.mode())
                     .with(choice));
-            if (result.firstFailure().isEmpty() && firstTrial().workload() instanceof MachineWorkload) {
-                result.runs().forEach(this::requireDecided);
-            }
+
             switch (result.verdict()) {
                 case FAIL ->
                     throw new FailedCheck(Explanations.of(result, Monitor.silent()), test, settings).explained();
@@ -295,16 +292,11 @@ public final class WorkloadCheck {
         }
     }
 
-    /** A violation is harder to decide than a correct run, so the seeds that pass cannot vouch for this one. */
-    private void requireDecided(Run run) {
-        Findings findings = run.outcome().opinion().findings();
-        if (!findings.undecided().isEmpty()) {
-            throw new AssertionError(runs.target().name() + ", seed " + run.seed() + ": " + findings.vacuous() + ". "
-                    + RecordedHistory.UNDECIDED_ADVICE);
-        }
-    }
-
     private AssertionError vacuous(Run run) {
+        if (run.isUndecided()) {
+            return new AssertionError(runs.target().name() + ", seed " + run.seed() + ": "
+                    + run.outcome().opinion().findings().vacuous() + ". " + RecordedHistory.UNDECIDED_ADVICE);
+        }
         return new AssertionError(runs.target().name() + ": every run was vacuous, so this test proves nothing: "
                 + run.outcome().opinion().vacuous() + ". Try more seeds, a longer --time-limit or a higher --rate.");
     }

@@ -30,7 +30,7 @@ public record CheckResult(CheckRequest request, List<List<Run>> series, Duration
             .thenComparing(run -> Obstacles.of(run.outcome()).isPresent())
             .thenComparing(run -> MissedLimit.isLimit(run.outcome().gravest().type()));
 
-    /** A check fails if any run fails. It is vacuous if every run of some series is, whatever the others show. */
+    /** A check fails if any run fails. It is vacuous if every run of some series is, or if any is undecided. */
     public Verdict verdict() {
         return series.stream()
                 .map(CheckResult::verdictOf)
@@ -43,7 +43,10 @@ public record CheckResult(CheckRequest request, List<List<Run>> series, Duration
         if (runs.stream().anyMatch(Run::failed)) {
             return Verdict.FAIL;
         }
-        return runs.stream().anyMatch(run -> run.outcome().verdict() == Verdict.PASS) ? Verdict.PASS : Verdict.VACUOUS;
+        return runs.stream().noneMatch(Run::isUndecided)
+                        && runs.stream().anyMatch(run -> run.outcome().verdict() == Verdict.PASS)
+                ? Verdict.PASS
+                : Verdict.VACUOUS;
     }
 
     public Stream<Run> runs() {
@@ -78,7 +81,7 @@ public record CheckResult(CheckRequest request, List<List<Run>> series, Duration
         return series.stream()
                 .filter(runs -> verdictOf(runs) == Verdict.VACUOUS)
                 .flatMap(List::stream)
-                .findFirst();
+                .min(Comparator.comparing(run -> !run.isUndecided()));
     }
 
     /** Returns the shrunk failure if there is an explanation, and otherwise the first failure. */

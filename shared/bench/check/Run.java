@@ -6,6 +6,7 @@ import bench.run.Trial;
 import bench.run.Verdict;
 import bench.support.Repository;
 import bench.support.Shell;
+import bench.workload.MachineWorkload;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -21,6 +22,12 @@ public record Run(Phase phase, Trial trial, List<String> options, Outcome outcom
 
     public boolean failed() {
         return outcome.verdict() == Verdict.FAIL;
+    }
+
+    /** A state machine's violation is harder to decide than a correct run, so no other seed can vouch for this one. */
+    public boolean isUndecided() {
+        return trial().workload() instanceof MachineWorkload
+                && !outcome.opinion().findings().undecided().isEmpty();
     }
 
     public Failure asFailure() {

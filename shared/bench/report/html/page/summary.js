@@ -96,6 +96,6 @@ function anomalyBlock(explorer, anomaly, position) {
       anomaly.cycle.length > 0 && cycleGraph(anomaly.cycle),
       element("ul", {}, anomaly.operations.slice(0, Math.max(MAX_WITNESSES_SHOWN, anomaly.cycle.length)).map(witness))),
     anomaly.cycle.length > 0 && cycleKey(anomaly.cycle));
-  block.open = position === 0 && (!run.data.explanation || anomaly.cycle.length > 0);
+  block.open = position === 0 && (!run.data.explanation || anomaly.cycle.length > 0 || anomaly.text.includes("\n"));
   return block;
 }
