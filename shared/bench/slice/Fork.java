@@ -113,14 +113,15 @@ public final class Fork {
                 .findFirst();
     }
 
-    private static Optional<String> nameUsed(
-            MethodCode code, int index, Predicate<String> names, Set<MethodCode> visited) {
+    static Optional<String> nameUsed(MethodCode code, int index, Predicate<String> names, Set<MethodCode> visited) {
         return switch (code.at(index)) {
             case LoadInstruction load ->
                 Optional.of(code.variableName(load.slot(), index)).filter(names);
             case FieldInstruction field
             when field.opcode() == Opcode.PUTFIELD ->
-                Optional.of(field.name() + " = …").filter(_ -> names.test(ASSIGNMENT));
+                Optional.of(field.name() + " = …")
+                        .filter(_ -> names.test(ASSIGNMENT)
+                                || names.test(field.name().stringValue()));
             case FieldInstruction field ->
                 Optional.of(field.name().stringValue()).filter(names);
             case ArrayStoreInstruction _ -> Optional.of("[…] = …").filter(_ -> names.test(ASSIGNMENT));

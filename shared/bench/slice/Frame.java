@@ -24,6 +24,7 @@ import java.lang.constant.ConstantDescs;
 import java.lang.constant.DirectMethodHandleDesc;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -183,7 +184,11 @@ final class Frame {
         String template = Step.HOLE + (amount < 0 ? " - " : " + ") + Math.abs(amount);
         return assign(
                 increment.slot(),
-                produce(Kind.OPERATOR, template, List.of(old), ((Number) old.value).intValue() + amount));
+                produce(
+                        Kind.OPERATOR,
+                        template,
+                        List.of(old),
+                        (old.value instanceof Character letter ? letter : ((Number) old.value).intValue()) + amount));
     }
 
     /** A conversion that loses nothing is a copy. */
@@ -238,6 +243,9 @@ final class Frame {
         List<Step> operands = stack.pop(call.typeSymbol().parameterCount());
         Step step = produce(body.isPresent() ? Kind.CALL : Kind.OPERATOR, code.callTemplate(index), operands, value);
         body.ifPresent(method -> {
+            int creation = index;
+            step.object.uses = names ->
+                    Fork.nameUsed(code, creation, names, new HashSet<>()).isPresent();
             recording.entries.created(step, method.methodName() + method.lookupDescriptor());
             if (!method.methodName().startsWith("lambda$")) {
                 step.object.feeds.addAll(operands);

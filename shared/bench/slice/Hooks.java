@@ -45,6 +45,10 @@ public final class Hooks {
         return value;
     }
 
+    public static Object box(char value) {
+        return value;
+    }
+
     public static Object box(int value) {
         return value;
     }

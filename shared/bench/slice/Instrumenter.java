@@ -69,7 +69,7 @@ final class Instrumenter implements CodeTransform {
                     case InvokeDynamicInstruction call ->
                         TypeKind.from(call.typeSymbol().returnType());
                     case ArrayLoadInstruction load -> load.typeKind().asLoadable();
-                    case ConvertInstruction convert -> convert.toType().asLoadable();
+                    case ConvertInstruction convert -> convert.toType();
                     case OperatorInstruction operator ->
                         operator.opcode().name().contains("CMP") ? TypeKind.INT : operator.typeKind();
                     case ArrayStoreInstruction _, IncrementInstruction _ -> TypeKind.VOID;
@@ -160,7 +160,7 @@ final class Instrumenter implements CodeTransform {
 
     private static void box(CodeBuilder code, TypeKind type) {
         if (type != TypeKind.REFERENCE) {
-            TypeKind widened = type == TypeKind.BOOLEAN ? type : type.asLoadable();
+            TypeKind widened = type == TypeKind.BOOLEAN || type == TypeKind.CHAR ? type : type.asLoadable();
             code.invokestatic(HOOKS, "box", MethodTypeDesc.of(CD_Object, widened.upperBound()));
         }
     }

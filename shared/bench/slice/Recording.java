@@ -19,7 +19,7 @@ import sim.runtime.Probes;
 /** The dynamic dependence graph of one run: every {@link Step} of the nodes' own code, in order. */
 public final class Recording implements AutoCloseable {
     public static final String UNSUPPORTED = "The judge could not record this node's code";
-    private static final String TOO_LONG = "The run is too long to record the node's code";
+    private static final String TOO_LONG = "The run is too large to record the node's code";
 
     /** A step takes about 150 bytes. */
     private static final int MAX_STEPS = 1_000_000;
@@ -52,7 +52,7 @@ public final class Recording implements AutoCloseable {
     Recording(RecordedProgram program, Trace trace) {
         this.program = program;
         this.trace = trace;
-        trace.compareStateOnlyIf(this::takeChange);
+        trace.leaveStepsTo(this::takeChange);
         trace.subscribe(next -> attempt(() -> observe(next)));
     }
 

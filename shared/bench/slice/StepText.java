@@ -85,6 +85,7 @@ public final class StepText {
         if (step.object == null) {
             return switch (step.value) {
                 case String text -> '"' + text + '"';
+                case Character letter -> "'" + letter + "'";
                 case JsonNode json -> json.toString();
                 case Duration duration -> duration.toSeconds() + duration.toMillisPart() / 1000.0 + " s";
                 case null, default -> Contents.flatten(step.value);

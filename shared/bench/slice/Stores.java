@@ -43,7 +43,7 @@ final class Stores {
         Step access = recording.add(
                 written.isPresent() ? Kind.WRITE : Kind.READ,
                 request.context,
-                reply.src() + "[" + Step.HOLE + "]",
+                reply.src() + "[" + key + "]",
                 keyField.stream().toList());
         access.method = request.template;
         if (written.isPresent()) {

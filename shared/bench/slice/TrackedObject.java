@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import node.Node;
 import sim.runtime.NodeCode;
 
@@ -31,6 +32,9 @@ public final class TrackedObject {
 
     /** The name of the method, if this is a method reference. */
     String referencedMethod;
+
+    /** For a lambda, tests whether its code uses one of the given names. */
+    Predicate<Predicate<String>> uses = _ -> false;
 
     Step lastChange;
     String variable;
@@ -92,6 +96,11 @@ public final class TrackedObject {
     /** Whether it is a store, or has ever been reachable from a node's fields. */
     public boolean isState() {
         return home != null || value instanceof Node || isStore();
+    }
+
+    /** Whether this is a lambda whose code uses such a name, as in {@link Fork#skippedUse}. */
+    public boolean uses(Predicate<String> names) {
+        return uses.test(names);
     }
 
     public boolean isStore() {

@@ -3,6 +3,7 @@ package sim.event;
 import java.lang.reflect.Array;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.ConcurrentModificationException;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -94,7 +95,13 @@ final class State {
         switch (value) {
             case Map<?, ?> map ->
                 map.forEach((key, entry) -> add(name + "[" + word(key) + "]", entry, depth + 1, read));
-            case Collection<?> collection -> read.put(name, words(collection));
+            case Collection<?> collection -> {
+                try {
+                    read.put(name, words(collection));
+                } catch (ConcurrentModificationException _) {
+                    read.put(name, "a view of a list that has changed");
+                }
+            }
             case Object array when array.getClass().isArray() -> read.put(name, words(elements(array)));
             case Record record -> read.put(name, records.of(record));
             case Enum<?> constant -> read.put(name, constant.name());

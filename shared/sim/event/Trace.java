@@ -58,6 +58,7 @@ public final class Trace implements Recorder {
     private final List<Timer> timers = new ArrayList<>();
     private LongSupplier clock;
     private BooleanSupplier mayHaveChanged = () -> true;
+    private boolean recordsFieldReads = true;
     private long linesFromNanos;
     private boolean walksStacks = true;
     private int tasks;
@@ -128,9 +129,13 @@ public final class Trace implements Recorder {
         }
     }
 
-    /** Saves the comparison of a node's state after those steps at which {@code test} rules a change out. */
-    public void compareStateOnlyIf(BooleanSupplier test) {
-        mayHaveChanged = test;
+    /**
+     * Saves work when another recorder follows the nodes' code. The trace then has no {@link #fieldReads}, and compares a
+     * node's state only after the steps at which {@code hasSeenChange} holds.
+     */
+    public void leaveStepsTo(BooleanSupplier hasSeenChange) {
+        mayHaveChanged = hasSeenChange;
+        recordsFieldReads = false;
     }
 
     /** Passes each later event to {@code subscriber}, also when the trace itself has stopped recording. */
@@ -331,7 +336,7 @@ public final class Trace implements Recorder {
         public void looked(String field) {
             fieldsSeen.computeIfAbsent(task.number, number -> new HashSet<>()).add(field);
             Integer awaited = awaits.getOrDefault(task.number, 0);
-            if (looksIntoNodes && !awaited.equals(readAfter.get(field))) {
+            if (recordsFieldReads && looksIntoNodes && !awaited.equals(readAfter.get(field))) {
                 readAfter.put(field, awaited);
                 fieldReads
                         .computeIfAbsent(task.number, _ -> new ArrayList<>())

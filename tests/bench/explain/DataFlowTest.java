@@ -51,6 +51,7 @@ class DataFlowTest {
         record Above(long cursor) implements Request<ReadOk> {}
         record Beat(int count) implements Notice {}
         Set<Long> seen = new TreeSet<>();
+        Set<Long> unread = new TreeSet<>();
         """;
 
     private static final String COUNTER = """
@@ -117,6 +118,25 @@ class DataFlowTest {
             """);
         assertFinding(
                 run.finding(), null, 3, "n0 skipped `send()` at line 4, because `seen.size() < 5` (1 < 5) at line 3");
+    }
+
+    @Tag("long")
+    @Test
+    void blamesNoTimerThatCannotSend() throws Exception {
+        TracedFailure run = set("--node-count 2", ONE_ELEMENT, """
+            on(Add.class, m -> { seen.add(m.element()); return new AddOk(); });
+            every(Duration.ofSeconds(60), () -> log("alive"));
+            """);
+        assertFinding(run.finding(), Cause.NOT_SENT, 2, "no message to n1 contained it");
+    }
+
+    @Tag("long")
+    @Test
+    void blamesNoBranchThatSkipsAStoreWhichNothingReads() throws Exception {
+        TracedFailure run = set("--node-count 2", ONE_ELEMENT, SEND_ONCE + """
+            on(Copy.class, (Copy m) -> { if (m.element() < 0) unread.add(m.element()); });
+            """);
+        assertFalse(run.finding().statement().contains("skipped"), run.finding()::statement);
     }
 
     @Test

@@ -35,7 +35,7 @@ class WhyTest {
         6a ~ store.putAll(buffer)             ~ if (buffer.size() > 9) store.putAll(buffer) ~ skipped `putAll()`
         8a ~ nodes().size() / 2 + 1           ~ nodes().size() / 2                       ~ came from `nodes().size() / 2`
         8a ~ leader = sender;                 ~ leader = sender; votedFor = null;        ~ `votedFor` (null) was set at line
-        8a ~ votedFor == null ||              ~ votedFor != null &&                      ~ got `request_vote_reply` each time
+        8a ~ votedFor == null ||              ~ votedFor != null &&                      ~ got a refusal for `request_vote`
         """)
     void saysWhatTheSlipDid(String stage, String right, String wrong, String sentence) throws IOException {
         String out = check(stage, right, wrong, stage.equals("6a") ? "--strict" : "");
@@ -52,7 +52,7 @@ class WhyTest {
     void aRunThatIsTooLongIsExplainedWithANote() throws IOException {
         String busy = "long sum = 0; for (int i = 0; i < 50_000; i++) { sum += i; } counter = sum";
         String out = check("2", "counter++", busy, "--node-count 1 --rate 5 --time-limit 1 --seed 1");
-        assertTrue(out.contains("twice") && out.contains("too long to record"), out);
+        assertTrue(out.contains("twice") && out.contains("too large to record"), out);
     }
 
     @Test

@@ -2,6 +2,7 @@ package bench.explain.graph;
 
 import bench.history.Operation;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -141,8 +142,15 @@ public final class Phrases {
     }
 
     private static List<?> without(List<?> whole, List<?> part) {
-        var rest = new ArrayList<>(whole);
-        part.forEach(rest::remove);
+        var unmatched = new HashMap<Object, Integer>();
+        part.forEach(element -> unmatched.merge(element, 1, Integer::sum));
+        var rest = new ArrayList<Object>();
+        for (Object element : whole) {
+            int left = unmatched.merge(element, -1, Integer::sum);
+            if (left < 0) {
+                rest.add(element);
+            }
+        }
         return rest;
     }
 

@@ -87,11 +87,12 @@ record Race(Step before, Step intruder, Step after) {
         Optional<Step> call = await.flatMap(graph::stepAt);
         String waited = call.map(each -> ", and awaited " + StepWords.code(each) + words.at(each))
                 .orElse("");
+        String other = words.actor(intruder).equals(words.actor(before)) ? "another such task" : words.actor(intruder);
         facts.citeFirst(Stream.of(Optional.of(after), Optional.of(before), call)
                 .flatMap(Optional::stream)
                 .toList());
         facts.detail(words.actor(before) + " " + words.action(before) + waited, List.of());
-        facts.detail("Meanwhile " + words.actor(intruder) + " " + words.action(intruder), List.of(intruder));
+        facts.detail("Meanwhile " + other + " " + words.action(intruder), List.of(intruder));
         facts.detail(
                 "Then the first task " + words.action(after)
                         + (after.isChange() && !before.isChange() ? ", when what it had read was out of date" : ""),

@@ -9,10 +9,12 @@ import bench.explain.graph.TracedMessage;
 import bench.explain.graph.TracedTask;
 import bench.explain.graph.Words;
 import bench.slice.Fork;
+import bench.slice.Location;
 import bench.slice.Recording;
 import bench.slice.Slice;
 import bench.slice.Step;
 import bench.slice.Step.Kind;
+import bench.slice.StepText;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -60,7 +62,7 @@ public final class WhyNot {
         boolean isForwarded = recording.stepsOf(task.number()).stream()
                 .anyMatch(step -> step.is(Kind.SENT) && words.message(step).expectsReply() && taint.isIn(step));
         return report(omissions(task, Omission.STORES)
-                .filter(each -> each.step().event() >= arrival.start())
+                .filter(each -> each.step().event() >= arrival.start() && mayMatter(each))
                 .filter(each -> !isForwarded
                         || each.step()
                                 .fork()
@@ -202,6 +204,25 @@ public final class WhyNot {
                                 words.task(change).filter(this::hadValue).isPresent());
     }
 
+    /** A skipped store does not matter if it goes to a field that nothing in the run reads. */
+    private boolean mayMatter(Omission omission) {
+        Set<String> used = recording.steps().stream()
+                .filter(step -> step.task() != 0 && step.hasData())
+                .filter(step -> step.is(Kind.READ) && step.touchesState()
+                        || step.is(Kind.VARIABLE)
+                                && step.object()
+                                        .filter(object -> object.isState()
+                                                || object.partsAt(step.id()).isEmpty()
+                                                || object.accesses().stream().anyMatch(Step::isChange))
+                                        .isPresent())
+                .map(step -> step.location().map(Location::key).orElseGet(() -> StepText.expression(step)))
+                .collect(Collectors.toSet());
+        return omission.step()
+                .fork()
+                .map(fork -> fork.skippedUse(used::contains).isPresent())
+                .orElse(true);
+    }
+
     private boolean hadValue(TracedTask task) {
         return recording.stepsOf(task.number()).stream().anyMatch(taint::isIn);
     }
@@ -268,6 +289,32 @@ public final class WhyNot {
         return first.isPresent();
     }
 
+    private Optional<Step> callOf(Timer timer) {
+        return recording.steps().reversed().stream()
+                .filter(step -> step.is(Kind.CALL)
+                        && step.event() <= timer.event()
+                        && (step.task() == 0 || step.node().equals(timer.node())))
+                .filter(call -> timer.place().isEmpty() || timer.place().equals(call.place()))
+                .filter(call -> delayOf(call, timer).isPresent())
+                .findFirst();
+    }
+
+    private static Optional<Step> delayOf(Step call, Timer timer) {
+        return call.operands().stream()
+                .filter(operand ->
+                        operand.scalar().equals(Optional.of(timer.delay().toString())))
+                .findFirst();
+    }
+
+    /** Whether the call scheduled code that sends, or put a task to sleep that had the value. */
+    private boolean maySend(Step call) {
+        return call.operands()
+                .getLast()
+                .object()
+                .map(task -> task.uses(Omission.SENDS))
+                .orElseGet(() -> words.task(call).filter(this::hadValue).isPresent());
+    }
+
     /** A timer that is still pending matters only if no background task of the sender has looked at the value since. */
     private boolean reportTimer(String sender, int after, int before) {
         long end = graph.event(before).timeNanos();
@@ -277,17 +324,11 @@ public final class WhyNot {
                         timer.delay().toNanos() > (end - graph.event(after).timeNanos()) / 2)
                 .filter(timer -> background(sender)
                         .noneMatch(task -> task.start() > Math.max(after, timer.event()) && hadValue(task)))
+                .filter(timer -> callOf(timer).filter(this::maySend).isPresent())
                 .min(Comparator.comparing(Timer::dueNanos));
         pending.ifPresent(timer -> {
-            Optional<Step> delay = recording.steps().reversed().stream()
-                    .filter(step -> step.is(Kind.CALL)
-                            && step.event() <= timer.event()
-                            && (step.task() == 0 || step.node().equals(sender)))
-                    .flatMap(call -> call.operands().stream())
-                    .filter(operand ->
-                            operand.scalar().equals(Optional.of(timer.delay().toString())))
-                    .map(Step::origin)
-                    .findFirst();
+            Optional<Step> delay =
+                    callOf(timer).flatMap(call -> delayOf(call, timer)).map(Step::origin);
             facts.detail(
                     sender + " had set a timer of " + Phrases.time(timer.delay().toNanos())
                             + delay.map(step -> ", from " + StepWords.withValues(step) + words.at(step))
