@@ -2,7 +2,7 @@
 //JAVA 25+
 //DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../../shared/node/*.java
-//SOURCES messages/LogMessages.java
+//SOURCES parts/BaseLogNode.java
 //MAIN LogNode
 
 // run: 5a --time-limit 20 --rate 200 --faults clock
@@ -16,37 +16,32 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import node.Node;
 
-/** Offsets are milliseconds since the first message, so that they grow by themselves. The clock is set back now and then. */
-final class LogNode extends Node implements LogMessages {
+/** Uses the milliseconds since the first message as the offset, which shrinks when the clock is set back. */
+final class LogNode extends BaseLogNode {
     private final Map<String, TreeMap<Integer, Entry>> logs = new HashMap<>();
     private Instant begin;
 
     LogNode() {
-        on(Send.class, m -> {
-            if (begin == null) begin = now();
-            var log = logs.computeIfAbsent(m.key(), key -> new TreeMap<>());
+        on(Send.class, request -> {
+            if (begin == null) {
+                begin = now();
+            }
+            var log = logs.computeIfAbsent(request.key(), _ -> new TreeMap<>());
             int offset = Math.max(0, (int) Duration.between(begin, now()).toMillis());
-            while (log.containsKey(offset)) offset++;
-            log.put(offset, new Entry(offset, m.msg()));
+            while (log.containsKey(offset)) {
+                offset++;
+            }
+            log.put(offset, new Entry(offset, request.msg()));
             return new SendOk(offset);
         });
-        on(Poll.class, m -> {
-            var msgs = new TreeMap<String, List<Entry>>();
-            m.offsets().forEach((key, offset) -> msgs.put(key, from(key, offset)));
-            return new PollOk(msgs);
-        });
-        on(CommitOffsets.class, m -> new CommitOffsetsOk());
-        on(ListCommittedOffsets.class, m -> new ListCommittedOffsetsOk(Map.of()));
+        on(Poll.class, request -> poll(request.offsets()));
+        ignoreCommits();
     }
 
-    private List<Entry> from(String key, int offset) {
+    @Override
+    List<Entry> from(String key, int offset) {
         return List.copyOf(
                 logs.getOrDefault(key, new TreeMap<>()).tailMap(offset).values());
-    }
-
-    void main() {
-        serve();
     }
 }
