@@ -29,7 +29,8 @@ public final class SuspectLines {
     private static final double FINDING_WEIGHT = 2;
     private static final Pattern NO_CODE = Pattern.compile("\\W*(else|try|finally|do)?\\W*|(\\w+ )*record .*");
 
-    private static final Pattern EMPTY_REPLY = Pattern.compile("return new \\w+\\(\\);");
+    private static final Pattern PLAIN_REPLY =
+            Pattern.compile("return new \\w+\\(\\);|on\\(.* -> new \\w+\\(\\w*\\)\\);");
 
     /** A node misses a limit when it is badly tuned. The compiler inlines constants, so only the text shows them. */
     private static final Pattern CONSTANT = Pattern.compile(".*\\bstatic final (int|long|double|Duration) \\w+ *=.*");
@@ -84,7 +85,7 @@ public final class SuspectLines {
         return Stream.concat(
                         first.stream(),
                         votes.keySet().stream()
-                                .filter(line -> !matches(line, EMPTY_REPLY))
+                                .filter(line -> !matches(line, PLAIN_REPLY))
                                 .sorted(Comparator.comparing(votes::get).reversed()))
                 .distinct()
                 .limit(MAX_QUOTES)

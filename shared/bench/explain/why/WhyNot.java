@@ -1,10 +1,8 @@
 package bench.explain.why;
 
 import bench.checker.Evidence;
-import bench.explain.finding.Cause;
 import bench.explain.finding.Facts;
 import bench.explain.graph.EventGraph;
-import bench.explain.graph.Phrases;
 import bench.explain.graph.TracedMessage;
 import bench.explain.graph.TracedTask;
 import bench.explain.graph.Words;
@@ -24,7 +22,6 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import sim.event.Timer;
 
 /** Answers "why did this value go no further?" from a run's recording. Each method returns whether it found out. */
 public final class WhyNot {
@@ -157,7 +154,7 @@ public final class WhyNot {
                                 after <= each.step().event() && each.step().event() < before)
                         .filter(each -> !isAboutAnotherNode(each, target))
                         .filter(each -> testsValue(each) || !wasMadeUpFor(each)))
-                || reportTimer(sender, after, before);
+                || new LateTimers(graph, this::hadValue, facts).report(sender, after, before);
     }
 
     private static String variableOf(Step write) {
@@ -210,6 +207,7 @@ public final class WhyNot {
                 .filter(step -> step.task() != 0 && step.hasData())
                 .filter(step -> step.is(Kind.READ) && step.touchesState()
                         || step.is(Kind.VARIABLE)
+                                && step.task() == omission.step().task()
                                 && step.object()
                                         .filter(object -> object.isState()
                                                 || object.partsAt(step.id()).isEmpty()
@@ -287,56 +285,5 @@ public final class WhyNot {
             omission.skipped().ifPresent(use -> facts.cite(List.of(use.place())));
         });
         return first.isPresent();
-    }
-
-    private Optional<Step> callOf(Timer timer) {
-        return recording.steps().reversed().stream()
-                .filter(step -> step.is(Kind.CALL)
-                        && step.event() <= timer.event()
-                        && (step.task() == 0 || step.node().equals(timer.node())))
-                .filter(call -> timer.place().isEmpty() || timer.place().equals(call.place()))
-                .filter(call -> delayOf(call, timer).isPresent())
-                .findFirst();
-    }
-
-    private static Optional<Step> delayOf(Step call, Timer timer) {
-        return call.operands().stream()
-                .filter(operand ->
-                        operand.scalar().equals(Optional.of(timer.delay().toString())))
-                .findFirst();
-    }
-
-    /** Whether the call scheduled code that sends, or put a task to sleep that had the value. */
-    private boolean maySend(Step call) {
-        return call.operands()
-                .getLast()
-                .object()
-                .map(task -> task.uses(Omission.SENDS))
-                .orElseGet(() -> words.task(call).filter(this::hadValue).isPresent());
-    }
-
-    /** A timer that is still pending matters only if no background task of the sender has looked at the value since. */
-    private boolean reportTimer(String sender, int after, int before) {
-        long end = graph.event(before).timeNanos();
-        Optional<Timer> pending = graph.trace().timers().stream()
-                .filter(timer -> timer.node().equals(sender) && timer.event() < before && timer.dueNanos() > end)
-                .filter(timer ->
-                        timer.delay().toNanos() > (end - graph.event(after).timeNanos()) / 2)
-                .filter(timer -> background(sender)
-                        .noneMatch(task -> task.start() > Math.max(after, timer.event()) && hadValue(task)))
-                .filter(timer -> callOf(timer).filter(this::maySend).isPresent())
-                .min(Comparator.comparing(Timer::dueNanos));
-        pending.ifPresent(timer -> {
-            Optional<Step> delay =
-                    callOf(timer).flatMap(call -> delayOf(call, timer)).map(Step::origin);
-            facts.detail(
-                    sender + " had set a timer of " + Phrases.time(timer.delay().toNanos())
-                            + delay.map(step -> ", from " + StepWords.withValues(step) + words.at(step))
-                                    .orElse("")
-                            + ", which had not fired by the read " + graph.when(before),
-                    delay.stream().toList());
-            facts.because(Cause.LATE_TIMER).cite(timer.place().stream().toList());
-        });
-        return pending.isPresent();
     }
 }
