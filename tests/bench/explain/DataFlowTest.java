@@ -101,7 +101,7 @@ class DataFlowTest {
         if (id().compareTo("n0") > 0) return;               ~ `id().compareTo("n0") > 0` (1 > 0)
         Long last = null; if (last == null) return;         ~ `last == null`
         boolean busy = m.count() > 0; if (busy) return;     ~ `m.count() > 0` (1 > 0)
-        for (var peer : peers()) if (peer.isEmpty() || m.count() == 2) ~ `!peer.isEmpty()` (!"n0".isEmpty()) and `m.count() != 2` (1 != 2)
+        for (var _ : peers()) if (!seen.isEmpty() || m.count() == 2) ~ `seen.isEmpty()` and `m.count() != 2` (1 != 2)
         """)
     void showsTheBranchThatSkippedAStore(String guard, String decision) throws Exception {
         String handler = "on(Copy.class, (Copy m) -> { " + guard + " seen.add(m.element()); });\n";

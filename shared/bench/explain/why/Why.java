@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Answers "why did this happen?" from a run's recording. Without a recording, it says nothing. */
@@ -23,6 +24,9 @@ public final class Why {
 
     /** Further away in a slice, a race is as likely to be harmless. */
     private static final int MAX_RACE_DISTANCE = 4;
+
+    /** A request failed, or the simulator stopped the node. */
+    private static final Set<String> NOT_FROM_OPERANDS = Set.of("RpcError", "NodeEnded");
 
     private final EventGraph graph;
     private final Facts facts;
@@ -247,7 +251,7 @@ public final class Why {
                 .ifPresent(exception -> {
                     if (exception.source().isPresent()) {
                         derive(reportGuard(exception, "threw that"));
-                    } else if (!StepText.expression(exception).equals("RpcError")) {
+                    } else if (!NOT_FROM_OPERANDS.contains(StepText.expression(exception))) {
                         facts.citeFirst(List.of(exception));
                         explain(operandsOf(exception));
                     }
