@@ -123,6 +123,12 @@ final class Nemesis {
             existing.ifPresent(client -> requireProgress(client, name, topic));
             fault.run();
             holdWhileServing(ofMajority);
+            if (existing.isPresent() && log.scenarios().getLast() == Scenario.ISOLATE_LEADER) {
+                // Until gossip gives up on the others, even a wrong broker would still name them to its clients.
+                cluster.await(
+                        victim.id() + " sees only itself",
+                        () -> victim.client().status().members().size() == 1);
+            }
             existing.ifPresent(client -> requireProgress(client, name + " finds the majority, and", topic));
         } finally {
             existing.ifPresent(LogClient::close);
