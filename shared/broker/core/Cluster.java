@@ -35,10 +35,16 @@ final class Cluster {
     /** A broker is <i>offline</i> after this long without contact with the controller. Elections take less. */
     static final Duration OFFLINE_AFTER = Duration.ofSeconds(6);
 
+    private record GroupName(PartitionId partition, int incarnation) {}
+
     private final Peer self;
     private final RaftNode raft;
     private final LiveMembers members;
     private final Map<PartitionId, Appender> appenders = new ConcurrentHashMap<>();
+
+    /** Each request needs its group several times, and the hash is not cheap. */
+    private final Map<GroupName, UUID> groupIds = new ConcurrentHashMap<>();
+
     private volatile UUID id;
     private volatile Deadline contactEnds = Deadline.after(OFFLINE_AFTER);
 
@@ -71,7 +77,8 @@ final class Cluster {
     }
 
     UUID groupId(PartitionId partition, Assignment assignment) {
-        return groupId(id, partition, assignment.incarnation());
+        return groupIds.computeIfAbsent(
+                new GroupName(partition, assignment.incarnation()), name -> groupId(id, partition, name.incarnation()));
     }
 
     /** Returns this broker's replica of a partition, but none of a topic that it knows to be deleted. */
@@ -95,7 +102,8 @@ final class Cluster {
         return contactEnds.hasPassed();
     }
 
-    void forgetDeletedAppenders() {
+    void forgetDeletedPartitions() {
+        groupIds.clear();
         appenders.keySet().retainAll(metadata().partitions().keySet());
     }
 

@@ -51,7 +51,7 @@ final class Reconciler {
             // Metadata that is behind could make us delete a replica that we have been given since.
             deleteAndOpen(cluster.freshMetadata().partitions());
         }
-        cluster.forgetDeletedAppenders();
+        cluster.forgetDeletedPartitions();
         for (PartitionId partition : cluster.metadata().partitions().keySet()) {
             isDone &= lead(partition);
         }
