@@ -3,6 +3,7 @@ package brokercheck;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 
 /** What the workload needs from a client. Every method blocks, is thread-safe, and can throw {@link RequestException}. */
 public interface LogClient {
@@ -24,6 +25,11 @@ public interface LogClient {
     void commit(Map<String, Long> offsets);
 
     Map<String, Long> committed(List<String> topics);
+
+    /** Asks the broker at which this client began how many brokers there are. Returns nothing without a reply. */
+    default OptionalInt advertisedBrokers() {
+        return OptionalInt.empty();
+    }
 
     /** Stops whatever the client does in the background. */
     default void close() {}

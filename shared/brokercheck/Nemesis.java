@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
@@ -124,14 +125,22 @@ final class Nemesis {
             fault.run();
             holdWhileServing(ofMajority);
             if (existing.isPresent() && log.scenarios().getLast() == Scenario.ISOLATE_LEADER) {
-                // Until gossip gives up on the others, even a wrong broker would still name them to its clients.
-                cluster.await(
-                        victim.id() + " sees only itself",
-                        () -> victim.client().status().members().size() == 1);
+                requireNoLoneView(victim, existing.get());
             }
             existing.ifPresent(client -> requireProgress(client, name + " finds the majority, and", topic));
         } finally {
             existing.ifPresent(LogClient::close);
+        }
+    }
+
+    /** Whether a client is stranded depends on which broker it happens to ask, so also look for the cause. */
+    private void requireNoLoneView(BrokerProcess victim, LogClient client) {
+        cluster.await(
+                victim.id() + " sees only itself",
+                () -> victim.client().status().members().size() == 1);
+        if (client.advertisedBrokers().equals(OptionalInt.of(1))) {
+            throw new ClusterException(victim.id()
+                    + " is cut off, but tells clients that it is the only broker, so they forget the majority");
         }
     }
 

@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.Properties;
 import java.util.Set;
 import java.util.TreeMap;
@@ -29,6 +30,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.CloseOptions;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
@@ -131,6 +133,20 @@ public final class KafkaLogClient implements LogClient {
             }
         });
         return offsets;
+    }
+
+    @Override
+    public OptionalInt advertisedBrokers() {
+        Admin admin = withOwnClassLoader(() -> Admin.create(Map.of("bootstrap.servers", servers)));
+        try {
+            return OptionalInt.of(
+                    attempt(() -> admin.describeCluster().nodes().get(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS))
+                            .size());
+        } catch (RequestException noReply) {
+            return OptionalInt.empty();
+        } finally {
+            admin.close(Duration.ZERO);
+        }
     }
 
     @Override

@@ -55,7 +55,10 @@ final class BrokerCheckTest {
         assertTrue(result.path("msgs_per_op").isNull(), result::toString);
 
         var report = Json.MAPPER.readTree(ReportPage.dataIn(Files.readString(folder.resolve("report.html"))));
-        assertEquals(result.path("ops").asInt(), report.path("operations").size());
+        int reopenedClients = 12; // The report leaves out the "crash" before each client's final polls.
+        assertEquals(
+                result.path("ops").asInt() - reopenedClients,
+                report.path("operations").size());
 
         Check.run("judge", "kafka", history.toString()).exitsWith(ExitCodes.PASS);
     }
