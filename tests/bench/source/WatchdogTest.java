@@ -48,7 +48,12 @@ class WatchdogTest {
                 () -> assertThrows(NodeEnded.class, loop::run).getMessage());
         while (gate.getArrivedParties() == 0) Thread.onSpinWait();
 
-        for (var seen = Seen.at(loop.turns()); seen != null; ) seen = Watchdog.look(loop, seen);
+        for (var seen = Seen.at(loop.turns()); seen != null; ) {
+            // Other tests can keep the node's thread from a carrier, and until it parks it looks busy.
+            if (Watchdog.isWaiting(loop.runner().orElseThrow().getState())) {
+                seen = Watchdog.look(loop, seen);
+            }
+        }
         assertEquals(Hazard.WAITING + ": see deaf.java:7", run.join());
 
         gate.arrive(); // should it come back after all, it ends at its next step
