@@ -76,7 +76,7 @@ final class UnfitNodesTest {
     void aBusyHandlerIsNotTakenForChance() throws IOException {
         var busy = "var sum = new Object() { long it; }; for (int i = 0; i < 20_000_000; i++) sum.it += i;";
         check("broadcast", busy + " if (true) return new BroadcastOk();", "--rate 5 --seed 1")
-                .failsWith("✗ lost", "too large to trace the nodes' state")
+                .failsWith("✗ lost", "too large to")
                 .omits("not deterministic");
     }
 

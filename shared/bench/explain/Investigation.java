@@ -67,7 +67,7 @@ public final class Investigation {
 
     private record TracedRun(Outcome outcome, Trace trace, Optional<Recording> recording) {
         String note() {
-            Optional<String> problem = recording.map(Recording::problem).orElse(Optional.of(Recording.UNSUPPORTED));
+            Optional<String> problem = recording.flatMap(Recording::problem);
             return problem.map(reason -> " " + reason + ", so this explanation does not follow values through it.")
                     .orElse(
                             trace.looksIntoNodes()
