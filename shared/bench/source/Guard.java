@@ -68,14 +68,18 @@ public final class Guard {
 
     private static final Map<Long, Order> orders = new ConcurrentHashMap<>(); // by the thread's number
 
-    private static volatile boolean anyStopped;
+    /**
+     * The highest thread id in {@link #orders}, or 0. A blocked thread may stay there for good, and the threads of later
+     * runs, which have higher ids, should not pay for a lookup at every step.
+     */
+    private static volatile long highestStoppedId;
 
     private Guard() {}
 
     /** Lets the node that runs on {@code thread} end at its next step, and at every further one should it catch that. */
     public static synchronized void stop(Thread thread) {
         orders.put(thread.threadId(), new Order(new WeakReference<>(thread), did(thread)));
-        anyStopped = true;
+        highestStoppedId = Math.max(highestStoppedId, thread.threadId());
         thread.interrupt();
     }
 
@@ -104,12 +108,17 @@ public final class Guard {
     /** Else every step of every node would be slower from then on. */
     static synchronized void forgetTheDead() {
         orders.values().removeIf(Order::isOver);
-        anyStopped = !orders.isEmpty();
+        highestStoppedId = orders.keySet().stream().reduce(0L, Math::max);
     }
 
     /** Called by guarded code at every step that could be one of endlessly many. */
     public static void check() {
-        if (!anyStopped) return;
+        if (highestStoppedId != 0 && Thread.currentThread().threadId() <= highestStoppedId) {
+            throwIfStopped();
+        }
+    }
+
+    private static void throwIfStopped() {
         var order = orders.get(Thread.currentThread().threadId());
         if (order != null) throw NodeEnded.runaway(order.why);
     }
