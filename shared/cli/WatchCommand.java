@@ -92,13 +92,17 @@ final class WatchCommand extends Verb {
 
     /** Opens the workspace of that name or, if there is no such folder, the default one at the exercise of that name. */
     private Workspace open(String name) {
-        Optional<Exercise> exercise = Catalog.read(Repository.root()).find(name);
-        if (exercise.isEmpty() || Files.exists(Path.of(name))) {
+        Catalog catalog = Catalog.read(Repository.root());
+        boolean beginsAnId = catalog.ids().stream().anyMatch(id -> id.regionMatches(true, 0, name, 0, name.length()));
+        if (!beginsAnId || Files.exists(Path.of(name))) {
             return Workspace.locate(Path.of(name));
         }
+        Exercise exercise = catalog.find(name)
+                .orElseThrow(
+                        () -> UserError.ofInput(catalog.noSuchExercise(name).getMessage()));
         Workspace workspace = Workspace.locate(null);
         workspace.repairProgress().ifPresent(out()::println);
-        workspace.select(exercise.get());
+        workspace.select(exercise);
         return workspace;
     }
 

@@ -183,6 +183,9 @@ public final class Cluster<N extends Node> {
      * @throws IllegalArgumentException if a node has or had this id
      */
     public void add(String id) {
+        if (engine.isRetired(id)) {
+            throw new IllegalArgumentException(id + " is retired, so it cannot be added again. Choose a new id");
+        }
         requireUnused(List.of(id));
         change(NodeChange.Kind.ADD, id);
     }

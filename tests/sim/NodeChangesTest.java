@@ -52,7 +52,8 @@ class NodeChangesTest {
         assertTrue(cluster.engine().faults().log().wasOut("n1", sinceNanos));
         assertFalse(cluster.engine().faults().log().wasDisturbedSince(sinceNanos));
         assertThrows(IllegalStateException.class, () -> cluster.restart("n1"));
-        assertThrows(IllegalArgumentException.class, () -> cluster.add("n1"));
+        var refusal = assertThrows(IllegalArgumentException.class, () -> cluster.add("n1"));
+        assertEquals("n1 is retired, so it cannot be added again. Choose a new id", refusal.getMessage());
     }
 
     @Test

@@ -102,6 +102,14 @@ class WorkshopVerbsTest {
     }
 
     @Test
+    void watchListsTheExercisesForAnIncompleteId() {
+        var result = Check.run("watch", "9");
+
+        assertEquals(ExitCodes.NO_INPUT, result.exit());
+        assertContains(result.err(), "there is no exercise \"9\"", "9a, 9b, 9c");
+    }
+
+    @Test
     void aTypoGetsASuggestion() {
         var result = inWorkspace("hint", "3cbug");
 
