@@ -25,6 +25,8 @@
 //RUNTIME_OPTIONS -XX:-UseG1GC -XX:-UseSerialGC -XX:-UseShenandoahGC -XX:-UseZGC -XX:+UseParallelGC -Xmn512m
 // The quick tests end before the optimising compiler repays its work. The long ones turn it on again:
 //RUNTIME_OPTIONS -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m
+// Every node has its own classes, so that compiler never rests. Inlining less halves its work:
+//RUNTIME_OPTIONS -XX:FreqInlineSize=100 -XX:InlineSmallCode=1000
 //RUNTIME_OPTIONS -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Xlog:pagesize=off
 //RUNTIME_OPTIONS --enable-native-access=ALL-UNNAMED
 //RUNTIME_OPTIONS --sun-misc-unsafe-memory-access=allow
@@ -83,6 +85,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 import sim.runtime.NodeOutput;
+import testing.ClassArchive;
 import testing.ForkedTests;
 import testing.ForkedTests.Counts;
 import testing.RealTime;
@@ -202,6 +205,9 @@ public final class Tests implements Callable<Integer> {
                 throw usageError((runsLong ? "No long test has '" : "No test has '") + pattern
                         + "' in the name of its class or method.");
             Thread.ofPlatform().daemon().name("deadline").start(report::watch);
+            if (runsLong && pattern.isEmpty() && group == Group.QUICK) {
+                ClassArchive.create();
+            }
             var realTime = new FutureTask<>(() -> fork(Group.REAL_TIME, report));
             Thread.ofPlatform().daemon().start(realTime);
             session.getLauncher().execute(plan, report);

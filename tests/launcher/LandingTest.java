@@ -23,7 +23,7 @@ import testing.CommandResult;
 @DisabledOnOs(OS.WINDOWS)
 class LandingTest {
     private static final Path TOOLS =
-            Clone.link("bash cat cp date dirname grep head mktemp rm sed sh tail tee timeout wc mkdir tar");
+            Clone.link("bash cat cp date dirname grep head mktemp nice rm sed sh tail tee timeout wc mkdir tar");
 
     private static final String STAGES = """
         {

@@ -16,6 +16,7 @@ public final class Jvm {
     public static List<String> command(List<String> options, Class<?> main, String... arguments) {
         var command = new ArrayList<>(List.of(Children.java().toString(), QUICK_START));
         command.add("-Dbench.root=" + Path.of("").toAbsolutePath());
+        command.addAll(ClassArchive.options());
         command.addAll(options);
         command.addAll(List.of("-cp", System.getProperty("java.class.path"), main.getName()));
         command.addAll(List.of(arguments));
