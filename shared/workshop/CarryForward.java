@@ -68,12 +68,12 @@ public final class CarryForward {
         Optional<BaseClass> base = BaseClass.of(starter, className);
         if (base.isPresent()) {
             newNames.put(node.name(), base.get().name());
-            var baseCode = code.renamed(newNames).text();
+            var baseCode = code.renamed(newNames);
             var withNewMain = ExerciseSource.withMainClass(baseCode, className);
             return base.get().replacedBy(new JavaText(withNewMain));
         }
         newNames.put(node.name(), className);
-        var renamed = ExerciseSource.renamed(code.withJavadoc(node, task).text(), newNames);
+        var renamed = ExerciseSource.renamed(code.withJavadoc(node, task), newNames);
         return withDirectivesOf(starter.text(), renamed);
     }
 

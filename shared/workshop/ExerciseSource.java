@@ -48,8 +48,8 @@ public final class ExerciseSource {
     }
 
     /** Renames types, in the code and in the {@code //MAIN} directive. */
-    static String renamed(String source, Map<String, String> newNames) {
-        var code = new JavaText(source).renamed(newNames).text();
+    static String renamed(JavaText source, Map<String, String> newNames) {
+        var code = source.renamed(newNames);
         return MAIN.matcher(code).replaceAll(directive -> {
             var name = newNames.getOrDefault(directive.group(2), directive.group(2));
             return Matcher.quoteReplacement(directive.group(1) + name);
@@ -73,16 +73,17 @@ public final class ExerciseSource {
         source = PATH_TO_ROOT.matcher(source).replaceAll("../");
         source = BOOK_TAG.matcher(source).replaceAll("");
         var mainClass = mainClass(source).orElseThrow(() -> new IllegalStateException(file + " has no //MAIN line"));
-        Map<String, String> newNames = partNames(source, ownTypes, exercise);
+        var code = new JavaText(source);
+        Map<String, String> newNames = partNames(code, ownTypes, exercise);
         newNames.put(mainClass, className(exercise));
-        return renamed(source, newNames);
+        return renamed(code, newNames);
     }
 
     /** Maven and IDEs compile all exercises together, so the part {@code RaftLog} becomes {@code RaftLog8c} in 8c. */
-    private static Map<String, String> partNames(String source, List<JavaText.Type> ownTypes, Exercise exercise) {
+    private static Map<String, String> partNames(JavaText source, List<JavaText.Type> ownTypes, Exercise exercise) {
         String suffix = className(exercise).substring("Stage".length());
         var newNames = new HashMap<String, String>();
-        new JavaText(source).topLevelTypes().forEach(type -> newNames.put(type.name(), type.name() + suffix));
+        source.topLevelTypes().forEach(type -> newNames.put(type.name(), type.name() + suffix));
         ownTypes.forEach(type -> newNames.remove(type.name()));
         return newNames;
     }

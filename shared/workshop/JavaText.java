@@ -90,7 +90,7 @@ final class JavaText {
     }
 
     /** Replaces each identifier that is a key of {@code newNames}, except after a dot, as in {@code Map.Entry}. */
-    JavaText renamed(Map<String, String> newNames) {
+    String renamed(Map<String, String> newNames) {
         var result = new StringBuilder();
         int copied = 0;
         for (int i = 0; i < tokens.size(); i++) {
@@ -100,7 +100,7 @@ final class JavaText {
                 copied = tokens.get(i).end();
             }
         }
-        return new JavaText(result.append(text, copied, text.length()).toString());
+        return result.append(text, copied, text.length()).toString();
     }
 
     private boolean declaresType(int index) {
