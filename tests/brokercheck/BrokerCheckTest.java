@@ -9,6 +9,7 @@ import bench.run.Outcome;
 import bench.run.Verdict;
 import bench.support.ExitCodes;
 import bench.support.Folders;
+import broker.Broker;
 import broker.EarlyAcknowledgement;
 import cli.Check;
 import java.io.IOException;
@@ -97,7 +98,8 @@ final class BrokerCheckTest {
     @Test
     @Tag(RealTime.ALONE)
     void aRunWithoutFaultsIsVacuous() {
-        var outcome = judge(BrokerProgram.build(), "--time-limit", "5", "--nemesis-interval", "1000");
+        var program = BrokerProgram.of(Jvm.command(Broker.class));
+        var outcome = judge(program, "--time-limit", "5", "--nemesis-interval", "1000");
         assertEquals(Verdict.VACUOUS, outcome.verdict(), outcome.opinion()::toString);
         assertEquals(BrokerRun.NO_FAULT, outcome.opinion().vacuous());
     }

@@ -84,27 +84,28 @@ class LandingTest {
         for (String tool : List.of("mvn", "npm", "kcat", "chromium")) {
             Files.delete(folder.resolve("bin", tool));
         }
-        assertContains(run("", "", 21, 0), "test in my café", "0 failed, 3 skipped");
+        assertContains(run("", "", 22, 0), "test in my café", "0 failed, 3 skipped");
         assertEquals(
                 List.of("apt-get", "chromium", "kcat", "mvn", "npm", "promtool"), Clone.names(folder.resolve("bin")));
     }
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        check      | exit 0                            | 19 | 2
-        check      | verdicts pass                     | 20 | 1
-        check      | verdicts pass; exit 70            | 20 | 1
-        check      | verdicts pass fail; exit 1        | 20 | 1
-        check      | verdicts pass vacuous; exit 2     | 20 | 1
-        check      | verdicts pass pass; exit 74       | 21 | 1
-        test       | echo 4 passed, 1 failed; exit 1   | 20 | 1
-        test       | echo 5 passed, 0 failed; exit 143 | 21 | 1
-        test       | echo no count; exit 1             | 16 | 1
-        test-long  | echo 3 passed, 2 failed; exit 1   | 19 | 2
-        test-book  | exit 69                           | 16 | 1
-        lint       | exit 1                            | 20 | 1
-        javascript | exit 1                            | 20 | 1
-        mvn        | exit 1                            | 20 | 1
+        check      | exit 0                            | 20 | 2
+        check      | verdicts pass                     | 21 | 1
+        check      | verdicts pass; exit 70            | 21 | 1
+        check      | verdicts pass fail; exit 1        | 21 | 1
+        check      | verdicts pass vacuous; exit 2     | 21 | 1
+        check      | verdicts pass pass; exit 74       | 22 | 1
+        test       | echo 4 passed, 1 failed; exit 1   | 21 | 1
+        test       | echo 5 passed, 0 failed; exit 143 | 22 | 1
+        test       | echo no count; exit 1             | 17 | 1
+        test-long  | echo 3 passed, 2 failed; exit 1   | 20 | 2
+        test-book  | exit 69                           | 17 | 1
+        lint       | exit 1                            | 21 | 1
+        format     | exit 1                            | 21 | 1
+        javascript | exit 1                            | 21 | 1
+        mvn        | exit 1                            | 21 | 1
         """)
     void aStepThatFailsOrEndsEarlyFailsTheRun(String step, String instead, int passed, int failed) throws IOException {
         run(step, instead, passed, failed);
@@ -114,13 +115,13 @@ class LandingTest {
     @CsvSource({"mvn, install it: E: no route", "chromium, install it: E: no route", "promtool, download it"})
     void aToolThatCannotBeInstalledFailsTheRun(String tool, String reason) throws IOException {
         Files.delete(folder.resolve("bin", tool));
-        assertContains(run("apt-get", "echo E: no route; exit 100", 20, 1), "apt-get cannot " + reason);
+        assertContains(run("apt-get", "echo E: no route; exit 100", 21, 1), "apt-get cannot " + reason);
     }
 
     @Test
     void withoutAPackageManagerTheBrowserIsAskedFor() throws IOException {
         Files.delete(folder.resolve("bin/chromium"));
         Files.delete(folder.resolve("bin/apt-get"));
-        assertContains(run("", "", 20, 1), "there is no apt-get to install it. Put chromium on the PATH.");
+        assertContains(run("", "", 21, 1), "there is no apt-get to install it. Put chromium on the PATH.");
     }
 }

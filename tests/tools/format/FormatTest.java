@@ -6,9 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.format.Format.Unreadable;
@@ -18,16 +16,6 @@ class FormatTest {
 
     private String format(String text) throws Unreadable {
         return format.format(Path.of("X.java"), text);
-    }
-
-    @Test
-    @Tag("long")
-    void everySourceIsFormatted() throws IOException {
-        var sources = new ArrayList<Path>();
-        for (var folder : TextTest.OURS) {
-            sources.addAll(Format.sources(Path.of(folder)));
-        }
-        assertEquals(List.of(), format.changes(sources), "run ./jbang format");
     }
 
     @Test
