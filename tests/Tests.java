@@ -25,7 +25,7 @@
 //RUNTIME_OPTIONS -XX:-UseG1GC -XX:-UseSerialGC -XX:-UseShenandoahGC -XX:-UseZGC -XX:+UseParallelGC -Xmn512m
 // The quick tests end before the optimising compiler repays its work. The long ones turn it on again:
 //RUNTIME_OPTIONS -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m
-// Every node has its own classes, so that compiler never rests. Inlining less halves its work:
+// Every node brings new classes to compile. Less inlining makes that cheaper:
 //RUNTIME_OPTIONS -XX:FreqInlineSize=100 -XX:InlineSmallCode=1000
 //RUNTIME_OPTIONS -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Xlog:pagesize=off
 //RUNTIME_OPTIONS --enable-native-access=ALL-UNNAMED
@@ -64,6 +64,7 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.platform.engine.FilterResult;
 import org.junit.platform.engine.TestDescriptor;
 import org.junit.platform.engine.TestExecutionResult;
@@ -146,7 +147,16 @@ public final class Tests implements Callable<Integer> {
             if (test.getTags().contains(TestTag.create(RealTime.TAG))) {
                 return REAL_TIME;
             }
-            return test.getTags().contains(Tests.LONG) ? LONG : QUICK;
+            if (!test.getTags().contains(Tests.LONG)) {
+                return QUICK;
+            }
+            // An isolated test holds up its whole JVM, so it goes to the JVM that has less to do.
+            return isIsolated(test) ? REAL_TIME : LONG;
+        }
+
+        private static boolean isIsolated(TestDescriptor test) {
+            return test.getSource().orElse(null) instanceof MethodSource method
+                    && method.getJavaClass().isAnnotationPresent(Isolated.class);
         }
 
         /** Returns how many classes run at a time. In every group, some wait for processes. */
@@ -205,7 +215,8 @@ public final class Tests implements Callable<Integer> {
                 throw usageError((runsLong ? "No long test has '" : "No test has '") + pattern
                         + "' in the name of its class or method.");
             Thread.ofPlatform().daemon().name("deadline").start(report::watch);
-            if (runsLong && pattern.isEmpty() && group == Group.QUICK) {
+            boolean forksAllLongTests = runsLong && pattern.isEmpty() && group == Group.QUICK;
+            if (forksAllLongTests) {
                 ClassArchive.create();
             }
             var realTime = new FutureTask<>(() -> fork(Group.REAL_TIME, report));

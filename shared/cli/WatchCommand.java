@@ -93,8 +93,8 @@ final class WatchCommand extends Verb {
     /** Opens the workspace of that name or, if there is no such folder, the default one at the exercise of that name. */
     private Workspace open(String name) {
         Catalog catalog = Catalog.read(Repository.root());
-        boolean beginsAnId = catalog.ids().stream().anyMatch(id -> id.regionMatches(true, 0, name, 0, name.length()));
-        if (!beginsAnId || Files.exists(Path.of(name))) {
+        boolean looksLikeExercise = catalog.ids().stream().anyMatch(id -> id.startsWith(name));
+        if (!looksLikeExercise || Files.exists(Path.of(name))) {
             return Workspace.locate(Path.of(name));
         }
         Exercise exercise = catalog.find(name)

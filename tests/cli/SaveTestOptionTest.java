@@ -11,13 +11,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
-import testing.RealTime;
 import testnode.TestNodeRun;
 import workshop.ExerciseSource;
 import workshop.Setup;
@@ -40,7 +40,7 @@ class SaveTestOptionTest {
                 .toList();
     }
 
-    @RealTime
+    @Tag("long")
     @ParameterizedTest(name = "{0}")
     @MethodSource("findTheBugExercises")
     void theStepsFailOnTheStarterAndPassOnTheSolution(String id) throws IOException {
@@ -51,7 +51,7 @@ class SaveTestOptionTest {
         assertContains(source, needsNoClient ? ".faults(FaultSchedule" : ".operation(");
     }
 
-    @RealTime
+    @Tag("long")
     @ParameterizedTest(name = "{0} {1}")
     @CsvSource({
         "3c, --no-story, --nemesis partition",
@@ -64,7 +64,7 @@ class SaveTestOptionTest {
         assertTrue(source.contains(expected) && !source.contains(".operation("), source);
     }
 
-    @RealTime
+    @Tag("long")
     @ParameterizedTest(name = "{0}")
     @CsvSource({"--stress, .faults(FaultSchedule", "--stress --no-story, .faultPace("})
     void aStressRunIsSavedWithNamedSettings(String options, String expected) throws IOException {

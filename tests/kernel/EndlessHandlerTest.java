@@ -3,12 +3,12 @@ package kernel;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
-import testing.RealTime;
 
 /** The watchdog stops a handler that never returns. That takes seconds, so two handlers run at once. */
-@RealTime
+@Tag("long")
 @Isolated
 class EndlessHandlerTest {
     private static void assertBothStopped(String what, String first, String second) {

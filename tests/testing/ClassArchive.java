@@ -1,5 +1,6 @@
 package testing;
 
+import bench.support.ExitCodes;
 import bench.support.Folders;
 import broker.Broker;
 import brokercheck.Ports;
@@ -11,7 +12,7 @@ import java.util.List;
 
 /**
  * A class data sharing (CDS) archive for the brokers and judges that the long tests start with {@link Jvm}. It holds
- * their classes already parsed and verified, which halves the processor time of a start.
+ * their classes already parsed and verified, so they start faster.
  */
 public final class ClassArchive {
     private static final String PROPERTY = "tests.classArchive";
@@ -28,7 +29,7 @@ public final class ClassArchive {
         List<String> options = List.of("-XX:ArchiveClassesAtExit=" + archive);
         CommandResult training = CommandResult.of(Jvm.command(options, ClassArchive.class, brokerData.toString()));
         Folders.delete(brokerData);
-        if (Files.exists(archive)) {
+        if (training.exit() == 0 && Files.exists(archive)) {
             System.setProperty(PROPERTY, archive.toString());
         } else {
             System.err.println("Continuing without a class archive:\n" + training.output());
@@ -55,9 +56,12 @@ public final class ClassArchive {
                 "--cluster-port=" + ports.cluster(),
                 "--kafka-port=" + ports.kafka()
             });
-            Check.line("check tests/gallery/nodes/2-no-node.java --seed 1 --time-limit 1");
-        } finally {
-            Runtime.getRuntime().halt(0); // The broker's threads would keep the JVM alive.
+            Check.line("check tests/gallery/nodes/2-no-node.java --seed 1 --time-limit 1")
+                    .exitsWith(ExitCodes.FAIL);
+        } catch (RuntimeException | Error e) {
+            e.printStackTrace();
+            Runtime.getRuntime().halt(1);
         }
+        Runtime.getRuntime().halt(0); // The broker's threads would keep the JVM alive.
     }
 }

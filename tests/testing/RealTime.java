@@ -7,8 +7,6 @@ import org.junit.jupiter.api.Tag;
 /**
  * Marks a long test that mostly waits for brokers or other processes. Such tests run beside the others, but in a JVM of
  * their own: a simulation keeps its carrier thread, and would delay their virtual threads by seconds.
- *
- * <p>It also suits a long test that is {@code @Isolated}, because the other JVM keeps the cores busy meanwhile.
  */
 @Retention(RetentionPolicy.RUNTIME)
 @Tag("long")

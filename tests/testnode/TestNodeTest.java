@@ -11,13 +11,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 import testing.CommandResult;
-import testing.RealTime;
 
-@RealTime
+@Tag("long")
 @Isolated
 class TestNodeTest {
     private static final String COUNTER = """
