@@ -36,6 +36,9 @@ class ElectionNode extends Node {
     /** One lost heartbeat does not cause an election. */
     static final Duration HEARTBEAT_INTERVAL = ELECTION_TIMEOUT.dividedBy(3);
 
+    /** While elections fail, the random part of the timeout grows to this many times its usual range. */
+    private static final int MAX_SPREAD = 5;
+
     // tag::messages[]
     record Status() implements Request<StatusOk> {}
 
@@ -110,9 +113,13 @@ class ElectionNode extends Node {
     // end::term[]
 
     // tag::timer[]
+    /** The elections that this node has begun since it last knew a leader. */
+    private int electionsInARow;
+
     /** The timeout is random, so that one node usually has its votes before a second becomes a candidate. */
     void resetElectionTimer() {
-        long extraNanos = random().nextLong(ELECTION_TIMEOUT.toNanos());
+        int spread = Math.min(1 + electionsInARow, MAX_SPREAD);
+        long extraNanos = random().nextLong(ELECTION_TIMEOUT.toNanos() * spread);
         electionTimer.reset(ELECTION_TIMEOUT.plusNanos(extraNanos));
     }
     // end::timer[]
@@ -123,6 +130,7 @@ class ElectionNode extends Node {
         role = Role.CANDIDATE;
         leader = null;
         votes.clear();
+        electionsInARow++;
         resetElectionTimer(); // If the vote is split, the next term begins.
 
         RequestVote request = voteRequest();
@@ -178,6 +186,7 @@ class ElectionNode extends Node {
         invariants.agree("leader of term " + currentTerm, id()); // Election Safety
         hints.label("role", "leader");
         hints.mark("became leader");
+        electionsInARow = 0;
         role = Role.LEADER;
         leader = id();
         electionTimer.cancel();
@@ -203,6 +212,7 @@ class ElectionNode extends Node {
 
     /** Accepts the leader of the current term. A candidate has lost its election then. */
     void follow(String sender) {
+        electionsInARow = 0;
         role = Role.FOLLOWER;
         leader = sender;
         resetElectionTimer();

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import node.Condition;
+import node.Notice;
 import node.Request;
 import node.RpcError;
 import tools.jackson.databind.node.StringNode;
@@ -29,8 +30,7 @@ class MembershipNode extends SnapshotNode {
     private static final int CATCH_UP_ROUNDS = 5;
 
     /** Long enough for the leader to bring a learner up to date, and to commit the change. */
-    private static final Duration CHANGE_TIMEOUT =
-            ELECTION_TIMEOUT.multipliedBy(CATCH_UP_ROUNDS).plus(ATTEMPT_TIMEOUT);
+    private static final Duration CHANGE_TIMEOUT = ATTEMPT_TIMEOUT.multipliedBy(CATCH_UP_ROUNDS + 1);
 
     private static final String SNAPSHOT_KEY = "raft configuration";
 
@@ -45,11 +45,17 @@ class MembershipNode extends SnapshotNode {
     /** The configuration as of {@code lastApplied}. */
     Configuration committed;
 
+    /** The highest {@link CommittedTerm} that this node has received. */
+    private long committedTerm;
+
     private final Condition replied = new Condition(this);
 
     MembershipNode() {
         on(AddMember.class, this::addMember);
         on(RemoveMember.class, this::removeMember);
+        on(CommittedTerm.class, notice -> {
+            committedTerm = Math.max(committedTerm, notice.term());
+        });
         whenInitialised(() -> {
             if (committed == null) { // Otherwise it has been recovered from a snapshot.
                 committed = Configuration.initial(nodes());
@@ -58,15 +64,17 @@ class MembershipNode extends SnapshotNode {
     }
 
     // tag::latest[]
-    /** Returns the last configuration in the log, committed or not. */
-    Configuration latest() {
-        for (long index = log.lastIndex(); index > lastApplied; index--) {
-            Optional<Configuration> found = log.get(index).command().flatMap(Configuration::in);
-            if (found.isPresent()) {
-                return found.get();
-            }
+    /** Returns the committed configuration, followed by any later ones in the log. */
+    private List<Configuration> configurations() {
+        var found = new ArrayList<>(List.of(committed));
+        for (long index = lastApplied + 1; index <= log.lastIndex(); index++) {
+            log.get(index).command().flatMap(Configuration::in).ifPresent(found::add);
         }
-        return committed;
+        return found;
+    }
+
+    Configuration latest() {
+        return configurations().getLast();
     }
 
     @Override
@@ -130,7 +138,7 @@ class MembershipNode extends SnapshotNode {
             long target = log.lastIndex();
             Progress learner = followers.computeIfAbsent(node, _ -> new Progress(target + 1));
             replicate(node);
-            boolean hasCaughtUp = replied.await(() -> learner.matchIndex >= target, ELECTION_TIMEOUT);
+            boolean hasCaughtUp = replied.await(() -> learner.matchIndex >= target, ATTEMPT_TIMEOUT);
             if (hasCaughtUp) {
                 return;
             }
@@ -177,7 +185,7 @@ class MembershipNode extends SnapshotNode {
     /** A node stands until its removal is committed, because it may be the only one that has that entry. */
     @Override
     void startElection() {
-        if (latest().isNew(id()) || isRemoved(id())) {
+        if (latest().isNew(id()) || isRemoved(id()) || log.lastTerm() < committedTerm) {
             leader = null;
         } else {
             super.startElection();
@@ -191,15 +199,33 @@ class MembershipNode extends SnapshotNode {
             super.receiveVote(reply, voter);
         }
     }
+    // end::elections[]
 
-    /** A removed follower gets no more heartbeats, and each of its elections would depose the leader. */
+    // tag::outsiders[]
+    /** A node gets heartbeats until its removal is committed, although its vote and its copy no longer count. */
+    @Override
+    List<String> otherMembers() {
+        return configurations().stream()
+                .flatMap(configuration -> configuration.members().stream())
+                .filter(member -> !member.equals(id()))
+                .distinct()
+                .toList();
+    }
+
+    /** An entry of this term is committed, so a candidate whose log ends in an earlier term cannot win. */
+    record CommittedTerm(long term) implements Notice {}
+
+    /** Any other node keeps timing out, and each of its elections would depose the leader. */
     @Override
     void receiveVoteRequest(RequestVote request, String candidate) {
-        if (!isRemoved(candidate)) {
+        boolean mayBeNewMember = isUpToDate(request) && !isRemoved(candidate);
+        if (otherMembers().contains(candidate) || mayBeNewMember) {
             super.receiveVoteRequest(request, candidate);
+        } else {
+            send(candidate, new CommittedTerm(log.termAt(commitIndex)));
         }
     }
-    // end::elections[]
+    // end::outsiders[]
 
     // tag::snapshot[]
     @Override

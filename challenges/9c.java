@@ -30,7 +30,7 @@ import tools.jackson.databind.JsonNode;
  */
 class TwoPhaseCommitNode extends MigrationNode {
     /** A leader gives up on a coordinator after one to two times this long. Safety does not depend on it. */
-    private static final Duration RECOVERY_INTERVAL = Duration.ofSeconds(1);
+    private static final Duration RECOVERY_INTERVAL = Duration.ofSeconds(3);
 
     record Txn(List<Transaction.Step> txn) implements Request<TxnOk> {}
 

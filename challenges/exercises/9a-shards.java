@@ -24,7 +24,7 @@ import tools.jackson.databind.node.StringNode;
  */
 class Stage9a extends GroupNode {
     /** A node starts no further attempt for a request after this long. */
-    private static final Duration PATIENCE = ATTEMPT_TIMEOUT.multipliedBy(3);
+    private static final Duration PATIENCE = Duration.ofSeconds(2);
 
     private static final Duration FIRST_PAUSE = Duration.ofMillis(25);
 

@@ -1,14 +1,18 @@
 //SOURCES ../8d.java
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import node.Condition;
 import node.Invariants;
 import node.Json;
 import node.Loop;
@@ -26,6 +30,9 @@ import tools.jackson.databind.node.StringNode;
 abstract class GroupNode extends SnapshotNode {
     private static final int GROUP_SIZE = 3;
 
+    /** A leader that gives up on an entry only invites another copy, so it waits as long as any client does. */
+    private static final Duration COMMIT_TIMEOUT = Duration.ofSeconds(5);
+
     private record StatePart(Supplier<JsonNode> save, Consumer<JsonNode> restore) {}
 
     /** These hold across all groups. Those in {@code invariants} hold within this node's group. */
@@ -37,6 +44,8 @@ abstract class GroupNode extends SnapshotNode {
 
     /** By group, the position among its members of the one that last replied as its leader. */
     private final Map<Integer, Integer> knownLeaders = new HashMap<>();
+
+    private final Condition attemptEnded = new Condition(this);
 
     GroupNode() {
         whenInitialised(() -> {
@@ -85,8 +94,19 @@ abstract class GroupNode extends SnapshotNode {
         stateParts.put(Json.typeOf(type), part);
     }
 
+    // tag::call[]
+    /** The attempts of one {@link #call}. */
+    private static final class Attempts<R> {
+        /** The members that have been asked, and have neither replied nor timed out. */
+        final Set<String> open = new HashSet<>();
+
+        /** Returns the leader's reply, or throws its refusal. It is null until one of them has arrived. */
+        Supplier<R> outcome;
+    }
+
     /**
-     * Has a group commit and apply a command, and awaits the reply. It tries each member once, to find the leader.
+     * Has a group commit and apply a command, and awaits the reply. It asks each member at most once, to find the
+     * leader. A silent member may be a slow leader, so its attempt stays open while the next member is asked.
      *
      * @throws RpcError the handler's refusal, or {@code TIMEOUT} if no leader replied. In both cases, another copy of
      *     the command may have been applied, or may be applied later.
@@ -94,20 +114,38 @@ abstract class GroupNode extends SnapshotNode {
     <C extends Record & Request<R>, R extends Record> R call(int group, C command) {
         List<String> members = membersOf(group);
         int first = knownLeaders.getOrDefault(group, 0);
-        for (int i = 0; i < members.size(); i++) {
-            int position = (first + i) % members.size();
-            try {
-                R reply = rpc(members.get(position), command, ATTEMPT_TIMEOUT);
-                knownLeaders.put(group, position);
-                return reply;
-            } catch (RpcError e) {
-                if (e.code() != RpcError.TIMEOUT && e.code() != RpcError.TEMPORARILY_UNAVAILABLE) {
-                    knownLeaders.put(group, position);
+        var attempts = new Attempts<R>();
+        for (int i = 0; i < members.size() && attempts.outcome == null; i++) {
+            String member = members.get((first + i) % members.size());
+            attempts.open.add(member);
+            go(() -> attempt(group, member, command, attempts));
+            attemptEnded.await(() -> attempts.outcome != null || !attempts.open.contains(member), ATTEMPT_TIMEOUT);
+        }
+        attemptEnded.await(() -> attempts.outcome != null || attempts.open.isEmpty());
+        if (attempts.outcome == null) {
+            throw new RpcError(RpcError.TIMEOUT, "no leader of group " + group + " replied");
+        }
+        return attempts.outcome.get();
+    }
+    // end::call[]
+
+    /** The kernel chooses the timeout, which grows when this member's replies take longer. */
+    private <C extends Record & Request<R>, R extends Record> void attempt(
+            int group, String member, C command, Attempts<R> attempts) {
+        try {
+            R reply = rpc(member, command);
+            knownLeaders.put(group, membersOf(group).indexOf(member));
+            attempts.outcome = () -> reply;
+        } catch (RpcError e) {
+            if (e.code() != RpcError.TIMEOUT && e.code() != RpcError.TEMPORARILY_UNAVAILABLE) {
+                knownLeaders.put(group, membersOf(group).indexOf(member));
+                attempts.outcome = () -> {
                     throw e;
-                }
+                };
             }
         }
-        throw new RpcError(RpcError.TIMEOUT, "no leader of group " + group + " replied");
+        attempts.open.remove(member);
+        attemptEnded.signalAll();
     }
 
     /** Runs a task in the background. If a request fails, the task ends, so something else must try again. */
@@ -138,7 +176,7 @@ abstract class GroupNode extends SnapshotNode {
         Loop.Await<Record> reply = promise();
         awaitedReplies.put(command, reply);
         append(new RaftLog.Entry(currentTerm, Optional.of(command)));
-        if (!applied.await(() -> !awaitedReplies.containsKey(command), ATTEMPT_TIMEOUT)) {
+        if (!applied.await(() -> !awaitedReplies.containsKey(command), COMMIT_TIMEOUT)) {
             awaitedReplies.remove(command);
             throw new RpcError(RpcError.TIMEOUT, "not committed yet");
         }

@@ -167,6 +167,7 @@ final class ExerciseCatalogTest {
                 AuditVerdict.LOCKED_KEY,
                 AuditVerdict.NEEDLESS_ABORT,
                 AuditVerdict.LEFTOVER_DATA,
+                AuditVerdict.FALSE_MOVE,
                 Outcome.NODE_FAILURE,
                 Simulation.HAZARD,
                 Simulation.JBANG_FAILS,

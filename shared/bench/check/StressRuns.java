@@ -3,6 +3,7 @@ package bench.check;
 import bench.run.Limits;
 import bench.run.ProcessFaults;
 import bench.run.Stage;
+import bench.run.StageRuns;
 import bench.run.Stress;
 import bench.run.StressStyle;
 import bench.run.Trial;
@@ -12,6 +13,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.random.RandomGenerator;
 import sim.fault.Chance;
@@ -60,27 +62,16 @@ public final class StressRuns implements RunSeries {
     /** Enough to ask each node for each type of operation several times in the calm period, or in an ambush. */
     private static final double STEADY_RATE = 20;
 
-    /** A stressed stage keeps some official runs, which have longer partitions and more operations than any other. */
-    private static final int RUNS_PER_OFFICIAL_RUN = 25;
-
-    /** Each run of several groups costs as much as several runs of one. */
-    private static final int RUNS_WITH_GROUPS = 48;
-
-    /** Only a run without faults can show that a group keeps data that it has given away. */
-    private static final long SEED_WITHOUT_FAULTS = 2;
-
-    /** Five nodes have ten minorities, which makes a long failover run. */
-    private static final List<Integer> FAILOVER_SIZES = List.of(3, 3, 5);
+    /** A stage keeps its own runs only if the user has set nothing else. */
+    private static final Set<String> LATENCY_OPTIONS = Set.of("--latency", "--latency-dist");
 
     private static final double MIN_LATENCY_MILLIS = 1;
-    private static final double MAX_LATENCY_MILLIS = 20;
 
     private final Trial base;
     private final List<String> given;
     private final Backend backend;
     private final List<Fault> allowed;
-    private final boolean requiresRecovery;
-    private final boolean isPlainConsensusCheck;
+    private final Optional<StageRuns> ofStage;
 
     /**
      * @param trials the runs that the target would get without stress
@@ -93,8 +84,7 @@ public final class StressRuns implements RunSeries {
         this.allowed = allowedFaults(target).stream()
                 .filter(fault -> backend == Backend.SIMULATOR || ProcessFaults.isPossible(fault))
                 .toList();
-        this.requiresRecovery = target.stage().filter(Stage::isStressed).isPresent();
-        this.isPlainConsensusCheck = requiresRecovery && given.isEmpty();
+        this.ofStage = target.stage().flatMap(Stage::stressRuns);
     }
 
     /** Without a stage, nothing says that the nodes should survive a crash. */
@@ -123,38 +113,13 @@ public final class StressRuns implements RunSeries {
 
     @Override
     public Trial trial(long seed) {
-        if (isPlainConsensusCheck && seed % RUNS_PER_OFFICIAL_RUN == 1) {
-            return base;
-        }
-        if (isPlainConsensusCheck && hasGroups() && seed == SEED_WITHOUT_FAULTS) {
-            return ConsensusRuns.withoutFaults(base, sizes().getFirst());
-        }
         RandomGenerator random = new Randomness(seed).stream("stress run");
-        StressStyle style = isPlainConsensusCheck ? StressStyle.ofConsensus(seed) : StressStyle.of(seed);
-        if (style == StressStyle.FAILOVER) {
-            return failover(seed, random);
-        }
-        if (isPlainConsensusCheck && hasGroups() && style.isCongested()) {
-            return ConsensusRuns.lateMessages(base, seed, sizes().getFirst());
-        }
-        if (style == StressStyle.DIVERGENCE) {
-            return ConsensusRuns.divergence(base, seed);
-        }
-        return drawn(seed, random);
-    }
-
-    /** The first one is the plainest, because a learner sees it first and processes get no other. */
-    private Trial failover(long seed, RandomGenerator random) {
-        boolean isFirst = seed <= Backend.PROCESSES.runs;
-        if (hasGroups()) {
-            return isFirst
-                    ? ConsensusRuns.failoverOfGroups(base, seed, sizes().getFirst(), 3, List.of(Fault.PARTITION))
-                    : ConsensusRuns.failoverOfGroups(base, seed, Chance.oneOf(sizes(), random), 6, allowed);
-        }
-        return isFirst
-                ? ConsensusRuns.failover(base, seed, 3, 0, List.of(Fault.PARTITION))
-                : ConsensusRuns.failover(
-                        base, seed, Chance.oneOf(FAILOVER_SIZES, random), drawLatencyMillis(random), allowed);
+        var draw = new StageRuns.Draw(seed, base, allowed, random, () -> chooseLatencyMillis(random));
+        boolean isOnlyLatencyGiven =
+                given.stream().filter(word -> word.startsWith("--")).allMatch(LATENCY_OPTIONS::contains);
+        return ofStage.filter(_ -> isOnlyLatencyGiven)
+                .flatMap(runs -> runs.trial(draw))
+                .orElseGet(() -> drawn(seed, random));
     }
 
     private Trial drawn(long seed, RandomGenerator random) {
@@ -177,37 +142,24 @@ public final class StressRuns implements RunSeries {
         Duration pace = choose("--nemesis-interval", official.nemesisInterval(), seconds(paceSeconds));
 
         Options options = withCluster(choose("--rate", official.rate(), rate), timeLimit, random)
-                .delayedBy(
-                        choose("--latency", official.latencyMillis(), drawLatencyMillis(random)),
-                        choose(
-                                "--latency-dist",
-                                official.latencyDist(),
-                                Chance.oneOf(List.of(LatencyDist.values()), random)))
+                .delayedBy(chooseLatencyMillis(random), chooseDistribution(random))
                 .struckBy(false, drawFaults(style, random));
-        return base.with(options).with(Limits.NONE).with(new Stress(seed, pace, faultsEnd, requiresRecovery));
+        return base.with(options).with(Limits.NONE).with(new Stress(seed, pace, faultsEnd, ofStage.isPresent()));
     }
 
     private <T> T choose(String option, T givenValue, T drawn) {
         return given.contains(option) ? givenValue : drawn;
     }
 
-    private boolean hasGroups() {
-        return base.nodesOfTwoGroups().isPresent();
-    }
-
     /** Returns how many runs a check makes by default. */
     int runs() {
-        return hasGroups() ? Math.min(backend.runs, RUNS_WITH_GROUPS) : backend.runs;
+        return Math.min(backend.runs, ofStage.map(StageRuns::count).orElse(backend.runs));
     }
 
-    /** A stage for one node keeps one node. Two groups show most of what three do, and cost less. */
+    /** A stage for one node keeps one node. */
     private List<Integer> sizes() {
         int official = base.options().nodeCount();
-        if (hasGroups()) {
-            int twoGroups = base.nodesOfTwoGroups().orElseThrow();
-            return List.of(twoGroups, twoGroups, twoGroups, official);
-        }
-        return official == 1 ? List.of(1) : List.of(official, 3, 5);
+        return ofStage.map(runs -> runs.sizes(official)).orElse(official == 1 ? List.of(1) : List.of(official, 3, 5));
     }
 
     private Options withCluster(double rate, Duration timeLimit, RandomGenerator random) {
@@ -233,9 +185,18 @@ public final class StressRuns implements RunSeries {
         return isPerNode ? official.concurrency() / official.nodeCount() * nodes : official.concurrency();
     }
 
-    private double drawLatencyMillis(RandomGenerator random) {
-        double other = Math.round(Chance.logUniform(MIN_LATENCY_MILLIS, MAX_LATENCY_MILLIS, random));
-        return random.nextBoolean() ? base.options().latencyMillis() : other;
+    private double chooseLatencyMillis(RandomGenerator random) {
+        double official = base.options().latencyMillis();
+        double other = Math.round(Chance.logUniform(MIN_LATENCY_MILLIS, Stress.MAX_LATENCY_MILLIS, random));
+        return choose("--latency", official, random.nextBoolean() ? official : other);
+    }
+
+    /** On a slow network, a random distribution has delays that no stage's deadlines allow for. */
+    private LatencyDist chooseDistribution(RandomGenerator random) {
+        LatencyDist official = base.options().latencyDist();
+        LatencyDist drawn = Chance.oneOf(List.of(LatencyDist.values()), random);
+        boolean isSlow = ofStage.isPresent() && base.options().latencyMillis() > Stress.MAX_LATENCY_MILLIS;
+        return isSlow ? official : choose("--latency-dist", official, drawn);
     }
 
     /** With every fault at once, a cluster makes no progress, and so no mistakes. Most runs get only a few. */

@@ -197,6 +197,7 @@ final class ClientPool<A> {
 
     void beginFinalPhase() {
         finalPhase = ops.size();
+        liveness.beginFinalPhase();
     }
 
     int process(int thread) {

@@ -22,6 +22,17 @@ record ClusterAdministrator(Engine engine, ClientPool<?> pool, Client<?> client,
     }
 
     @Override
+    public <M extends Record & Request<R>, R extends Record> void send(String node, M request) {
+        client.go(() -> {
+            try {
+                request(node, request);
+            } catch (RpcError _) {
+                // An error is a reply too.
+            }
+        });
+    }
+
+    @Override
     public void sleep(Duration duration) {
         client.sleep(duration);
     }

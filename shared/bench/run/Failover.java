@@ -114,9 +114,7 @@ public final class Failover {
 
     private static Optional<Outage> outage(CalmPeriod period, Duty duty, List<Result> due) {
         String nodes = String.join(", ", period.majority());
-        String majority = duty.subject()
-                .map(subject -> "a connected set (" + nodes + ") with a majority of " + subject + "'s group")
-                .orElse("a connected majority (" + nodes + ")");
+        String majority = (duty.subject().isPresent() ? "a connected set (" : "a connected majority (") + nodes + ")";
         String scope = duty.subject().map(subject -> " on " + subject).orElse("");
         if (allFailed(due, duty)) {
             return Optional.of(new Outage(period, due, majority + " served nothing" + scope));
@@ -167,7 +165,8 @@ public final class Failover {
                 .collect(Collectors.joining(" and "));
         String text = String.format(
                 Locale.ROOT,
-                "%s while %s from %.3f s on. It had %d s to recover, but the %s that %s got at %s still ended with %s",
+                "%s while %s from %.3f s on. It had enough nodes and %d s to recover, but the %s that %s got at %s"
+                        + " still ended with %s",
                 outage.what(),
                 absences,
                 period.start().toNanos() / 1e9,

@@ -79,6 +79,7 @@ public final class Liveness {
     private final Map<Key, Tally> tallies = new LinkedHashMap<>();
     private final Refusals refusals;
     private final Failover failover;
+    private boolean keptNodesUntilFinalPhase;
 
     /** @param timeoutFactor how many times as long as usual the clients wait */
     Liveness(Engine engine, double latencyMillis, int timeoutFactor) {
@@ -98,8 +99,9 @@ public final class Liveness {
     /** An operation may consist of several requests. Its error is that of the last one. */
     void failed(Attempt attempt, RpcError error, boolean isExpectedRefusal) {
         String node = attempt.node();
-        boolean isLeaving = !engine.labels().get(node, Administrator.LEAVING).isEmpty();
-        if (isLeaving || engine.isRetired(node)) { // Its clients are waiting to be moved.
+        boolean isExcused = Stream.of(Administrator.LEAVING, Administrator.EXCUSED)
+                .anyMatch(label -> !engine.labels().get(node, label).isEmpty());
+        if (isExcused || engine.isRetired(node)) {
             engine.clients().takeRequestTypes(attempt.client());
             return;
         }
@@ -145,11 +147,17 @@ public final class Liveness {
     <A> Optional<Anomaly> missedFailover(
             Workload<A> workload, Options options, History<A> history, FaultSchedule faults) {
         // The judge cannot tell what a majority is once the nodes have changed.
-        boolean haveNodesChanged =
-                engine.nodeIds().stream().anyMatch(node -> engine.wasAdded(node) || engine.isRetired(node));
-        return latencyMillis >= HIGH_LATENCY_MILLIS || haveNodesChanged
+        return latencyMillis >= HIGH_LATENCY_MILLIS || haveNodesChanged() && !keptNodesUntilFinalPhase
                 ? Optional.empty()
                 : failover.anomaly(workload, options, history, faults);
+    }
+
+    void beginFinalPhase() {
+        keptNodesUntilFinalPhase = !haveNodesChanged();
+    }
+
+    private boolean haveNodesChanged() {
+        return engine.nodeIds().stream().anyMatch(node -> engine.wasAdded(node) || engine.isRetired(node));
     }
 
     /** Names the node that became unresponsive first. The count includes the timeouts at all others. */

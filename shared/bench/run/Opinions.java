@@ -118,7 +118,6 @@ public final class Opinions {
         } else if (nodesWorked && trial.schedule().isEmpty()) { // A search's few operations may all fail.
             checkProgress();
         }
-        remarks.addAll(trial.workload().untestedRules(trial.options()));
         anomalies.replaceAll(trial.strictness()::apply);
         if (nodesWorked) {
             anomalies.removeIf(this::onlyFollowsFromAnEmptyRun);
@@ -144,6 +143,10 @@ public final class Opinions {
         }
         if (stress.requiresRecovery()) {
             run.missedFailover().ifPresent(anomalies::add);
+            if (traffic.services() > 0) {
+                String text = "the nodes used one of Maelstrom's services, but this stage asks them to do without";
+                anomalies.addFirst(Anomaly.fails("forbidden service", 1, text));
+            }
         }
     }
 
@@ -175,6 +178,10 @@ public final class Opinions {
     }
 
     private String whyVacuous() {
+        List<String> untested = trial.workload().untestedRules(trial.options());
+        if (!untested.isEmpty()) {
+            return String.join("; ", untested);
+        }
         String reason = IdleFaults.reason(run.engine(), trial)
                 .orElse(traffic.neverArrived() ? "no message between nodes arrived" : findings.vacuous());
         if (reason != null && trial.options().rate() == 0) {

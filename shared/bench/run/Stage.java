@@ -15,7 +15,7 @@ import sim.fault.Fault;
  * @param excuse why its solution need not survive some of the standard faults
  * @param extraFaults faults that its solution must survive in addition to the standard ones
  * @param isOptional whether {@code check} runs it only when it is named
- * @param isStressed whether a plain {@code check} of it makes stress runs, after which its nodes must recover
+ * @param stressRuns is present if a plain {@code check} of it makes stress runs, after which its nodes must recover
  */
 public record Stage(
         String id,
@@ -24,7 +24,7 @@ public record Stage(
         Optional<Excuse> excuse,
         Set<Fault> extraFaults,
         boolean isOptional,
-        boolean isStressed) {
+        Optional<StageRuns> stressRuns) {
     /**
      * A run as the course asks for it.
      *
@@ -136,15 +136,15 @@ public record Stage(
             stage("9a", "Shards: several Raft groups", "-w kv-sharded" + THREE_GROUPS)
                     .alsoSurviving(Fault.POWER_LOSS)
                     .optional()
-                    .stressed(),
+                    .stressedBy(new ShardRuns()),
             stage("9b", "Shards: moving a shard", "-w kv-moving" + THREE_GROUPS)
                     .alsoSurviving(Fault.POWER_LOSS)
                     .optional()
-                    .stressed(),
+                    .stressedBy(new ShardRuns()),
             stage("9c", "Shards: two-phase commit", "-w txn-sharded" + THREE_GROUPS)
                     .alsoSurviving(Fault.POWER_LOSS)
                     .optional()
-                    .stressed());
+                    .stressedBy(new ShardRuns()));
 
     /** The stages that a plain {@code check} runs. */
     public static final List<Stage> DEFAULT =
@@ -152,7 +152,7 @@ public record Stage(
 
     /** Creates a stage that a plain {@code check} runs, and whose solution must survive the standard faults. */
     public Stage(String id, String title, List<Official> runs) {
-        this(id, title, runs, Optional.empty(), Set.of(), false, false);
+        this(id, title, runs, Optional.empty(), Set.of(), false, Optional.empty());
     }
 
     private static Stage stage(String id, String title, String... arguments) {
@@ -166,22 +166,31 @@ public record Stage(
 
     /** Returns this stage, whose solution need not survive the faults of {@code reason}. */
     public Stage excusedBy(Excuse reason) {
-        return new Stage(id, title, runs, Optional.of(reason), extraFaults, isOptional, isStressed);
+        return new Stage(id, title, runs, Optional.of(reason), extraFaults, isOptional, stressRuns);
     }
 
     /** Returns this stage, whose solution must survive {@code faults} too. */
     public Stage alsoSurviving(Fault... faults) {
-        return new Stage(id, title, runs, excuse, Set.of(faults), isOptional, isStressed);
+        return new Stage(id, title, runs, excuse, Set.of(faults), isOptional, stressRuns);
     }
 
     /** Returns this stage, which a plain {@code check} leaves out. */
     public Stage optional() {
-        return new Stage(id, title, runs, excuse, extraFaults, true, isStressed);
+        return new Stage(id, title, runs, excuse, extraFaults, true, stressRuns);
     }
 
-    /** Returns this stage, which a plain {@code check} judges as {@code --stress} does. */
+    /** Returns this stage, which a plain {@code check} judges with the stress runs of stage 8. */
     public Stage stressed() {
-        return new Stage(id, title, runs, excuse, extraFaults, isOptional, true);
+        return stressedBy(new RaftRuns());
+    }
+
+    /** Returns this stage, which a plain {@code check} judges with these stress runs. */
+    public Stage stressedBy(StageRuns series) {
+        return new Stage(id, title, runs, excuse, extraFaults, isOptional, Optional.of(series));
+    }
+
+    public boolean isStressed() {
+        return stressRuns.isPresent();
     }
 
     /** Returns the faults that a solution must survive, which are those that {@code --faults all} injects. */

@@ -26,6 +26,9 @@ import sim.runtime.Randomness;
  *     majority must then also serve while a minority is out.
  */
 public record Stress(long seed, Duration pace, Duration faultsEnd, boolean requiresRecovery, StressStyle style) {
+    /** No stress run draws a higher mean latency. */
+    public static final double MAX_LATENCY_MILLIS = 20;
+
     private static final double MIN_RATE = 0.002;
     private static final double MAX_RATE = 0.2;
 

@@ -11,8 +11,8 @@ import sim.fault.Fault;
 import sim.nemesis.Minorities;
 
 /**
- * The kinds of stress run. The seeds take them in turn, so that a few seeds cover them all. The last two are only for
- * consensus stages.
+ * The kinds of stress run. The seeds take them in turn, so that a few seeds cover them all. The last two come only from
+ * a {@linkplain StageRuns stage's own runs}.
  */
 public enum StressStyle {
     /** Faults come and go at the run's pace. */
@@ -49,15 +49,6 @@ public enum StressStyle {
 
     public static StressStyle of(long seed) {
         return CYCLE.get(Math.floorMod(seed - 1, CYCLE.size()));
-    }
-
-    /** Returns the style of a seed in a consensus stage, which gives half of its paced runs to its own two styles. */
-    public static StressStyle ofConsensus(long seed) {
-        return switch (Math.floorMod(seed, 2 * CYCLE.size())) {
-            case 4 -> FAILOVER;
-            case 16 -> DIVERGENCE;
-            default -> of(seed);
-        };
     }
 
     public boolean isPaced() {

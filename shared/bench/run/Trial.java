@@ -4,9 +4,7 @@ import bench.workload.Options;
 import bench.workload.Workload;
 import bench.workload.Workloads;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Consumer;
 import sim.fault.Act;
@@ -115,14 +113,6 @@ public record Trial(
                 options.nemesisInterval(),
                 Set.of(),
                 spared);
-    }
-
-    /** Returns how many nodes the first two groups have, if the workload has several. No smaller run is like this one. */
-    public OptionalInt nodesOfTwoGroups() {
-        List<List<String>> groups = workload.groups(options);
-        return groups.size() > 1
-                ? OptionalInt.of(groups.get(0).size() + groups.get(1).size())
-                : OptionalInt.empty();
     }
 
     /** Returns for how long random faults are drawn. */

@@ -56,7 +56,7 @@ final class WorkloadRun<A> {
 
     /** Runs all phases, as one task of the engine's loop. The main phase is usually {@link #runOperations}. */
     void run(Runnable mainPhase) {
-        trial.stress().ifPresent(stress -> engine.hints().varyConstants(stress.seed()));
+        trial.stress().filter(this::variesConstants).ifPresent(stress -> engine.hints().varyConstants(stress.seed()));
         engine.startAll(this::failToInitialise);
         if (engine.incidents().hasFailures()) {
             return;
@@ -82,6 +82,11 @@ final class WorkloadRun<A> {
             dispatcher.finish(trial.script().flatMap(Script::lastReader));
         }
         isComplete = true;
+    }
+
+    /** On a slow network, a node whose batches were made tiny could not meet the deadlines for its recovery. */
+    private boolean variesConstants(Stress stress) {
+        return !stress.requiresRecovery() || trial.options().latencyMillis() <= Stress.MAX_LATENCY_MILLIS;
     }
 
     private void labelGroups() {

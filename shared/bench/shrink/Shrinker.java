@@ -19,7 +19,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -328,9 +327,9 @@ public final class Shrinker {
 
     /** A crash takes from a single node all there is, whoever wrote it: that would be another failure. */
     private int[] fewerNodes(Options options) {
-        OptionalInt twoGroups = best.trial().nodesOfTwoGroups();
-        if (twoGroups.isPresent()) {
-            return IntStream.of(twoGroups.getAsInt(), options.nodeCount())
+        List<List<String>> groups = best.trial().workload().groups(options);
+        if (groups.size() > 1) {
+            return IntStream.of(groups.get(0).size() + groups.get(1).size(), options.nodeCount())
                     .distinct()
                     .toArray();
         }

@@ -10,12 +10,18 @@ public interface Administrator {
     /** A node with this label need not serve its clients, because it may have been removed already. */
     String LEAVING = "leaving";
 
+    /** The same for a node that stays, but depends on retired ones. The workload must judge its progress itself. */
+    String EXCUSED = "excused";
+
     /**
      * Sends a request, and waits for the reply for five seconds, or longer if a stress run has patient clients.
      *
      * @throws node.RpcError if the node replies with an error, or not in time
      */
     <M extends Record & Request<R>, R extends Record> R request(String node, M request);
+
+    /** Sends a request, and ignores its reply. */
+    <M extends Record & Request<R>, R extends Record> void send(String node, M request);
 
     void sleep(Duration duration);
 

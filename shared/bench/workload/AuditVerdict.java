@@ -16,6 +16,7 @@ public final class AuditVerdict {
     public static final String LOCKED_KEY = "locked key";
     public static final String NEEDLESS_ABORT = "needless abort";
     public static final String LEFTOVER_DATA = "leftover data";
+    public static final String FALSE_MOVE = "false move";
 
     static final Duration TIME_TO_DELETE = Duration.ofSeconds(10);
 
@@ -25,6 +26,15 @@ public final class AuditVerdict {
         List<Operation<Object>> audit = history.operations().stream()
                 .filter(operation -> operation.invocation().index() >= history.finalPhase())
                 .toList();
+        List<Operation<Object>> withAllGroups = audit.stream()
+                .takeWhile(operation -> !(operation.action() instanceof StopGroup))
+                .toList();
+        List<Operation<Object>> outage = audit.subList(withAllGroups.size(), audit.size());
+        return ofSteps(withAllGroups, history, faults).or(() -> outage.isEmpty() ? Optional.empty() : ofOutage(outage));
+    }
+
+    private static Optional<Anomaly> ofSteps(
+            List<Operation<Object>> audit, History<Object> history, FaultSchedule faults) {
         if (audit.isEmpty()) {
             return Optional.empty();
         }
@@ -44,20 +54,53 @@ public final class AuditVerdict {
         return Optional.empty();
     }
 
-    private static Anomaly failedStep(List<Operation<Object>> audit) {
-        List<Operation<Object>> attempts = audit.reversed().stream()
+    /** Judges the steps from the one that stops a group. The only move among them is to that group. */
+    private static Optional<Anomaly> ofOutage(List<Operation<Object>> steps) {
+        Operation<Object> stop = steps.getFirst();
+        Operation<Object> last = steps.getLast();
+        String outage = "group %d had been without a majority since %s"
+                .formatted(
+                        ((StopGroup) stop.action()).group(), stop.invocation().when());
+        if (last.isOk() && last.action() instanceof MoveShard(int shard, int group)) {
+            String text = "the move of shard %d to group %d was confirmed at %s, but %s, and cannot have served the shard"
+                    .formatted(shard, group, last.completion().when(), outage);
+            return Optional.of(
+                    new Anomaly(FALSE_MOVE, 1, text, Anomaly.Severity.FAILS, Evidence.of(last.invocation())));
+        }
+        if (last.isOk() || last.action() instanceof MoveShard) {
+            return Optional.empty();
+        }
+        boolean wasMoveRefused = steps.stream().anyMatch(step -> step.action() instanceof MoveShard);
+        String what = "shard %d was not served while %s. %s"
+                .formatted(
+                        Shards.usedBy(last.action()).getFirst(),
+                        outage,
+                        wasMoveRefused
+                                ? "A move to that group had been refused with a definite error"
+                                : "Its last confirmed move was to another group, so it never moved, has moved back, or"
+                                        + " cannot be found");
+        return Optional.of(failure(STRANDED_SHARD, what, lastAttempts(steps)));
+    }
+
+    private static List<Operation<Object>> lastAttempts(List<Operation<Object>> steps) {
+        return steps.reversed().stream()
                 .takeWhile(operation -> !operation.isOk())
                 .toList()
                 .reversed();
+    }
+
+    private static Anomaly failedStep(List<Operation<Object>> audit) {
+        List<Operation<Object>> attempts = lastAttempts(audit);
+        String noExcuse = ", although the faults were over and all other clients had finished";
         Object action = attempts.getLast().action();
         if (action instanceof MoveShard(int shard, int group)) {
-            return failure(STRANDED_SHARD, "shard " + shard + " could not be moved to group " + group, attempts);
+            return failure(STRANDED_SHARD, "shard " + shard + " could not be moved to group " + group + noExcuse, attempts);
         }
         List<Long> keys = Shards.keysOf(action);
         if (keys.size() > 1) {
             return failure(
                     NEEDLESS_ABORT,
-                    "a transaction on the new keys " + keys + ", one in each shard, did not commit",
+                    "a transaction on the new keys " + keys + ", one in each shard, did not commit" + noExcuse,
                     attempts);
         }
         long key = keys.getFirst();
@@ -68,14 +111,13 @@ public final class AuditVerdict {
                 .filter(latest -> latest.action() instanceof Txn)
                 .isPresent();
         return servesOtherKeys
-                ? failure(LOCKED_KEY, "shard " + shard + " served another key, but not key " + key, attempts)
-                : failure(STRANDED_SHARD, "shard " + shard + " did not serve key " + key, attempts);
+                ? failure(LOCKED_KEY, "shard " + shard + " served another key, but not key " + key + noExcuse, attempts)
+                : failure(STRANDED_SHARD, "shard " + shard + " did not serve key " + key + noExcuse, attempts);
     }
 
     private static Anomaly failure(String type, String what, List<Operation<Object>> attempts) {
         Operation<Object> last = attempts.getLast();
-        String text = ("%s, although the faults were over and all other clients had finished."
-                        + " %d attempts from %s to %s failed, the last with %s")
+        String text = "%s. %d attempts from %s to %s failed, the last with %s"
                 .formatted(
                         what,
                         attempts.size(),

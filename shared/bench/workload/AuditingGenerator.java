@@ -6,6 +6,7 @@ import bench.history.Op;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.OptionalInt;
@@ -16,9 +17,13 @@ import java.util.function.Supplier;
 
 /**
  * A generator of moves whose final phase is the <i>audit</i>: one client uses the keys again, and moves their shards.
- * It retries each step, and stops at one that keeps failing. {@link AuditVerdict} judges the result.
+ * Last it stops a group, which shows where the shards really are. It retries each step, and gives up at one that keeps
+ * failing. {@link AuditVerdict} judges the result.
  */
 abstract class AuditingGenerator implements Generator<Object> {
+    /** Only the audit moves this shard. Any other may have an unconfirmed move, which can still take it elsewhere. */
+    static final int RESERVED_SHARD = Shards.COUNT - 1;
+
     private static final Duration DEADLINE = Duration.ofSeconds(40);
     private static final int MIN_ATTEMPTS = 5;
     private static final Duration RETRY_PAUSE = Duration.ofSeconds(1);
@@ -39,10 +44,13 @@ abstract class AuditingGenerator implements Generator<Object> {
 
     private final SequencedSet<Long> keysByLastUse = new LinkedHashSet<>();
     private final Set<Integer> usedShards = new TreeSet<>();
+    private final Set<MoveShard> unconfirmedMoves = new HashSet<>();
     private final Deque<Step> steps = new ArrayDeque<>();
     private long highestValue = Recognisable.values().nextLong();
     private OptionalInt auditor = OptionalInt.empty();
+    private boolean isOutagePlanned;
     private int failedAttempts;
+    private long stepBeganNanos;
     private Duration pause = Duration.ZERO;
 
     AuditingGenerator(ShardedWorkload<?> workload, Options options) {
@@ -64,12 +72,26 @@ abstract class AuditingGenerator implements Generator<Object> {
 
     @Override
     public void observe(Op<Object> op) {
+        if (op.type() == Op.Type.INFO && op.action() instanceof MoveShard move) {
+            unconfirmedMoves.add(move);
+        }
         if (op.type() == Op.Type.INVOKE) {
             remember(op.action());
-        } else if (auditor.isPresent() && op.type() == Op.Type.OK) {
+        } else if (auditor.isPresent()) {
+            advance(op);
+        }
+    }
+
+    private void advance(Op<Object> result) {
+        if (isOutagePlanned && result.action() instanceof MoveShard) { // It cannot succeed, so it is not repeated.
+            steps.remove();
+            if (result.type() != Op.Type.FAIL) {
+                steps.clear();
+            }
+        } else if (result.type() == Op.Type.OK) {
             failedAttempts = 0;
             pause = steps.remove().pauseAfter();
-        } else if (auditor.isPresent()) {
+        } else {
             failedAttempts++;
             pause = RETRY_PAUSE;
         }
@@ -111,7 +133,13 @@ abstract class AuditingGenerator implements Generator<Object> {
             auditor = OptionalInt.of(thread);
             plan();
         }
-        boolean hasGivenUp = failedAttempts >= MIN_ATTEMPTS && sinceQuietNanos > DEADLINE.toNanos();
+        if (steps.isEmpty() && !isOutagePlanned && workload.hasMoves(options)) {
+            planOutage();
+        }
+        if (failedAttempts == 0) {
+            stepBeganNanos = sinceQuietNanos;
+        }
+        boolean hasGivenUp = failedAttempts >= MIN_ATTEMPTS && sinceQuietNanos - stepBeganNanos > DEADLINE.toNanos();
         return thread != auditor.getAsInt() || steps.isEmpty() || hasGivenUp
                 ? null
                 : steps.element().action().get();
@@ -124,11 +152,11 @@ abstract class AuditingGenerator implements Generator<Object> {
 
     /** A new key of each shard comes first, which tells a shard that does not serve from a key that is locked. */
     private void plan() {
-        long highestKey = keysByLastUse.stream().reduce(0L, Math::max);
-        long newKey = (highestKey / Shards.COUNT + 1) * Shards.COUNT;
+        long newKey = newKeyInShard0();
         usedShards.forEach(shard -> planProbe(newKey + shard));
         keysByLastUse.stream().limit(MAX_KEYS).forEach(this::planProbe);
         if (workload.hasMoves(options)) {
+            usedShards.add(RESERVED_SHARD);
             for (int shard : usedShards) {
                 MoveShard move = moveAway(shard, 0);
                 steps.add(new Step(() -> move));
@@ -137,9 +165,46 @@ abstract class AuditingGenerator implements Generator<Object> {
                         .findFirst()
                         .orElse(newKey + shard));
             }
+            MoveShard toPresentOwner = moveAway(RESERVED_SHARD, 0);
+            steps.add(new Step(() -> toPresentOwner));
         }
 
-        steps.addAll(workload.lastSteps(options, newKey + Shards.COUNT, this::unusedValue));
+        steps.addAll(workload.ownSteps(options, newKey + Shards.COUNT, this::unusedValue));
+    }
+
+    /**
+     * Stops the group that the reserved shard has left. The shards that are known to be elsewhere must still be served,
+     * and a move back must not be confirmed, even if it loses a race. If it is refused, the shard must stay.
+     */
+    private void planOutage() {
+        isOutagePlanned = true;
+        if (!isSettled(RESERVED_SHARD)) {
+            return;
+        }
+        int groups = workload.groups(options).size();
+        int stopped = Math.floorMod(targets[RESERVED_SHARD] - 1, groups);
+        int rival = moveAway(RESERVED_SHARD, 0).group();
+        long newKey = newKeyInShard0();
+        steps.add(new Step(() -> new StopGroup(stopped)));
+        usedShards.stream()
+                .filter(shard -> isSettled(shard) && targets[shard] != stopped)
+                .forEach(shard -> planProbe(newKey + shard));
+        if (rival != stopped) {
+            steps.add(new Step(() -> new BeginMove(RESERVED_SHARD, rival)));
+        }
+        steps.add(new Step(() -> new MoveShard(RESERVED_SHARD, stopped)));
+        if (rival == stopped) {
+            planProbe(newKey + Shards.COUNT + RESERVED_SHARD);
+        }
+    }
+
+    private boolean isSettled(int shard) {
+        return unconfirmedMoves.stream().noneMatch(move -> move.shard() == shard && move.group() != targets[shard]);
+    }
+
+    private long newKeyInShard0() {
+        long highestKey = keysByLastUse.stream().reduce(0L, Math::max);
+        return (highestKey / Shards.COUNT + 1) * Shards.COUNT;
     }
 
     private void planProbe(long key) {

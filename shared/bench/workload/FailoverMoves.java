@@ -8,7 +8,7 @@ import java.util.random.RandomGenerator;
 
 /**
  * The moves of a failover run. Shards 0 and 1 swap groups before the first outage, which shows whether they have really
- * moved. After that only the last shard moves, so that the judge knows where the others are while it is stuck.
+ * moved. After that only one other shard moves, so that the judge knows where the others are while it is stuck.
  */
 final class FailoverMoves extends AuditingGenerator {
     private static final Duration TIME_TO_ELECT = Duration.ofSeconds(3);
@@ -32,6 +32,6 @@ final class FailoverMoves extends AuditingGenerator {
         if (!swap.isEmpty()) {
             return swap.remove();
         }
-        return random.nextDouble() < SHARE_OF_MOVES ? moveAway(Shards.COUNT - 1, random.nextInt()) : null;
+        return random.nextDouble() < SHARE_OF_MOVES ? moveAway(RESERVED_SHARD - 1, random.nextInt()) : null;
     }
 }

@@ -1,5 +1,7 @@
 package bench.workload;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.time.Duration;
 import node.Request;
 import node.RpcError;
@@ -17,12 +19,18 @@ public sealed interface MemberAction extends AdminAction {
         }
     }
 
-    /** Asks to remove a node, and retires it a while after that has succeeded. */
+    /**
+     * Asks to remove a node, and retires it a while after that has succeeded. In that time, a late copy of the request
+     * that added the node arrives.
+     */
     record RemoveMember(String node, String via, int lingerMillis) implements MemberAction {
         @Override
         public AdminAction perform(Administrator admin, String server) {
             admin.label(node, Administrator.LEAVING, "yes");
             admin.request(via, new Messages.RemoveMember(node));
+            if (lingerMillis > 0 && !Roster.predecessors(node).isEmpty()) {
+                admin.send(via, new Messages.AddMember(node));
+            }
             admin.sleep(Duration.ofMillis(lingerMillis));
             admin.retire(node);
             return this;
@@ -51,6 +59,28 @@ public sealed interface MemberAction extends AdminAction {
             } catch (RpcError _) {
                 return new AddStoppedNode(node, via, false);
             }
+        }
+    }
+
+    /**
+     * Looks for a value in the files of a node that has just been added. A node may encode it in any way, so only a value
+     * that is missing now and appears later proves anything.
+     */
+    record InspectNewMember(String node, long value, boolean arrivedLate) implements MemberAction {
+        private static final Duration TIME_TO_ARRIVE = Duration.ofSeconds(1);
+
+        @Override
+        public AdminAction perform(Administrator admin, String server) {
+            if (isInFiles(admin)) {
+                return this;
+            }
+            admin.sleep(TIME_TO_ARRIVE);
+            return new InspectNewMember(node, value, isInFiles(admin));
+        }
+
+        private boolean isInFiles(Administrator admin) {
+            return admin.files(node).values().stream()
+                    .anyMatch(bytes -> new String(bytes, UTF_8).contains(Long.toString(value)));
         }
     }
 

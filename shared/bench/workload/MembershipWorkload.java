@@ -27,7 +27,8 @@ public final class MembershipWorkload extends AdministeredWorkload<KvAction> {
                         MemberAction.AddMember.class,
                         MemberAction.RemoveMember.class,
                         MemberAction.LoseDisk.class,
-                        MemberAction.AddStoppedNode.class));
+                        MemberAction.AddStoppedNode.class,
+                        MemberAction.InspectNewMember.class));
     }
 
     @Override
@@ -46,7 +47,7 @@ public final class MembershipWorkload extends AdministeredWorkload<KvAction> {
         List<Op<Object>> finalPhase =
                 history.ops().subList(history.finalPhase(), history.ops().size());
         var anomalies = new ArrayList<Anomaly>();
-        finalPhase.forEach(op -> noCatchUp(op).ifPresent(anomalies::add));
+        finalPhase.stream().flatMap(op -> noCatchUp(op).stream()).findFirst().ifPresent(anomalies::add);
         abandoned(finalPhase, options).map(MembershipWorkload::notReplaced).ifPresent(anomalies::add);
         return anomalies;
     }
@@ -75,7 +76,7 @@ public final class MembershipWorkload extends AdministeredWorkload<KvAction> {
         String problem = switch (last.action()) {
             case MemberAction.AddMember addition -> addition.via() + " did not add " + addition.node();
             case MemberAction.RemoveMember removal -> removal.via() + " did not remove " + removal.node();
-            default -> "every change was confirmed, but a new member served no read";
+            default -> "every change was confirmed, but a new member served no " + last.f();
         };
         String text = "%s, after %d s of attempts without a fault. The last one ended at %s with %s"
                 .formatted(problem, ReplacementGenerator.PATIENCE.toSeconds(), last.when(), last.error());
@@ -86,6 +87,12 @@ public final class MembershipWorkload extends AdministeredWorkload<KvAction> {
         if (op.action() instanceof MemberAction.AddStoppedNode(String node, String via, boolean accepted) && accepted) {
             String text = "%s confirmed at %s that %s is a member, but that node was stopped before it got any data"
                     .formatted(via, op.when(), node);
+            return Optional.of(new Anomaly(NO_CATCH_UP, 1, text, Anomaly.Severity.FAILS, Evidence.of(op)));
+        }
+        if (op.action() instanceof MemberAction.InspectNewMember(String node, long value, boolean late) && late) {
+            String text = ("add_member_ok for %s was sent before that node had the data: the value %d had been written"
+                            + " before the request, but reached its files only after the reply")
+                    .formatted(node, value);
             return Optional.of(new Anomaly(NO_CATCH_UP, 1, text, Anomaly.Severity.FAILS, Evidence.of(op)));
         }
         return Optional.empty();

@@ -8,13 +8,15 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.random.RandomGenerator;
 import sim.fault.Chance;
 
 /**
  * Replaces the oldest members in rounds, one or two at a time. The requests of a round come in any order, overlap, and
- * are repeated until they succeed. The final phase replaces any original member that is left, and reads at each node.
+ * are repeated until they succeed. The final phase replaces any original member that is left. Its last round shrinks the
+ * cluster to one member and grows it again, and checks that each new member has the data. Then each node gets a read.
  */
 final class ReplacementGenerator implements Generator<Object> {
     /** The final phase ends if no change succeeds for this long. */
@@ -25,8 +27,18 @@ final class ReplacementGenerator implements Generator<Object> {
     private static final int MAX_OPEN_REQUESTS = 2;
     private static final double SHARE_OF_TURNS = 0.3;
     private static final List<Integer> LINGER_MILLIS = List.of(0, 0, 1000);
+    private static final int LAST_LINGER_MILLIS = 200;
     private static final Duration FINAL_PAUSE = Duration.ofMillis(200);
     private static final String STOPPED_NODE = "n0z";
+
+    /** No other number in a node's files looks like this value, and no other operation uses its key. */
+    private static final long TRACER = 1_987_654_321;
+
+    private static final KvAction WRITE_TRACER = new KvAction.Write(new KvAction.Keyed<>(TRACER, TRACER));
+
+    /** Each type must succeed once, and on a slow network the faults may leave no other chance for that. */
+    private static final KvAction CONFIRM_TRACER =
+            new KvAction.Cas(new KvAction.Keyed<>(TRACER, new KvAction.Change(TRACER, TRACER)));
 
     private final Options options;
     private final RandomGenerator random;
@@ -35,7 +47,11 @@ final class ReplacementGenerator implements Generator<Object> {
     private int openRequests;
     private Object lastWrittenKey = 0L;
 
-    private int finalRequests;
+    private boolean hasAskedForStoppedNode;
+    private int finalChanges;
+    private boolean isTracerWritten;
+    private boolean isLastRound;
+    private Optional<String> uninspected = Optional.empty();
     private boolean hasProgressed;
     private long lastProgressNanos;
     private final Set<Integer> finalReaders = new HashSet<>();
@@ -83,6 +99,14 @@ final class ReplacementGenerator implements Generator<Object> {
             roster.observe(op);
             openRequests += op.type() == Op.Type.INVOKE ? 1 : -1;
             hasProgressed |= op.type() == Op.Type.OK;
+            if (isLastRound && op.type() == Op.Type.OK && op.action() instanceof MemberAction.AddMember addition) {
+                uninspected = Optional.of(addition.node());
+            }
+        } else if (op.type() == Op.Type.OK && op.action().equals(WRITE_TRACER)) {
+            isTracerWritten = true;
+        } else if (op.type() == Op.Type.OK && op.action().equals(CONFIRM_TRACER)) {
+            isLastRound = true;
+            roster.members().stream().skip(1).forEach(roster::beginReplacing);
         } else if (op.type() == Op.Type.OK && op.action() instanceof KvAction.Write write) {
             lastWrittenKey = write.key();
         }
@@ -98,6 +122,7 @@ final class ReplacementGenerator implements Generator<Object> {
     public Object nextFinal(int process, long sinceQuietNanos) {
         if (hasProgressed) {
             hasProgressed = false;
+            finalChanges++;
             lastProgressNanos = sinceQuietNanos;
         }
         int thread = process % options.concurrency();
@@ -112,27 +137,43 @@ final class ReplacementGenerator implements Generator<Object> {
                     .limit(1)
                     .forEach(roster::beginReplacing);
         }
-        if (thread == 0 && (finalRequests == 0 || !roster.isSettled())) {
+        boolean isOver = isLastRound && roster.isSettled() && uninspected.isEmpty();
+        if (thread == 0 && !isOver) {
             return nextFinalRequest();
         }
-        if (roster.isSettled()) {
+        if (isOver) {
             finalReaders.add(process);
         }
         return new KvAction.Read(new KvAction.Keyed<>(lastWrittenKey, null));
     }
 
-    /** Draws nothing, because a replay of the run's operations has made other draws than the run. */
-    private MemberAction nextFinalRequest() {
-        List<String> members = roster.members();
-        finalRequests++;
-        String via = members.get(finalRequests % members.size());
-        return finalRequests == 1
-                ? new MemberAction.AddStoppedNode(STOPPED_NODE, via, false)
+    /**
+     * Asks the same member until a change succeeds, so that one that is not the leader cannot simply refuse. It draws
+     * nothing, because a replay of the run's operations has made other draws than the run.
+     */
+    private Object nextFinalRequest() {
+        List<String> members = roster.staying().isEmpty() ? roster.members() : roster.staying();
+        String via = members.get(finalChanges % members.size());
+        if (!hasAskedForStoppedNode) {
+            hasAskedForStoppedNode = true;
+            return new MemberAction.AddStoppedNode(STOPPED_NODE, via, false);
+        }
+        if (uninspected.isPresent()) {
+            var inspection = new MemberAction.InspectNewMember(uninspected.get(), TRACER, false);
+            uninspected = Optional.empty();
+            return inspection;
+        }
+        if (roster.isSettled()) {
+            return isTracerWritten ? CONFIRM_TRACER : WRITE_TRACER;
+        }
+        return isLastRound
+                ? dueRequests(via, LAST_LINGER_MILLIS).getLast()
                 : dueRequests(via, 0).getFirst();
     }
 
     @Override
     public Duration finalPause(int process) {
-        return FINAL_PAUSE;
+        boolean isInspectionDue = process % options.concurrency() == 0 && uninspected.isPresent();
+        return isInspectionDue ? Duration.ZERO : FINAL_PAUSE;
     }
 }

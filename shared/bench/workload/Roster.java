@@ -73,7 +73,7 @@ final class Roster {
                 .toList();
     }
 
-    private List<String> staying() {
+    List<String> staying() {
         return members().stream()
                 .filter(node -> !removalRequested.contains(node))
                 .toList();

@@ -7,6 +7,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import node.RpcError;
 
@@ -22,7 +23,8 @@ record ShardDuties(Options options, List<String> connected, List<Operation<Objec
         List<List<String>> groups = Shards.groups(options.nodeIds());
         List<Integer> shards = Shards.usedBy(operation.action());
         boolean isTransaction = operation.action() instanceof Txn;
-        if (operation.completion().isError(RpcError.TXN_CONFLICT) && hadCompetition(operation)) {
+        if (operation.completion().isError(RpcError.TXN_CONFLICT) 
+                && competitorsOf(operation).findAny().isPresent()) {
             return List.of();
         }
         if (groups.stream().allMatch(this::hasMajority)) {
@@ -36,7 +38,20 @@ record ShardDuties(Options options, List<String> connected, List<Operation<Objec
         boolean hasOwnGroup = groups.stream().anyMatch(group -> group.contains(node) && hasMajority(group));
         boolean mayBlock = isTransaction
                 && (!hasOwnGroup || begunBeforeEndOf(operation).anyMatch(other -> shareKey(other, operation)));
-        return areShardsAtHand && !mayBlock ? duties("shard ", shards) : List.of();
+        if (!areShardsAtHand || mayBlock) {
+            return List.of();
+        }
+        return shards.size() == 1 ? duties("shard ", shards) : List.of(acrossShards(shards, operation));
+    }
+
+    /** This is a duty of its own, so that the transactions within one shard cannot vouch for it. */
+    private Duty acrossShards(List<Integer> shards, Operation<Object> operation) {
+        String owners = shards.stream()
+                .map(shard -> "group " + possibleOwners(shard, operation).getFirst())
+                .distinct()
+                .sorted()
+                .collect(Collectors.joining(" and "));
+        return new Duty(Optional.of("transactions across shards of " + owners), false);
     }
 
     private static List<Duty> duties(String kind, List<? extends Number> numbers) {
@@ -66,14 +81,15 @@ record ShardDuties(Options options, List<String> connected, List<Operation<Objec
         return Stream.concat(initial, targets).distinct().toList();
     }
 
-    private boolean hadCompetition(Operation<Object> operation) {
+    /** Returns the operations on its keys, and the moves of its shards, that overlapped with it or came just before. */
+    Stream<Operation<Object>> competitorsOf(Operation<Object> operation) {
         long sinceNanos = operation.startNanos() - TIME_TO_UNLOCK.toNanos();
         List<Integer> shards = Shards.usedBy(operation.action());
         return begunBeforeEndOf(operation)
                 .filter(other ->
                         other.completion() == null || other.completion().timeNanos() >= sinceNanos)
                 .filter(other -> connected.contains(nodeOf(other)))
-                .anyMatch(other -> other.action() instanceof MoveShard move
+                .filter(other -> other.action() instanceof MoveShard move
                         ? shards.contains(move.shard())
                         : shareKey(other, operation));
     }

@@ -44,8 +44,8 @@ final class ShardedKvWorkload extends ShardedWorkload<Exchange> {
 
     /** Writes a value in group 0, moves it away, and looks for it there. After faults, a late message could bring it back. */
     @Override
-    List<AuditingGenerator.Step> lastSteps(Options options, long newKey, LongSupplier unused) {
-        if (!hasMoves(options) || options.partition() || !options.faults().isEmpty()) {
+    List<AuditingGenerator.Step> ownSteps(Options options, long newKey, LongSupplier unused) {
+        if (!hasMoves(options) || hasFaults(options)) {
             return List.of();
         }
         return List.of(

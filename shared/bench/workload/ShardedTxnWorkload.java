@@ -2,7 +2,9 @@ package bench.workload;
 
 import bench.checker.txn.MicroOp;
 import bench.checker.txn.Txn;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.PrimitiveIterator;
 import java.util.function.LongSupplier;
@@ -11,6 +13,11 @@ import java.util.stream.LongStream;
 
 /** The workload {@code txn-list-append} for stage 9c. */
 final class ShardedTxnWorkload extends ShardedWorkload<Txn> {
+    /** In a run without faults, the audit has this many that conflict with no other, for {@link CalmVerdict}. */
+    private static final int LONE_TRANSACTIONS = 10;
+
+    private static final Duration TIME_TO_UNLOCK = Duration.ofMillis(100);
+
     ShardedTxnWorkload() {
         super("txn-sharded", new TxnListAppendWorkload(), true);
     }
@@ -21,8 +28,8 @@ final class ShardedTxnWorkload extends ShardedWorkload<Txn> {
     }
 
     /**
-     * Half of the transactions take turns at a few pairs of keys, where an abandoned lock will show. The others each use
-     * a new key, which no unreachable coordinator can have locked.
+     * Half of the transactions take turns at a few pairs of keys, where an abandoned lock will show. The others use new
+     * keys, which no unreachable coordinator can have locked: one in any shard, or two in the first three shards.
      */
     @Override
     Generator<Txn> failoverOperations(Options options, RandomGenerator random) {
@@ -30,26 +37,42 @@ final class ShardedTxnWorkload extends ShardedWorkload<Txn> {
         PrimitiveIterator.OfLong pairs =
                 LongStream.iterate(0, key -> (key + 2) % (2 * Shards.COUNT)).iterator();
         PrimitiveIterator.OfLong newKeys =
-                LongStream.iterate(2 * Shards.COUNT, key -> key + 1).iterator();
-        return (_, _) -> random.nextBoolean()
-                ? update(pairs.nextLong(), 2, values::nextLong)
-                : probe(newKeys.nextLong(), values::nextLong);
+                LongStream.iterate(2 * Shards.COUNT, key -> key + Shards.COUNT).iterator();
+        return (_, _) -> {
+            if (random.nextBoolean()) {
+                long first = pairs.nextLong();
+                return update(LongStream.of(first, first + 1), values::nextLong);
+            }
+            long inShard0 = newKeys.nextLong();
+            if (random.nextBoolean()) {
+                return probe(inShard0 + random.nextInt(Shards.COUNT), values::nextLong);
+            }
+            long leftOut = inShard0 + random.nextInt(3);
+            return update(LongStream.range(inShard0, inShard0 + 3).filter(key -> key != leftOut), values::nextLong);
+        };
     }
 
     @Override
     Txn probe(long key, LongSupplier unused) {
-        return update(key, 1, unused);
+        return update(LongStream.of(key), unused);
     }
 
     @Override
-    List<AuditingGenerator.Step> lastSteps(Options options, long newKey, LongSupplier unused) {
-        return List.of(new AuditingGenerator.Step(() -> update(newKey, Shards.COUNT, unused)));
+    List<AuditingGenerator.Step> ownSteps(Options options, long newKey, LongSupplier unused) {
+        var steps = new ArrayList<AuditingGenerator.Step>();
+        steps.add(new AuditingGenerator.Step(() -> update(LongStream.range(newKey, newKey + Shards.COUNT), unused)));
+        PrimitiveIterator.OfLong newKeys =
+                LongStream.iterate(newKey + Shards.COUNT, key -> key + 1).iterator();
+        var alone = new AuditingGenerator.Step(
+                () -> update(LongStream.of(newKeys.nextLong(), newKeys.nextLong()), unused), TIME_TO_UNLOCK);
+        steps.addAll(Collections.nCopies(hasFaults(options) ? 0 : LONE_TRANSACTIONS, alone));
+        return steps;
     }
 
-    /** Reads consecutive keys, and appends to each. */
-    private static Txn update(long firstKey, int keys, LongSupplier values) {
+    /** Reads the keys, and appends to each. */
+    private static Txn update(LongStream keys, LongSupplier values) {
         var steps = new ArrayList<MicroOp>();
-        for (long key = firstKey; key < firstKey + keys; key++) {
+        for (long key : keys.toArray()) {
             steps.add(MicroOp.read(key));
             steps.add(new MicroOp(MicroOp.Kind.APPEND, key, values.getAsLong()));
         }

@@ -5,6 +5,7 @@ import bench.history.History;
 import bench.history.Operation;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 import sim.fault.FaultSchedule;
@@ -12,7 +13,7 @@ import sim.fault.FaultSchedule;
 /** What the workloads of stage 9 share: groups, moves, the rules on availability, and the final audit. */
 public abstract class ShardedWorkload<A> extends AdministeredWorkload<A> {
     /** A move takes a dozen round trips. Above this latency, a correct node may give up on every one. */
-    private static final int MAX_LATENCY_MILLIS = 50;
+    private static final int MAX_LATENCY_MILLIS = 100;
 
     private static final double USUAL_SHARE_OF_MOVES = 0.05;
     private static final double MAX_SHARE_OF_MOVES = 0.4;
@@ -20,15 +21,15 @@ public abstract class ShardedWorkload<A> extends AdministeredWorkload<A> {
     private final boolean hasMoves;
 
     ShardedWorkload(String name, Workload<A> base, boolean hasMoves) {
-        super(name, base, hasMoves ? List.of(MoveShard.class, SearchDisks.class) : List.of());
+        super(name, base, hasMoves ? List.of(MoveShard.class, BeginMove.class, StopGroup.class, SearchDisks.class) : List.of());
         this.hasMoves = hasMoves;
     }
 
     /** Returns an operation that succeeds only if the key is fully available. It may write a number from {@code unused}. */
     abstract A probe(long key, LongSupplier unused);
 
-    /** Returns the last steps of the audit. {@code newKey} is in shard 0, and no key from there on has been used. */
-    abstract List<AuditingGenerator.Step> lastSteps(Options options, long newKey, LongSupplier unused);
+    /** Returns the audit's steps for this workload's own rules. {@code newKey} is in shard 0, and no key from there on has been used. */
+    abstract List<AuditingGenerator.Step> ownSteps(Options options, long newKey, LongSupplier unused);
 
     public boolean hasMoves(Options options) {
         return hasMoves && groups(options).size() > 1;
@@ -84,21 +85,29 @@ public abstract class ShardedWorkload<A> extends AdministeredWorkload<A> {
 
     @Override
     public List<String> untestedRules(Options options) {
-        var remarks = new ArrayList<String>();
+        var reasons = new ArrayList<String>();
         if (groups(options).size() == 1) {
-            remarks.add("the nodes form only one group, so sharding was not tested; use --node-count 6 or more");
+            reasons.add("the nodes form only one group, so sharding was not tested; use --node-count 6 or more");
         }
         if (options.latencyMillis() > MAX_LATENCY_MILLIS) {
-            remarks.add("failover and the final audit were not judged, because the latency is above "
+            reasons.add("failover and the final audit were not judged, because the latency is above "
                     + MAX_LATENCY_MILLIS + " ms");
         }
-        return remarks;
+        return reasons;
     }
 
     @Override
     public List<Anomaly> checkProgress(History<Object> history, Options options, FaultSchedule faults) {
-        return options.latencyMillis() > MAX_LATENCY_MILLIS
-                ? List.of()
-                : AuditVerdict.of(history, faults).stream().toList();
+        if (options.latencyMillis() > MAX_LATENCY_MILLIS) {
+            return List.of();
+        }
+        return AuditVerdict.of(history, faults)
+                .or(() -> hasFaults(options) ? Optional.empty() : CalmVerdict.of(history, options))
+                .stream()
+                .toList();
+    }
+
+    static boolean hasFaults(Options options) {
+        return options.partition() || !options.faults().isEmpty();
     }
 }

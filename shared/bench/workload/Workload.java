@@ -50,7 +50,7 @@ public interface Workload<A> {
         return List.of();
     }
 
-    /** Says which of the task's rules a run with these options cannot test. */
+    /** Says which of the task's rules a run with these options cannot test. Such a run is vacuous unless it fails. */
     default List<String> untestedRules(Options options) {
         return List.of();
     }

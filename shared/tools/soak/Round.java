@@ -25,12 +25,21 @@ public final class Round {
 
     private static final double MAX_RATE = 3;
 
+    /** Every second round takes the next of these. */
+    private static final List<Integer> SLOW_LATENCIES_MILLIS = List.of(25, 100, 50, 75);
+
     private Round() {}
 
     /** Returns official runs and stress runs, each in its usual length and much longer. */
     public static List<CheckRequest> requests(Solution solution, Subject subject, long round) {
-        CheckRequest usual = request(subject, solution.exercise().options(), round);
-        CheckRequest longer = request(subject, lengthened(solution, new Randomness(round).stream("soak")), round);
+        var options = new ArrayList<>(solution.exercise().options());
+        if (round % 2 == 0 && solution.survivesSlowNetwork()) {
+            int latencyMillis = SLOW_LATENCIES_MILLIS.get((int) (round / 2 % SLOW_LATENCIES_MILLIS.size()));
+            options.addAll(List.of("--latency", Integer.toString(latencyMillis)));
+        }
+        CheckRequest usual = request(subject, options, round);
+        CheckRequest longer =
+                request(subject, lengthened(solution, options, new Randomness(round).stream("soak")), round);
         if (!solution.getsStressRuns()) {
             return List.of(usual, longer);
         }
@@ -61,8 +70,8 @@ public final class Round {
                 .inspectingNode(false);
     }
 
-    private static List<String> lengthened(Solution solution, RandomGenerator random) {
-        var options = new ArrayList<>(solution.exercise().options());
+    private static List<String> lengthened(Solution solution, List<String> usual, RandomGenerator random) {
+        var options = new ArrayList<>(usual);
         int rate = options.indexOf("--rate");
         if (rate >= 0) {
             options.subList(rate, rate + 2).clear();

@@ -42,6 +42,13 @@ public record Solution(Exercise exercise, Target target) {
         return new Solution(exercise, new Target(file.getFileName().toString(), file, Optional.of(exercise.stage())));
     }
 
+    /** The tasks of stages 8 and 9 ask for less, so this holds only for the course's own solutions. */
+    boolean survivesSlowNetwork() {
+        return exercise.stage().isStressed()
+                && !exercise.isFindTheBug()
+                && target.file().equals(exercise.solution());
+    }
+
     /** Whether it must survive every fault of its stage. A find-the-bug exercise names its own faults. */
     boolean getsStressRuns() {
         return !exercise.isFindTheBug() || exercise.stage().isStressed();

@@ -82,6 +82,8 @@ const RULES = {
   "no catch-up": "A new node must have the data before it becomes a member.",
   "no failover": "A connected majority must serve requests while the other nodes are cut off, paused or down.",
   "stranded shard": "After the faults, every shard must serve its keys and be able to move.",
+  "false move": "A move may be confirmed only if its target group has served the shard.",
+  "forbidden service": "From stage 8 on, the nodes must not use Maelstrom's services.",
   "locked key": "After the faults, no key may stay locked.",
   "needless abort": "A transaction across shards must commit when nothing competes with it.",
   "leftover data": "A group must delete a shard from its files once the shard has moved away.",

@@ -1,0 +1,120 @@
+package bench.run;
+
+import bench.workload.Options;
+import bench.workload.Options.LatencyDist;
+import java.time.Duration;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import sim.fault.Chance;
+import sim.fault.Fault;
+import sim.nemesis.Minorities;
+
+/** The stress runs of stage 8. They include official runs, failover runs and divergence runs. */
+record RaftRuns() implements StageRuns {
+    /** The official run has longer partitions and more operations than any other. */
+    static final int RUNS_PER_OFFICIAL_RUN = 25;
+
+    /** The two other kinds take the place of half of the paced runs, once in so many seeds each. */
+    static final int CYCLE = 24;
+
+    static final int FIRST_FAILOVER = 4;
+    static final int FIRST_DIVERGENCE = 16;
+
+    static final Duration LONG_OUTAGE = Failover.DEADLINE.plusSeconds(1);
+
+    /** Enough for an election and some reads. */
+    static final Duration SHORT_OUTAGE = Duration.ofSeconds(6);
+
+    private static final int RUNS = 200;
+
+    /** A node that returns must catch up before the deadline, even if that takes one slow heartbeat per operation. */
+    private static final double FAILOVER_RATE = 0.7;
+
+    /** Five nodes have ten minorities, which makes a long failover run. */
+    private static final List<Integer> FAILOVER_SIZES = List.of(3, 3, 5);
+
+    private static final long SEED_OF_LONG_ISOLATION = FIRST_FAILOVER + 2 * CYCLE;
+
+    /** Long enough to fill a small disk with entries that are never committed, or with terms. */
+    private static final Duration LONG_ISOLATION = Duration.ofSeconds(450);
+
+    private static final double ISOLATION_RATE = 3;
+
+    private static final Duration CHASE = Duration.ofSeconds(60);
+    private static final int DIVERGENCE_NODES = 3;
+    private static final double DIVERGENCE_RATE = 20;
+
+    @Override
+    public int count() {
+        return RUNS;
+    }
+
+    @Override
+    public List<Integer> sizes(int officialSize) {
+        return List.of(officialSize, 3, 5);
+    }
+
+    @Override
+    public Optional<Trial> trial(Draw draw) {
+        if (draw.seed() % RUNS_PER_OFFICIAL_RUN == 1) {
+            return Optional.of(draw.official());
+        }
+        if (draw.seed() == SEED_OF_LONG_ISOLATION && draw.official().options().diskQuotaKib() != null) {
+            return Optional.of(longIsolation(draw));
+        }
+        return switch (Math.floorMod(draw.seed(), CYCLE)) {
+            case FIRST_FAILOVER -> Optional.of(failover(draw));
+            case FIRST_DIVERGENCE -> Optional.of(divergence(draw));
+            default -> Optional.empty();
+        };
+    }
+
+    private static Trial failover(Draw draw) {
+        Options official = draw.official().options();
+        boolean isFirst = draw.seed() == FIRST_FAILOVER;
+        int nodes = isFirst ? 3 : Chance.oneOf(FAILOVER_SIZES, draw.random());
+        double latencyMillis =
+                isFirst ? official.latencyMillis() : draw.latencyMillis().getAsDouble();
+        int minorities = nodes * (nodes / 2); // three single nodes, or ten pairs of five
+        Duration timeLimit = Minorities.endOfTurns(minorities, LONG_OUTAGE);
+        return failover(
+                draw,
+                official.scaledTo(nodes, 2 * nodes, FAILOVER_RATE, timeLimit)
+                        .delayedBy(latencyMillis, LatencyDist.CONSTANT));
+    }
+
+    /** The first one has only partitions, because a learner sees it first and processes get no other. */
+    static Trial failover(Draw draw, Options size) {
+        Set<Fault> faults =
+                draw.seed() == FIRST_FAILOVER ? EnumSet.of(Fault.PARTITION) : EnumSet.copyOf(draw.allowed());
+        faults.retainAll(StressStyle.FAILOVER.essentialFaults());
+        return draw.official()
+                .with(size.struckBy(false, faults))
+                .with(new Stress(draw.seed(), LONG_OUTAGE, size.timeLimit(), true, StressStyle.FAILOVER));
+    }
+
+    private static Trial longIsolation(Draw draw) {
+        Duration timeLimit = Minorities.endOfTurns(3, LONG_ISOLATION);
+        Options options = draw.official()
+                .options()
+                .scaledTo(3, 12, ISOLATION_RATE, timeLimit)
+                .struckBy(false, Set.of(Fault.PARTITION));
+        return draw.official()
+                .with(options)
+                .with(new Stress(draw.seed(), LONG_ISOLATION, timeLimit, true, StressStyle.FAILOVER));
+    }
+
+    /** Each node is cut off twice after the chase. */
+    private static Trial divergence(Draw draw) {
+        Duration timeLimit = CHASE.plus(Minorities.endOfTurns(2 * DIVERGENCE_NODES, SHORT_OUTAGE));
+        Options options = draw.official()
+                .options()
+                .scaledTo(DIVERGENCE_NODES, 4 * DIVERGENCE_NODES, DIVERGENCE_RATE, timeLimit)
+                .struckBy(false, StressStyle.DIVERGENCE.essentialFaults());
+        return draw.official()
+                .with(options)
+                .with(new Stress(draw.seed(), SHORT_OUTAGE, CHASE, true, StressStyle.DIVERGENCE));
+    }
+}
