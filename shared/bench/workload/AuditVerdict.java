@@ -41,15 +41,17 @@ public final class AuditVerdict {
         if (!audit.getLast().isOk()) {
             return Optional.of(failedStep(audit));
         }
-        boolean wasUndisturbed = faults.entries().isEmpty() && audit.stream().allMatch(Operation::isOk);
-        if (wasUndisturbed
-                && audit.getLast().action() instanceof SearchDisks search
-                && !search.found().isEmpty()) {
-            Operation<Object> move = audit.get(audit.size() - 2);
-            var back = new MoveShard(((MoveShard) move.action()).shard(), search.group());
-            boolean mayBeBack = history.operations().stream()
-                    .anyMatch(other -> other.isIndefinite() && other.action().equals(back));
-            return mayBeBack ? Optional.empty() : Optional.of(leftover(search, move));
+        for (int step = 0; step < audit.size() && faults.entries().isEmpty(); step++) {
+            if (audit.get(step).action() instanceof SearchDisks search
+                    && !search.found().isEmpty()) {
+                Operation<Object> move = audit.get(step - 1);
+                var back = new MoveShard(((MoveShard) move.action()).shard(), search.group());
+                boolean mayBeBack = history.operations().stream()
+                        .takeWhile(other -> other.startNanos() < move.startNanos())
+                        .anyMatch(other -> other.isIndefinite() && other.action().equals(back));
+                boolean mayHaveLateWrite = !audit.subList(0, step).stream().allMatch(Operation::isOk);
+                return mayBeBack || mayHaveLateWrite ? Optional.empty() : Optional.of(leftover(search, move));
+            }
         }
         return Optional.empty();
     }

@@ -155,6 +155,7 @@ abstract class AuditingGenerator implements Generator<Object> {
         long newKey = newKeyInShard0();
         usedShards.forEach(shard -> planProbe(newKey + shard));
         keysByLastUse.stream().limit(MAX_KEYS).forEach(this::planProbe);
+        steps.addAll(workload.ownSteps(options, newKey + Shards.COUNT, this::unusedValue));
         if (workload.hasMoves(options)) {
             usedShards.add(RESERVED_SHARD);
             for (int shard : usedShards) {
@@ -168,8 +169,6 @@ abstract class AuditingGenerator implements Generator<Object> {
             MoveShard toPresentOwner = moveAway(RESERVED_SHARD, 0);
             steps.add(new Step(() -> toPresentOwner));
         }
-
-        steps.addAll(workload.ownSteps(options, newKey + Shards.COUNT, this::unusedValue));
     }
 
     /**

@@ -42,17 +42,19 @@ final class ShardedKvWorkload extends ShardedWorkload<Exchange> {
         return Exchange.of(new KvStore.Get(Long.toString(key)));
     }
 
-    /** Writes a value in group 0, moves it away, and looks for it there. After faults, a late message could bring it back. */
+    /** Writes a value, moves it away, and looks for it in its old group. After faults, a late message could bring it back. */
     @Override
     List<AuditingGenerator.Step> ownSteps(Options options, long newKey, LongSupplier unused) {
         if (!hasMoves(options) || hasFaults(options)) {
             return List.of();
         }
+        int shard = AuditingGenerator.RESERVED_SHARD;
+        int source = Shards.initialOwners(options)[shard];
+        var move = new MoveShard(shard, (source + 1) % groups(options).size());
         return List.of(
-                new AuditingGenerator.Step(() -> new MoveShard(0, 0)),
                 new AuditingGenerator.Step(
-                        () -> Exchange.of(new KvStore.Put(Long.toString(newKey), TRACER)), TIME_TO_SETTLE),
-                new AuditingGenerator.Step(() -> new MoveShard(0, 1), AuditVerdict.TIME_TO_DELETE),
-                new AuditingGenerator.Step(() -> new SearchDisks(0, TRACER, List.of())));
+                        () -> Exchange.of(new KvStore.Put(Long.toString(newKey + shard), TRACER)), TIME_TO_SETTLE),
+                new AuditingGenerator.Step(() -> move, AuditVerdict.TIME_TO_DELETE),
+                new AuditingGenerator.Step(() -> new SearchDisks(source, TRACER, List.of())));
     }
 }
