@@ -108,11 +108,8 @@ final class CheckCommand extends Verb {
         var checked = new ArrayList<CheckPrinter.Checked>();
         try (var _ = new LastWords(printer::interrupt)) {
             for (CheckRequest request : requests) {
-                if (!printer.isInterrupted()) {
-                    checked.add(
-                            searching.isAsked() ? printer.search(request, searching.time()) : check(request, printer));
-                    files.update(checked);
-                }
+                checked.add(searching.isAsked() ? printer.search(request, searching.time()) : check(request, printer));
+                files.update(checked);
             }
             files.finish(checked, verbosity.isVerbose());
             files.writeReport(checked, table, printer.isInterrupted());
@@ -127,7 +124,7 @@ final class CheckCommand extends Verb {
     }
 
     private CheckPrinter.Checked check(CheckRequest request, CheckPrinter printer) throws SourceProblem {
-        if (request.subject().runsAsProcesses()) {
+        if (request.subject().runsAsProcesses() && !printer.isInterrupted()) {
             store.open(request.trials());
         }
         CheckResult result = printer.run(request);

@@ -129,7 +129,7 @@ final class CheckPrinter {
         }
         table.print(summary, result.firstFailure().map(result::replay).orElse(""));
         if (isInterrupted()) {
-            print(INTERRUPTED);
+            printInterrupted(result);
         } else if (summary.failure() != null && !verbosity.noStory) {
             CheckResult explained = explainFailure(result);
             Explanation story = explained.explanation().map(Found::explanation).orElse(null);
@@ -142,7 +142,7 @@ final class CheckPrinter {
     Checked explain(CheckResult result) throws SourceProblem {
         CheckResult explained = result;
         if (isInterrupted()) {
-            print(INTERRUPTED);
+            printInterrupted(result);
         } else if (result.verdict() == Verdict.FAIL) {
             if (result.request().subject().runsAsProcesses()) {
                 print("    a replay of processes is not exact: the seed fixes the requests and the faults, but not"
@@ -155,6 +155,13 @@ final class CheckPrinter {
             tracePass(result);
         }
         return new Checked(explained, CheckSummary.of(explained));
+    }
+
+    /** The table has already said so of a check that did not fail. */
+    private void printInterrupted(CheckResult result) {
+        if (result.verdict() == Verdict.FAIL) {
+            print(INTERRUPTED);
+        }
     }
 
     private CheckResult explainFailure(CheckResult failed) throws SourceProblem {

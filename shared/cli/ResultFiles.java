@@ -124,8 +124,7 @@ final class ResultFiles {
         if (reportPath == null) {
             return;
         }
-        if (checked.isEmpty()
-                || (isInterrupted && !hasRecordedRun(checked.getFirst().result()))) {
+        if (isInterrupted && !hasRecordedRun(checked.getFirst().result())) {
             table.print(List.of("    no report, because the check was interrupted"));
             return;
         }

@@ -18,9 +18,18 @@ import java.util.stream.Stream;
  * The runs of a check, and their verdict.
  *
  * @param series the runs of each {@link RunSeries}, in the order of their seeds. Costs are measured on the first.
+ * @param isInterrupted whether the check was stopped early. It may then have no runs at all.
  * @param explanation is present only if {@link Explanations#of} has found one
  */
-public record CheckResult(CheckRequest request, List<List<Run>> series, Duration elapsed, Optional<Found> explanation) {
+public record CheckResult(
+        CheckRequest request,
+        List<List<Run>> series,
+        Duration elapsed,
+        boolean isInterrupted,
+        Optional<Found> explanation) {
+    /** Why an interrupted check is vacuous. */
+    public static final String INTERRUPTED = "the check was interrupted before it had made all its runs";
+
     /**
      * Among the failures of one seed, nondeterminism comes first, because then no other run can be trusted. After that
      * come those that can be explained, and a wrong result before a missed limit.
@@ -30,12 +39,19 @@ public record CheckResult(CheckRequest request, List<List<Run>> series, Duration
             .thenComparing(run -> Obstacles.of(run.outcome()).isPresent())
             .thenComparing(run -> MissedLimit.isLimit(run.outcome().gravest().type()));
 
-    /** A check fails if any run fails. It is vacuous if every run of some series is, or if any is undecided. */
+    /**
+     * A check fails if any run fails. It is vacuous if it was interrupted, if every run of some series is vacuous, or
+     * if any is undecided.
+     */
     public Verdict verdict() {
         return series.stream()
                 .map(CheckResult::verdictOf)
-                .max(Comparator.naturalOrder())
-                .orElseThrow();
+                .reduce(isInterrupted ? Verdict.VACUOUS : Verdict.PASS, Verdict::and);
+    }
+
+    /** Whether the check is vacuous because it was interrupted before any run failed. */
+    public boolean isCutShort() {
+        return isInterrupted && verdict() == Verdict.VACUOUS;
     }
 
     /** Returns the verdict on one series. */
@@ -59,7 +75,7 @@ public record CheckResult(CheckRequest request, List<List<Run>> series, Duration
 
     /** Returns the outcomes that costs are measured on. */
     public List<Outcome> measured() {
-        return series.getFirst().stream().map(Run::outcome).toList();
+        return series.stream().limit(1).flatMap(List::stream).map(Run::outcome).toList();
     }
 
     public List<Anomaly> anomalies() {
@@ -106,6 +122,6 @@ public record CheckResult(CheckRequest request, List<List<Run>> series, Duration
                         .map(run -> run == replaced ? run.with(outcome) : run)
                         .toList())
                 .toList();
-        return new CheckResult(request, amended, elapsed, explanation);
+        return new CheckResult(request, amended, elapsed, isInterrupted, explanation);
     }
 }

@@ -49,17 +49,29 @@ public final class Checks {
 
     private CheckResult runPhases() {
         long startNanos = System.nanoTime();
+        List<Run> overlapWarnings = List.of();
         for (Phase phase : plan.batches().stream().map(Batch::phase).distinct().toList()) {
-            runPhase(phase);
-            if (monitor.isStopped() || runsSoFar().anyMatch(Run::failed)) {
+            if (isOver()) {
                 break;
             }
-            if (phase == Phase.SMALL_RUNS) {
+            runPhase(phase);
+            if (phase == Phase.SMALL_RUNS && !isOver()) {
+                overlapWarnings = finished.getOrDefault(new OverlappingRuns(request), List.of()).stream()
+                        .filter(Run::isSmallWithWarning)
+                        .toList();
                 finished.clear();
             }
         }
+        var series = new ArrayList<>(finished.values());
+        if (!overlapWarnings.isEmpty() && runsSoFar().noneMatch(Run::failed)) {
+            series.add(overlapWarnings);
+        }
         Duration elapsed = Duration.ofNanos(System.nanoTime() - startNanos);
-        return new CheckResult(request, List.copyOf(finished.values()), elapsed, Optional.empty());
+        return new CheckResult(request, List.copyOf(series), elapsed, monitor.isStopped(), Optional.empty());
+    }
+
+    private boolean isOver() {
+        return monitor.isStopped() || runsSoFar().anyMatch(Run::failed);
     }
 
     private void runPhase(Phase phase) {
@@ -85,7 +97,7 @@ public final class Checks {
         List<Optional<Run>> runs = Seeds.eachWithRoom(
                 batch.seeds(),
                 request.subject().runner().parallelism(),
-                seed -> runSeed(batch, seed).map(run -> trimmed(run, batch, lowestFailingSeed)),
+                seed -> runWithControl(batch, seed).map(run -> trimmed(run, batch, lowestFailingSeed)),
                 run -> monitor.isStopped() || endsBatch(run.orElseThrow()),
                 run -> !monitor.isStopped()
                         && OutOfMemory.ended(run.orElseThrow().outcome()),
@@ -93,8 +105,16 @@ public final class Checks {
         return batch.series().select(runs.stream().flatMap(Optional::stream).toList());
     }
 
-    private Optional<Run> runSeed(Batch batch, long seed) {
-        RunSeries series = batch.series();
+    private Optional<Run> runWithControl(Batch batch, long seed) {
+        Optional<Run> run = runSeed(batch, batch.series(), seed);
+        return run.filter(Run::failed)
+                .flatMap(_ -> batch.series().control())
+                .flatMap(control -> runSeed(batch, control, seed))
+                .filter(Run::failed)
+                .or(() -> run);
+    }
+
+    private Optional<Run> runSeed(Batch batch, RunSeries series, long seed) {
         Trial trial = series.trial(seed);
         boolean isFirst = seed == batch.seeds().getFirst();
         Optional<Outcome> made = request.subject().runner().run(trial, seed, isFirst && batch.inspectsNode());
@@ -133,6 +153,9 @@ public final class Checks {
     }
 
     private boolean endsPhase(Run last) {
+        if (last.phase() == Phase.SMALL_RUNS && last.failed()) {
+            return true;
+        }
         return switch (request.stop()) {
             case When.RUN_FAILS -> last.failed();
             case When.SEED_FAILS, When.FAR_OVER_LIMITS -> isFarOverLimits(last);

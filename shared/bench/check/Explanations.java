@@ -34,7 +34,11 @@ public final class Explanations {
         Run run = result.firstFailure().get();
         try {
             return new CheckResult(
-                    result.request(), result.series(), result.elapsed(), investigate(result, run, monitor));
+                    result.request(),
+                    result.series(),
+                    result.elapsed(),
+                    result.isInterrupted(),
+                    investigate(result, run, monitor));
         } catch (Investigation.Unrepeatable _) {
             Nodes nodes = result.request().subject().simulator().orElseThrow().nodes();
             return result.replacing(run, run.outcome().with(Simulation.notDeterministic("outcomes", nodes)));

@@ -34,7 +34,7 @@ public final class Monitor {
         });
     }
 
-    /** Makes the check end soon, with the results that it has. Any thread may call it. */
+    /** Makes the check end soon, with the results that it has, which are never a pass. Any thread may call it. */
     public void stop() {
         stopped.complete(null);
     }

@@ -57,16 +57,21 @@ public record Plan(CheckRequest request, List<Batch> batches) {
         }
         var batches = new ArrayList<Batch>();
         if (isSimulated(request) && !target.isAnswer() && request.seeds() instanceof SeedChoice.Default) {
-            batches.add(small(request));
+            batches.addAll(small(request));
         }
         batches.addAll(isStressed(request) ? List.of(stress(request)) : official(request));
         return batches;
     }
 
-    private static Batch small(CheckRequest request) {
+    /** Stress runs have several clients per node, so their stages need no overlapping runs. */
+    private static List<Batch> small(CheckRequest request) {
         var series = new SmallRuns(request.target(), request.options(), request.strictness());
-        return new Batch(
+        var small = new Batch(
                 Phase.SMALL_RUNS, series, SeedChoice.range(1, SmallRuns.RUNS).seeds(), request.inspectsNode());
+        if (isStressed(request) || !request.trials().stream().allMatch(OverlappingRuns::hasOneClientPerNode)) {
+            return List.of(small);
+        }
+        return List.of(small, new Batch(Phase.SMALL_RUNS, new OverlappingRuns(request), OverlappingRuns.SEEDS, false));
     }
 
     /** In real time, the default is as many seeds as fit side by side, because they cost no extra time. */
@@ -99,7 +104,7 @@ public record Plan(CheckRequest request, List<Batch> batches) {
     private static List<Batch> exercise(CheckRequest request) {
         var batches = new ArrayList<Batch>();
         if (isSimulated(request)) {
-            batches.add(small(request));
+            batches.addAll(small(request));
         }
         int firstCount = isSimulated(request) ? 1 : request.subject().runner().parallelism();
         for (Trial trial : request.trials()) {

@@ -26,6 +26,11 @@ public record Run(Phase phase, Trial trial, List<String> options, Outcome outcom
         return outcome.verdict() == Verdict.FAIL;
     }
 
+    /** The official runs may not show such a warning, so it needs its own replay command. */
+    public boolean isSmallWithWarning() {
+        return phase == Phase.SMALL_RUNS && !failed() && !outcome.anomalies().isEmpty();
+    }
+
     /** A state machine's violation is harder to decide than a correct run, so no other seed can vouch for this one. */
     public boolean isUndecided() {
         Workload<?> judged = trial.workload() instanceof AdministeredWorkload<?> administered

@@ -3,6 +3,7 @@ package bench.check;
 import bench.run.Outcome;
 import bench.run.Trial;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Gives each seed its run. In a series of small or stress runs each seed has other settings, because no single setting
@@ -17,6 +18,11 @@ public interface RunSeries {
     /** Removes from an outcome what this kind of run cannot prove. */
     default Outcome narrow(Outcome outcome) {
         return outcome;
+    }
+
+    /** Returns a series that repeats a failed seed with milder settings. If that fails too, it counts instead. */
+    default Optional<RunSeries> control() {
+        return Optional.empty();
     }
 
     /** Returns those of the finished runs that count for the verdict. */

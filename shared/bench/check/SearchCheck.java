@@ -35,9 +35,12 @@ public record SearchCheck(Search.Result search, List<Anomaly> flaws, CheckResult
                 .seeds()
                 .getFirst();
         // An official run checks determinism, because two runs as small as a search's often agree by luck.
-        CheckResult official = Checks.run(CheckRequest.of(request.subject(), List.of(trial), request.options())
+        CheckRequest oneRun = CheckRequest.of(request.subject(), List.of(trial), request.options())
                 .with(CheckRequest.Mode.OFFICIAL)
-                .with(SeedChoice.only(firstSeed)));
+                .with(SeedChoice.only(firstSeed));
+        Monitor withoutProgress = Monitor.silent();
+        monitor.whenStopped(withoutProgress::stop);
+        CheckResult official = Checks.run(Plan.of(oneRun), withoutProgress);
         List<Anomaly> flaws = official.anomalies().stream()
                 .filter(anomaly -> Simulation.isOfTheSource(anomaly) || anomaly.severity() == Anomaly.Severity.WARNS)
                 .toList();
@@ -54,7 +57,8 @@ public record SearchCheck(Search.Result search, List<Anomaly> flaws, CheckResult
         List<List<Run>> runs = found.failure()
                 .map(failure -> List.of(List.of(asRun(failure, request))))
                 .orElse(official.series());
-        return new SearchCheck(found, flaws, new CheckResult(request, runs, elapsed, Optional.empty()));
+        var result = new CheckResult(request, runs, elapsed, monitor.isStopped(), Optional.empty());
+        return new SearchCheck(result.isCutShort() ? found.vacuous(CheckResult.INTERRUPTED) : found, flaws, result);
     }
 
     private static Run asRun(Failure failure, CheckRequest request) {

@@ -74,9 +74,6 @@ final class SmallRuns implements RunSeries {
         double seconds = Math.min(operations / rate, officialSeconds);
 
         Map<String, String> values = new LinkedHashMap<>();
-        for (int i = 0; i + 1 < given.size(); i += 2) {
-            values.put(given.get(i), given.get(i + 1));
-        }
         values.put("--rate", rounded(rate));
         values.put("--time-limit", rounded(Math.max(MIN_SECONDS, seconds)));
         if (base.partition()) {
@@ -86,11 +83,22 @@ final class SmallRuns implements RunSeries {
         if (Arguments.applies("--key-count", base.workload())) {
             values.put("--key-count", Integer.toString(1 + random.nextInt(MAX_KEYS)));
         }
-        var words = new ArrayList<String>();
-        values.forEach((option, value) -> words.addAll(List.of(option, value)));
+        var words = new ArrayList<>(overriding(given, values));
         if (official.size() > 1) {
             words.add(base.partition() ? "--nemesis=partition" : "--nemesis="); // selects one of the official runs
         }
+        return words;
+    }
+
+    /** Returns the given options and their values, with these values added or put in their place. */
+    static List<String> overriding(List<String> given, Map<String, String> overrides) {
+        Map<String, String> values = new LinkedHashMap<>();
+        for (int i = 0; i + 1 < given.size(); i += 2) {
+            values.put(given.get(i), given.get(i + 1));
+        }
+        values.putAll(overrides);
+        var words = new ArrayList<String>();
+        values.forEach((option, value) -> words.addAll(List.of(option, value)));
         return words;
     }
 

@@ -85,7 +85,10 @@ public record CheckSummary(
                 totals(all),
                 result.explanation().map(Found::explanation).orElse(null),
                 result.elapsed().toNanos() / 1e9,
-                result.decisiveRun()
+                result.runs()
+                        .filter(run -> run.isSmallWithWarning() && result.verdict() != Verdict.FAIL)
+                        .findFirst()
+                        .or(result::decisiveRun)
                         .filter(run -> run.phase() != Phase.OFFICIAL_RUNS)
                         .map(Run::options)
                         .orElse(List.of()),
@@ -98,11 +101,18 @@ public record CheckSummary(
                 remarks(all),
                 seeds,
                 latencies(measured),
-                vacuous.isEmpty() ? null : vacuous.getFirst().opinion().vacuous(),
+                whyVacuous(result, vacuous),
                 vacuous.stream().map(Outcome::seed).distinct().count(),
                 findings(measured, Findings::worstLagMillis)
                         .max(Double::compare)
                         .orElse(null));
+    }
+
+    private static String whyVacuous(CheckResult result, List<Outcome> vacuous) {
+        if (result.isCutShort()) {
+            return CheckResult.INTERRUPTED;
+        }
+        return vacuous.isEmpty() ? null : vacuous.getFirst().opinion().vacuous();
     }
 
     /** A seed that fails in one trial has shown something, so it does not count as vacuous in another. */

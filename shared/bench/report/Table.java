@@ -91,7 +91,9 @@ public final class Table {
         begun = true;
         var line = nameFormat.formatted(result.stage()) + line(result);
         out.println(isTimed ? line + String.format(Locale.ROOT, " %6.1f", result.wallS()) : line.stripTrailing());
-        if (result.vacuous() != null) {
+        if (check.isCutShort()) {
+            out.println("    inconclusive: " + result.vacuous());
+        } else if (result.vacuous() != null) {
             out.println("    " + vacuousSeeds(result));
         }
         for (var remark : result.remarks()) out.println("    " + Excerpt.shown(remark));
@@ -104,10 +106,10 @@ public final class Table {
             boolean isToldBelow = result.anomalies().stream()
                     .skip(i + 1)
                     .limit(1)
-                    .anyMatch(next -> next.fails() && next.seed() == anomaly.seed());
-            if (anomaly.fails() && !isToldBelow)
+                    .anyMatch(next -> next.fails() == anomaly.fails() && next.seed() == anomaly.seed());
+            if (!isToldBelow)
                 check.runs()
-                        .filter(run -> run.seed() == anomaly.seed())
+                        .filter(run -> run.seed() == anomaly.seed() && (anomaly.fails() || run.isSmallWithWarning()))
                         .findFirst()
                         .ifPresent(run -> out.println("        replay: " + check.replay(run)));
         }

@@ -121,6 +121,12 @@ public record Outcome(
         return new Outcome(seed, history, bare, stats, log, trace, faults);
     }
 
+    /** Returns this run as one that proves nothing, for this reason. */
+    public Outcome vacuous(String reason) {
+        var doubted = new Judge.Opinion(opinion.findings(), opinion.anomalies(), reason, opinion.remarks());
+        return new Outcome(seed, history, doubted, stats, log, trace, faults);
+    }
+
     /** This run, of which {@code anomaly} is to be said as well. */
     public Outcome with(Anomaly anomaly) {
         return new Outcome(seed, history, opinion.with(anomaly), stats, log, trace, faults);

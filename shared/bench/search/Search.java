@@ -61,7 +61,12 @@ public final class Search {
             long oks,
             long vacuousRuns,
             long endlessRuns,
-            Optional<String> vacuous) {}
+            Optional<String> vacuous) {
+        /** Returns this result as one that proves nothing, for this reason. */
+        public Result vacuous(String reason) {
+            return new Result(coverage, failure, runs, oks, vacuousRuns, endlessRuns, Optional.of(reason));
+        }
+    }
 
     /** A size, and all cases of it. */
     private record Level(int nodes, int operations, List<Case> cases) {}

@@ -108,7 +108,7 @@ public final class ExerciseCheck {
         var monitor = new Monitor(progress -> listener.accept(
                 new JudgeEvent.Progressed(Step.of(progress.phase()), (int) progress.done(), (int) progress.total())));
         CheckResult checked = Checks.run(plan, monitor);
-        if (monitor.isStopped()) {
+        if (checked.isInterrupted()) {
             return new Judgement.Aborted("The judge was interrupted.");
         }
         result = Optional.of(checked);

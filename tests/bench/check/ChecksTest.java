@@ -13,12 +13,15 @@ import bench.run.Judge;
 import bench.run.Limits;
 import bench.run.Outcome;
 import bench.run.Verdict;
-import java.util.ArrayList;
+import bench.source.NodeSource;
+import bench.source.SourceProblem;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Which runs a check makes and how it combines them, with scripted outcomes in place of a node. */
 class ChecksTest {
@@ -81,14 +84,63 @@ class ChecksTest {
                 .failsFor("lost"));
     }
 
-    @Test
-    void aStoppedCheckKeepsTheRunInProgress() {
-        var events = new ArrayList<Monitor.Progress>();
-        var monitor = new Monitor(events::add);
-        monitor.stop();
-        assertEquals(
-                1, Checks.run(Plan.of(request("...", "...")), monitor).runs().count());
-        assertEquals(new Monitor.Progress(Phase.OFFICIAL_RUNS, 0, 6), events.getFirst());
+    @ParameterizedTest
+    @CsvSource({"., vacuous, " + CheckResult.INTERRUPTED, "F, fail,"})
+    void aStoppedCheckKeepsTheRunInProgressAndNeverPasses(char kind, String verdict, String reason) {
+        var monitor = Monitor.silent();
+        Runner runner = (_, seed, _) -> {
+            monitor.stop();
+            return Optional.of(outcome(seed, kind));
+        };
+        var summary = CheckSummary.of(
+                Checks.run(Plan.of(CheckRequest.of(new Subject(TWO_TRIALS, runner), List.of())), monitor));
+        assertEquals(1, summary.seeds());
+        assertEquals(verdict, summary.verdict());
+        assertEquals(reason, summary.vacuous());
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"SMALL_RUNS", "SEARCH"})
+    void stoppingInAPhaseLeavesThisCheckAndTheNextVacuous(Phase phase) throws SourceProblem {
+        Target echo = Target.named("challenges/1.java");
+        var request = CheckRequest.of(Subject.simulated(echo, NodeSource.read(echo.file())), List.of());
+        var monitor = new AtomicReference<Monitor>();
+        monitor.set(new Monitor(progress -> {
+            if (progress.phase() == phase && progress.done() > 0) {
+                monitor.get().stop();
+            }
+        }));
+        for (int check = 0; check < 2; check++) {
+            String reason = phase == Phase.SEARCH
+                    ? SearchCheck.run(request, Optional.empty(), monitor.get())
+                            .search()
+                            .vacuous()
+                            .orElseThrow()
+                    : CheckSummary.of(Checks.run(Plan.of(request), monitor.get()))
+                            .vacuous();
+            assertEquals(CheckResult.INTERRUPTED, reason);
+        }
+    }
+
+    /** The node fails every run that has at least this many clients at the rate of the overlapping runs. */
+    @ParameterizedTest
+    @CsvSource({"12, false, pass, 4n", "12, true, fail, 4n", "3, false, fail, 1n"})
+    void onlyAFailureThatNeedsOverlapIsAWarning(int clients, boolean isStrict, String verdict, String replayed) {
+        Runner runner = (trial, seed, _) -> {
+            boolean fails = trial.options().rate() == 1000 && trial.options().concurrency() >= clients;
+            return Optional.of(outcome(seed, fails ? 'F' : '.'));
+        };
+        var plain = CheckRequest.of(new Subject(Target.named("4"), runner), List.of());
+        CheckRequest request = isStrict ? plain.strict() : plain;
+        var overlapping = new Plan.Batch(Phase.SMALL_RUNS, new OverlappingRuns(request), OverlappingRuns.SEEDS, false);
+        var plan = new Plan(
+                request, List.of(overlapping, Plan.of(request).batches().getFirst()));
+
+        var summary = CheckSummary.of(Checks.run(plan, Monitor.silent()));
+
+        assertEquals(verdict, summary.verdict());
+        assertEquals("lost", summary.anomalies().getFirst().type());
+        assertTrue(summary.replayOptions().contains(replayed));
     }
 
     @Test

@@ -35,13 +35,14 @@ class PlanTest {
 
     @ParameterizedTest
     @CsvSource({
-        "3c, true, DEFAULT, 48, 20, 0",
-        "3d, true, DEFAULT, 48, 40, 0",
+        "3c, true, DEFAULT, 56, 20, 0",
+        "3d, true, DEFAULT, 56, 40, 0",
+        "5b, true, DEFAULT, 48, 20, 0",
         "8b, true, DEFAULT, 48, 0, 200",
         "8b, false, DEFAULT, 0, 0, 6",
         "8b, true, OFFICIAL, 0, 20, 0",
         "3c, true, STRESS, 0, 0, 200",
-        "3d, true, EXERCISE, 48, 10, 0",
+        "3d, true, EXERCISE, 56, 10, 0",
         "8b, true, EXERCISE, 48, 3, 200",
         "3c, false, EXERCISE, 1, 3, 0"
     })

@@ -7,6 +7,7 @@ import bench.check.TracedRun;
 import bench.explain.Explanation;
 import bench.explain.ExplanationText;
 import bench.explain.Investigation.Found;
+import bench.run.Outcome;
 import bench.source.NodeSource;
 import bench.source.SourceProblem;
 import java.util.ArrayList;
@@ -44,7 +45,8 @@ public final class Reports {
                     "This page shows the failing run " + ExplanationText.summary(explanation) + "." + ifShrunk);
         }
         if (node.isEmpty()) {
-            return ReportedRun.of(name, replay, run.outcome(), run.outcome().trace());
+            Outcome outcome = result.isCutShort() ? run.outcome().vacuous(CheckResult.INTERRUPTED) : run.outcome();
+            return ReportedRun.of(name, replay, outcome, outcome.trace());
         }
         TracedRun traced = TracedRun.of(node.get(), run, new Trace(MAX_STATE_VALUES));
         ReportedRun repeated = ReportedRun.of(name, replay, traced.outcome(), Optional.of(traced.trace()))
