@@ -56,7 +56,7 @@ class TaskRulesTest {
      * @param anomaly text that the output must contain
      * @param warning whether the check passes, with the anomaly as a warning
      * @param vacuous whether the verdict is vacuous
-     * @param seed the run of the plain check that catches the node. The test then makes no other.
+     * @param seed the official or stress run of the plain check that catches the node. The test then makes no other.
      */
     record Bug(
             String stage,
@@ -177,7 +177,8 @@ class TaskRulesTest {
         } else {
             // Only a run that failed has a replay command, so a node that does not compile is not taken for caught.
             check.exitsWith(ExitCodes.FAIL, "replay: ", bug.anomaly());
-            System.out.println(bug + ": " + check.linesWith("replay: ").getFirst().replaceFirst(".*\\.java\\S* ", ""));
+            System.out.println(
+                    bug + ": " + check.linesWith("replay: ").getFirst().replaceFirst(".*\\.java\\S* ", ""));
         }
     }
 }
