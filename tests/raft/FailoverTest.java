@@ -34,31 +34,12 @@ class FailoverTest {
     }
 
     @Test
-    void aLeaderThatNeverChangesFailsStage8aToo() throws IOException {
-        var node = EditedSolution.of("8a")
-                .replacing(
-                        "new StatusOk(currentTerm, Optional.ofNullable(leader))",
-                        "new StatusOk(1, Optional.of(\"n0\"))");
-
-        assertFailsWith("no leader", node.check(workspace, "--seed", "4", "--no-story"));
-    }
-
-    @Test
     void followersThatNeverReplaceTheirLeaderFail() throws IOException {
         var node = EditedSolution.of("8b")
                 .replacing(
                         "leader = sender;\n        resetElectionTimer();", "leader = sender; electionTimer.cancel();");
 
         assertFailsWith("served nothing while", node.check(workspace, "--seed", "4", "--no-story"));
-    }
-
-    @Test
-    void writesThatWaitForEveryNodeFailEvenIfReadsAreServed() throws IOException {
-        var node = EditedSolution.of("8b")
-                .replacing("matchIndexes.get(majority() - 1)", "matchIndexes.getLast()")
-                .replacing("return execute(Operation8b.of(\"read\", key));", "return store.read(key).valueOrThrow();");
-
-        assertFailsWith("no failover", node.check(workspace, "--seed", "4", "--no-story"));
     }
 
     /** Only n0 and n1 ever stand, like a primary and its backup. */

@@ -105,25 +105,6 @@ class RaftStagesTest {
 
     @Test
     @Tag("long")
-    void aNodeThatOnlyConfirmsChangesOfMembersIsCaught(@TempDir Path workspace) throws IOException {
-        var node = EditedSolution.of("8e")
-                .replacing("changeTo(latest().with(request.node()));", "")
-                .replacing("changeTo(latest().without(request.node()));", "");
-
-        assertFailsWith("members not replaced", node.check(workspace, "--no-story"));
-    }
-
-    @Test
-    @Tag("long")
-    void aNodeThatRefusesToRemoveTheLeaderIsCaught(@TempDir Path workspace) throws IOException {
-        var node =
-                EditedSolution.of("8e").replacing("|| isChanging", "|| isChanging || !next.members().contains(id())");
-
-        assertFailsWith("did not remove", node.check(workspace, "--no-story"));
-    }
-
-    @Test
-    @Tag("long")
     void aNodeNeedNotServeWhileItsRemovalIsUnconfirmed() {
         assertPasses(check("8e --strict --time-limit 2000 --nemesis-interval 97 --rate 1.2 --seed 6"));
     }

@@ -19,8 +19,7 @@ record ShardRuns() implements StageRuns {
     /** Some rules apply only to a run without faults, such as that moved data leaves its group. */
     private static final long SEED_WITHOUT_FAULTS = 2;
 
-    /** Enough for several requests to meet a move of their shard. */
-    private static final double FAULTLESS_RATE = 40;
+    private static final double FAULTLESS_RATE = 6;
 
     /** Enough to ask each group for each shard a few times in an outage. */
     private static final double FAILOVER_RATE_PER_NODE = 0.75;

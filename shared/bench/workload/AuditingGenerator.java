@@ -74,6 +74,8 @@ abstract class AuditingGenerator implements Generator<Object> {
     public void observe(Op<Object> op) {
         if (op.type() == Op.Type.INFO && op.action() instanceof MoveShard move) {
             unconfirmedMoves.add(move);
+        } else if (op.action() instanceof BeginMove(int shard, int group)) {
+            unconfirmedMoves.add(new MoveShard(shard, group));
         }
         if (op.type() == Op.Type.INVOKE) {
             remember(op.action());

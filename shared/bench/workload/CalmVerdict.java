@@ -52,7 +52,7 @@ record CalmVerdict(Options options, List<Operation<Object>> all) {
     private boolean didNotWait(Operation<Object> failed) {
         return !(failed.action() instanceof Txn)
                 && failed.completion().timeNanos() - failed.startNanos() < MIN_PATIENCE.toNanos()
-                && duties().competitorsOf(failed).anyMatch(other -> other.action() instanceof MoveShard);
+                && duties().competitorsOf(failed).anyMatch(other -> other.action() instanceof AdminAction);
     }
 
     private boolean hadNoConflict(Operation<Object> failed) {

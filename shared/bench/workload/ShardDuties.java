@@ -89,8 +89,8 @@ record ShardDuties(Options options, List<String> connected, List<Operation<Objec
                 .filter(other ->
                         other.completion() == null || other.completion().timeNanos() >= sinceNanos)
                 .filter(other -> connected.contains(nodeOf(other)))
-                .filter(other -> other.action() instanceof MoveShard move
-                        ? shards.contains(move.shard())
+                .filter(other -> other.action() instanceof AdminAction
+                        ? !Collections.disjoint(shards, Shards.usedBy(other.action()))
                         : shareKey(other, operation));
     }
 

@@ -62,8 +62,10 @@ public final class Shards {
     }
 
     static List<Integer> usedBy(Object action) {
-        return action instanceof MoveShard move
-                ? List.of(move.shard())
-                : keysOf(action).stream().map(Shards::of).distinct().toList();
+        return switch (action) {
+            case MoveShard move -> List.of(move.shard());
+            case BeginMove move -> List.of(move.shard());
+            default -> keysOf(action).stream().map(Shards::of).distinct().toList();
+        };
     }
 }
