@@ -38,6 +38,7 @@ class RetryStormTest {
         cluster.runFor(ofSeconds(5));
 
         String log = new String(cluster.files("n0").get("raft.wal"), UTF_8);
-        assertEquals(REQUESTS, log.lines().filter(line -> line.contains("marker")).count());
+        assertEquals(
+                REQUESTS, log.lines().filter(line -> line.contains("marker")).count());
     }
 }

@@ -178,8 +178,9 @@ public final class Investigation {
 
     /** Probes can slow a busy handler down until it is taken for an endless loop. Then the run does without them. */
     private TracedRun trace(Failure failure, String type) throws SourceProblem {
-        boolean isLongRunOfGroups = failure.trial().workload().groups(failure.trial().options()).size() > 1
-                && failure.outcome().stats().allMessages() > MAX_DETAILED_MESSAGES_OF_GROUPS;
+        boolean isLongRunOfGroups =
+                failure.trial().workload().groups(failure.trial().options()).size() > 1
+                        && failure.outcome().stats().allMessages() > MAX_DETAILED_MESSAGES_OF_GROUPS;
         TracedRun probed = record(failure, isLongRunOfGroups ? Trace.withLinesFrom(Long.MAX_VALUE) : new Trace());
         if (!isLongRunOfGroups
                 && !probed.trace().looksIntoNodes()

@@ -56,7 +56,9 @@ final class WorkloadRun<A> {
 
     /** Runs all phases, as one task of the engine's loop. The main phase is usually {@link #runOperations}. */
     void run(Runnable mainPhase) {
-        trial.stress().filter(this::variesConstants).ifPresent(stress -> engine.hints().varyConstants(stress.seed()));
+        trial.stress()
+                .filter(this::variesConstants)
+                .ifPresent(stress -> engine.hints().varyConstants(stress.seed()));
         engine.startAll(this::failToInitialise);
         if (engine.incidents().hasFailures()) {
             return;

@@ -48,7 +48,8 @@ public final class AuditVerdict {
                 var back = new MoveShard(((MoveShard) move.action()).shard(), search.group());
                 boolean mayBeBack = history.operations().stream()
                         .takeWhile(other -> other.startNanos() < move.startNanos())
-                        .anyMatch(other -> other.isIndefinite() && other.action().equals(back));
+                        .anyMatch(
+                                other -> other.isIndefinite() && other.action().equals(back));
                 boolean mayHaveLateWrite = !audit.subList(0, step).stream().allMatch(Operation::isOk);
                 return mayBeBack || mayHaveLateWrite ? Optional.empty() : Optional.of(leftover(search, move));
             }
@@ -64,8 +65,9 @@ public final class AuditVerdict {
                 .formatted(
                         ((StopGroup) stop.action()).group(), stop.invocation().when());
         if (last.isOk() && last.action() instanceof MoveShard(int shard, int group)) {
-            String text = "the move of shard %d to group %d was confirmed at %s, but %s, and cannot have served the shard"
-                    .formatted(shard, group, last.completion().when(), outage);
+            String text =
+                    "the move of shard %d to group %d was confirmed at %s, but %s, and cannot have served the shard"
+                            .formatted(shard, group, last.completion().when(), outage);
             return Optional.of(
                     new Anomaly(FALSE_MOVE, 1, text, Anomaly.Severity.FAILS, Evidence.of(last.invocation())));
         }
@@ -96,7 +98,8 @@ public final class AuditVerdict {
         String noExcuse = ", although the faults were over and all other clients had finished";
         Object action = attempts.getLast().action();
         if (action instanceof MoveShard(int shard, int group)) {
-            return failure(STRANDED_SHARD, "shard " + shard + " could not be moved to group " + group + noExcuse, attempts);
+            return failure(
+                    STRANDED_SHARD, "shard " + shard + " could not be moved to group " + group + noExcuse, attempts);
         }
         List<Long> keys = Shards.keysOf(action);
         if (keys.size() > 1) {

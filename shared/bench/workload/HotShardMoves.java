@@ -36,7 +36,9 @@ final class HotShardMoves extends AuditingGenerator {
     public void observe(Op<Object> op) {
         super.observe(op);
         if (op.type() == Op.Type.INVOKE) {
-            Shards.usedBy(op.action()).stream().filter(shard -> shard != RESERVED_SHARD).forEach(shard -> hotShard = shard);
+            Shards.usedBy(op.action()).stream()
+                    .filter(shard -> shard != RESERVED_SHARD)
+                    .forEach(shard -> hotShard = shard);
         }
     }
 

@@ -23,7 +23,7 @@ record ShardDuties(Options options, List<String> connected, List<Operation<Objec
         List<List<String>> groups = Shards.groups(options.nodeIds());
         List<Integer> shards = Shards.usedBy(operation.action());
         boolean isTransaction = operation.action() instanceof Txn;
-        if (operation.completion().isError(RpcError.TXN_CONFLICT) 
+        if (operation.completion().isError(RpcError.TXN_CONFLICT)
                 && competitorsOf(operation).findAny().isPresent()) {
             return List.of();
         }

@@ -21,7 +21,10 @@ public abstract class ShardedWorkload<A> extends AdministeredWorkload<A> {
     private final boolean hasMoves;
 
     ShardedWorkload(String name, Workload<A> base, boolean hasMoves) {
-        super(name, base, hasMoves ? List.of(MoveShard.class, BeginMove.class, StopGroup.class, SearchDisks.class) : List.of());
+        super(
+                name,
+                base,
+                hasMoves ? List.of(MoveShard.class, BeginMove.class, StopGroup.class, SearchDisks.class) : List.of());
         this.hasMoves = hasMoves;
     }
 
