@@ -8,6 +8,9 @@ import java.util.Map;
 import node.Request;
 import node.RpcError;
 import sim.engine.Engine;
+import sim.engine.Envelope;
+import sim.engine.Network;
+import sim.fault.Fault;
 import sim.fault.NodeChange;
 
 /** Administers an engine's cluster on behalf of one client thread, whose client sends the requests. */
@@ -30,6 +33,20 @@ record ClusterAdministrator(Engine engine, ClientPool<?> pool, Client<?> client,
                 // An error is a reply too.
             }
         });
+    }
+
+    @Override
+    public void duplicateRequests(Duration period, Duration delay) {
+        Network.Interceptor duplicator = departure -> {
+            Envelope envelope = departure.envelope();
+            if (envelope.involvesClient() || !envelope.message().body().has("msg_id")) {
+                return false;
+            }
+            engine.network().apply(departure, departure.fault(Fault.DUPLICATION, List.of(0L, delay.toNanos())));
+            return true;
+        };
+        engine.network().intercept(duplicator);
+        engine.loop().after(period.toNanos(), () -> engine.network().remove(duplicator));
     }
 
     @Override

@@ -23,6 +23,9 @@ public interface Administrator {
     /** Sends a request, and ignores its reply. */
     <M extends Record & Request<R>, R extends Record> void send(String node, M request);
 
+    /** During the next {@code period}, each request between nodes arrives once more, {@code delay} later. */
+    void duplicateRequests(Duration period, Duration delay);
+
     void sleep(Duration duration);
 
     /** Returns the nodes that the run began with, retired ones included. */

@@ -14,6 +14,7 @@ import java.util.SequencedSet;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Supplier;
+import sim.fault.Fault;
 
 /**
  * A generator of moves whose final phase is the <i>audit</i>: one client uses the keys again, and moves their shards.
@@ -170,7 +171,18 @@ abstract class AuditingGenerator implements Generator<Object> {
             }
             MoveShard toPresentOwner = moveAway(RESERVED_SHARD, 0);
             steps.add(new Step(() -> toPresentOwner));
+            if (options.faults().equals(Set.of(Fault.DUPLICATION, Fault.REORDERING))) {
+                planLateCopies(toPresentOwner);
+            }
         }
+    }
+
+    /** The shard goes back and returns, and then the first of these moves is repeated. It must have no effect. */
+    private void planLateCopies(MoveShard forth) {
+        var back = new MoveShard(RESERVED_SHARD, targets[RESERVED_SHARD]);
+        steps.add(new Step(DuplicateRequests::new));
+        steps.add(new Step(() -> back, DuplicateRequests.PERIOD));
+        steps.add(new Step(() -> forth, DuplicateRequests.DELAY));
     }
 
     /**
