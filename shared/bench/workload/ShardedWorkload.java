@@ -24,7 +24,14 @@ public abstract class ShardedWorkload<A> extends AdministeredWorkload<A> {
         super(
                 name,
                 base,
-                hasMoves ? List.of(MoveShard.class, BeginMove.class, StopGroup.class, DuplicateRequests.class, SearchDisks.class) : List.of());
+                hasMoves
+                        ? List.of(
+                                MoveShard.class,
+                                BeginMove.class,
+                                StopGroup.class,
+                                DuplicateRequests.class,
+                                SearchDisks.class)
+                        : List.of());
         this.hasMoves = hasMoves;
     }
 
