@@ -214,7 +214,7 @@ class MembershipNode extends SnapshotNode {
     /** An entry of this term is committed, so a candidate whose log ends in an earlier term cannot win. */
     record CommittedTerm(long term) implements Notice {}
 
-    /** Any other node keeps timing out, and each of its elections would depose the leader. */
+    /** A node without heartbeats keeps standing, and each of its elections would depose the leader. */
     @Override
     void receiveVoteRequest(RequestVote request, String candidate) {
         boolean mayBeNewMember = isUpToDate(request) && !isRemoved(candidate);

@@ -26,8 +26,8 @@ record OverlappingRuns(CheckRequest request, int clientsPerNode) implements RunS
 
     private static final int MORE_OPERATIONS_PER_SEED = 20;
     private static final String WHY_A_WARNING =
-            "\nRequests overlapped at one node. Maelstrom gives each node one client,"
-                    + " so without --strict this is only a warning.";
+            "\nRequests overlapped at one node. The official run gives each node one client,"
+                    + " so a plain check only warns about this.";
 
     OverlappingRuns(CheckRequest request) {
         this(request, CLIENTS_PER_NODE);

@@ -3,10 +3,17 @@ package bench.explain;
 import bench.run.Outcome;
 import bench.run.Simulation;
 import bench.run.Symptom;
+import bench.workload.AuditVerdict;
+import bench.workload.MembershipWorkload;
 import java.util.Optional;
+import java.util.Set;
 
 /** The failures that cannot be explained by looking at a run. */
 public final class Obstacles {
+    /** A step is missing from the code, so no line of a trace is to blame. */
+    private static final Set<String> EARLY_CONFIRMATIONS =
+            Set.of(AuditVerdict.FALSE_MOVE, MembershipWorkload.NO_CATCH_UP);
+
     private Obstacles() {}
 
     /** Returns why a failed run cannot be explained, or nothing if it can. */
@@ -28,6 +35,10 @@ public final class Obstacles {
         }
         if (outcome.anomalies().stream().anyMatch(anomaly -> anomaly.type().equals(Simulation.NOT_DETERMINISTIC))) {
             return Optional.of("the node is not deterministic, so the failing run cannot be replayed");
+        }
+        if (EARLY_CONFIRMATIONS.contains(gravest.type())) {
+            return Optional.of(
+                    "the line above is the whole proof. Make the handler of that request wait before it confirms");
         }
         if (Simulation.isOfTheSource(gravest)) {
             return Optional.of("the problem is in the source file, not in a particular run");

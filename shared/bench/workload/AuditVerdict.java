@@ -61,12 +61,12 @@ public final class AuditVerdict {
     private static Optional<Anomaly> ofOutage(List<Operation<Object>> steps) {
         Operation<Object> stop = steps.getFirst();
         Operation<Object> last = steps.getLast();
-        String outage = "group %d had been without a majority since %s"
+        String outage = "the judge had stopped a majority of group %d at %s"
                 .formatted(
                         ((StopGroup) stop.action()).group(), stop.invocation().when());
         if (last.isOk() && last.action() instanceof MoveShard(int shard, int group)) {
             String text =
-                    "the move of shard %d to group %d was confirmed at %s, but %s, and cannot have served the shard"
+                    "the move of shard %d to group %d was confirmed at %s, but %s, so that group cannot have served the shard"
                             .formatted(shard, group, last.completion().when(), outage);
             return Optional.of(
                     new Anomaly(FALSE_MOVE, 1, text, Anomaly.Severity.FAILS, Evidence.of(last.invocation())));
@@ -75,7 +75,7 @@ public final class AuditVerdict {
             return Optional.empty();
         }
         boolean wasMoveRefused = steps.stream().anyMatch(step -> step.action() instanceof MoveShard);
-        String what = "shard %d was not served while %s. %s"
+        String what = "shard %d was not served after %s. %s"
                 .formatted(
                         Shards.usedBy(last.action()).getFirst(),
                         outage,

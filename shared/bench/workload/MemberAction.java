@@ -3,6 +3,7 @@ package bench.workload;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.time.Duration;
+import java.util.List;
 import node.Request;
 import node.RpcError;
 
@@ -62,26 +63,34 @@ public sealed interface MemberAction extends AdminAction {
         }
     }
 
+    /** Finds out whether the members store a value that has just been written as text, so that the judge can see it. */
+    record InspectMembers(List<String> nodes, long value, boolean readable) implements MemberAction {
+        @Override
+        public AdminAction perform(Administrator admin, String server) {
+            return new InspectMembers(nodes, value, nodes.stream().allMatch(node -> hasInFiles(admin, node, value)));
+        }
+    }
+
     /**
-     * Looks for a value in the files of a node that has just been added. A node may encode it in any way, so only a value
-     * that is missing now and appears later proves anything.
+     * Looks for that value in the files of a node that has just been added. A snapshot may be encoded differently, so
+     * only a value that is missing now and appears later proves anything.
      */
     record InspectNewMember(String node, long value, boolean arrivedLate) implements MemberAction {
         private static final Duration TIME_TO_ARRIVE = Duration.ofSeconds(1);
 
         @Override
         public AdminAction perform(Administrator admin, String server) {
-            if (isInFiles(admin)) {
+            if (hasInFiles(admin, node, value)) {
                 return this;
             }
             admin.sleep(TIME_TO_ARRIVE);
-            return new InspectNewMember(node, value, isInFiles(admin));
+            return new InspectNewMember(node, value, hasInFiles(admin, node, value));
         }
+    }
 
-        private boolean isInFiles(Administrator admin) {
-            return admin.files(node).values().stream()
-                    .anyMatch(bytes -> new String(bytes, UTF_8).contains(Long.toString(value)));
-        }
+    private static boolean hasInFiles(Administrator admin, String node, long value) {
+        return admin.files(node).values().stream()
+                .anyMatch(bytes -> new String(bytes, UTF_8).contains(Long.toString(value)));
     }
 
     /** The administrative requests of stage 8e. */

@@ -28,6 +28,7 @@ public final class MembershipWorkload extends AdministeredWorkload<KvAction> {
                         MemberAction.RemoveMember.class,
                         MemberAction.LoseDisk.class,
                         MemberAction.AddStoppedNode.class,
+                        MemberAction.InspectMembers.class,
                         MemberAction.InspectNewMember.class));
     }
 

@@ -3,12 +3,14 @@ package bench.workload;
 import bench.checker.linearizable.KvAction;
 import bench.history.Op;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
 import java.util.random.RandomGenerator;
 import sim.fault.Chance;
@@ -49,7 +51,8 @@ final class ReplacementGenerator implements Generator<Object> {
 
     private boolean hasAskedForStoppedNode;
     private int finalChanges;
-    private boolean isTracerWritten;
+    private final Queue<KvAction> tracerSteps = new ArrayDeque<>(List.of(WRITE_TRACER, CONFIRM_TRACER));
+    private boolean isTracerReadable;
     private boolean isLastRound;
     private Optional<String> uninspected = Optional.empty();
     private boolean hasProgressed;
@@ -99,16 +102,23 @@ final class ReplacementGenerator implements Generator<Object> {
             roster.observe(op);
             openRequests += op.type() == Op.Type.INVOKE ? 1 : -1;
             hasProgressed |= op.type() == Op.Type.OK;
-            if (isLastRound && op.type() == Op.Type.OK && op.action() instanceof MemberAction.AddMember addition) {
-                uninspected = Optional.of(addition.node());
+            if (op.type() == Op.Type.OK) {
+                advanceLastRound(op.action());
             }
-        } else if (op.type() == Op.Type.OK && op.action().equals(WRITE_TRACER)) {
-            isTracerWritten = true;
-        } else if (op.type() == Op.Type.OK && op.action().equals(CONFIRM_TRACER)) {
-            isLastRound = true;
-            roster.members().stream().skip(1).forEach(roster::beginReplacing);
+        } else if (op.type() == Op.Type.OK && op.action().equals(tracerSteps.peek())) {
+            tracerSteps.remove();
         } else if (op.type() == Op.Type.OK && op.action() instanceof KvAction.Write write) {
             lastWrittenKey = write.key();
+        }
+    }
+
+    private void advanceLastRound(Object completed) {
+        if (completed instanceof MemberAction.InspectMembers inspection) {
+            isLastRound = true;
+            isTracerReadable = inspection.readable();
+            roster.members().stream().skip(1).forEach(roster::beginReplacing);
+        } else if (isTracerReadable && completed instanceof MemberAction.AddMember addition) {
+            uninspected = Optional.of(addition.node());
         }
     }
 
@@ -164,7 +174,9 @@ final class ReplacementGenerator implements Generator<Object> {
             return inspection;
         }
         if (roster.isSettled()) {
-            return isTracerWritten ? CONFIRM_TRACER : WRITE_TRACER;
+            return tracerSteps.isEmpty()
+                    ? new MemberAction.InspectMembers(roster.members(), TRACER, false)
+                    : tracerSteps.element();
         }
         return isLastRound
                 ? dueRequests(via, LAST_LINGER_MILLIS).getLast()

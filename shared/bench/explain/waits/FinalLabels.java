@@ -4,6 +4,7 @@ import bench.explain.finding.Facts;
 import bench.explain.graph.EventGraph;
 import bench.explain.graph.Phrases;
 import bench.explain.graph.Words;
+import bench.workload.Administrator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,7 +15,7 @@ import sim.fault.NodeSelector;
 
 /** The state in which a cluster is stuck, in the words with which its nodes have labelled themselves. */
 final class FinalLabels {
-    private static final Set<String> NOT_STATE = Set.of(NodeSelector.GROUP, "role");
+    private static final Set<String> NOT_STATE = Set.of(NodeSelector.GROUP, "role", Administrator.EXCUSED);
 
     private FinalLabels() {}
 
