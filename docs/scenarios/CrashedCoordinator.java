@@ -44,7 +44,7 @@ final class CrashedCoordinator implements Scenario {
                 .solution("error 30", "Key 1 is still locked, so the read is aborted.");
 
         narration.step("n0 stays down, and time passes.");
-        cluster.runFor(ofMillis(2100));
+        cluster.runFor(ofMillis(6100));
         narration
                 .observe(readBoth(cluster))
                 .firstAttempt("[7] null", "Only n0 knew of the second half, so it is lost for good.")

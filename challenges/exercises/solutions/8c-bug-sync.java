@@ -54,6 +54,7 @@ final class Stage8cBug extends ReplicationNode {
     /** Called before a node asks for votes, grants one, acknowledges entries, or counts its own copy of an entry. */
     @Override
     void persist() {
+        hints.mark("makes a promise");
         long needed = changes;
         if (syncedChanges < needed) {
             wal.sync();
