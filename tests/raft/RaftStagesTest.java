@@ -90,7 +90,7 @@ class RaftStagesTest {
                 .withoutInvariantsAndHints()
                 .replacing("reply.term() == currentTerm && reply.voteGranted()", "reply.voteGranted()");
 
-        assertFailsWith("cannot be linearized", node.check(workspace, "--no-story"));
+        assertFailsWith("was rejected because the key does not exist", node.check(workspace, "--no-story"));
     }
 
     @Test
