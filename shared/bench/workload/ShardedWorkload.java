@@ -38,7 +38,7 @@ public abstract class ShardedWorkload<A> extends AdministeredWorkload<A> {
     /** Returns an operation that succeeds only if the key is fully available. It may write a number from {@code unused}. */
     abstract A probe(long key, LongSupplier unused);
 
-    /** Returns the audit's steps for this workload's own rules. {@code newKey} is in shard 0, and no key from there on has been used. */
+    /** Returns the audit's steps for this workload's own rules. {@code newKey} is in shard 0, and higher keys are new. */
     abstract List<AuditingGenerator.Step> ownSteps(Options options, long newKey, LongSupplier unused);
 
     public boolean hasMoves(Options options) {
