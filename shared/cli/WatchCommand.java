@@ -138,5 +138,6 @@ final class WatchCommand extends Verb {
         onTerminal
                 .orElseGet(() -> WatchSession.plain(workspace, solutions, new FileReader(FileDescriptor.in), out()))
                 .run();
+        workspace.saveProgress();
     }
 }

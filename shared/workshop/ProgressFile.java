@@ -8,6 +8,8 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import node.Json;
@@ -37,6 +39,9 @@ final class ProgressFile {
     private final Path file;
     private final Path lockFile;
     private final Supplier<Progress> replacement;
+
+    /** Changes that {@link #updateOrKeep} could not save, oldest first. */
+    private final Queue<UnaryOperator<Progress>> unsaved = new ConcurrentLinkedQueue<>();
 
     /** @param replacement the progress to assume if the file is missing or damaged */
     ProgressFile(Path folder, Supplier<Progress> replacement) {
@@ -69,6 +74,19 @@ final class ProgressFile {
     /** Applies a change and returns the result. A damaged file is first renamed to {@code progress.json.damaged}. */
     Progress update(UnaryOperator<Progress> change) {
         return apply(change).progress();
+    }
+
+    /** As {@link #update}, but a change that cannot be saved is kept for the next call, and for {@link #saveKept}. */
+    void updateOrKeep(UnaryOperator<Progress> change) {
+        unsaved.add(change);
+        saveKept();
+    }
+
+    synchronized void saveKept() {
+        while (!unsaved.isEmpty()) {
+            update(unsaved.element());
+            unsaved.remove();
+        }
     }
 
     /** Replaces a missing or damaged file, and returns the new name of a damaged one. */

@@ -1,6 +1,7 @@
 package workshop;
 
 import bench.source.NodeSource;
+import bench.support.ExitCodes;
 import bench.support.Repository;
 import bench.support.Shell;
 import bench.support.UserError;
@@ -244,7 +245,19 @@ public final class Workspace {
     }
 
     public void select(Exercise exercise) {
-        progressFile.update(progress -> progress.withCurrent(exercise.id()));
+        progressFile.updateOrKeep(progress -> progress.withCurrent(exercise.id()));
+    }
+
+    /** Tries again to save the verdicts and the selection that could not be saved, for example on a full disk. */
+    public void saveProgress() {
+        try {
+            progressFile.saveKept();
+        } catch (UserError e) {
+            throw new UserError(
+                    "your latest progress could not be saved: " + e.getMessage()
+                            + ". Once that is fixed, open those exercises in watch, which judges them again.",
+                    ExitCodes.IO_ERROR);
+        }
     }
 
     public void recordPass(Exercise exercise, Pass pass) {
@@ -343,7 +356,8 @@ public final class Workspace {
     }
 
     private void recordVerdict(Exercise exercise, UnaryOperator<ExerciseProgress> change) {
-        progressFile.update(progress -> progress.with(exercise.id(), change).withJudged(exercise.id()));
+        progressFile.updateOrKeep(
+                progress -> progress.with(exercise.id(), change).withJudged(exercise.id()));
     }
 
     private Progress replacementProgress() {

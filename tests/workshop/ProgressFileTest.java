@@ -60,6 +60,22 @@ class ProgressFileTest {
     }
 
     @Test
+    void aVerdictThatCouldNotBeSavedIsTriedAgain() throws IOException {
+        Path lock = folder.resolve(Workspace.STATE_FOLDER).resolve("lock");
+        Files.deleteIfExists(lock);
+        Files.createDirectories(lock);
+        assertThrows(UserError.class, () -> Workspaces.recordPass(workspace, "1"));
+        assertTrue(assertThrows(UserError.class, workspace::saveProgress)
+                .getMessage()
+                .startsWith("your latest progress could not be saved"));
+
+        Files.delete(lock);
+        workspace.saveProgress();
+
+        assertEquals(Status.PASSED, workspace.status(exercise("1")));
+    }
+
+    @Test
     void aPassCountsOnlyWhileTheCodeIsTheSame() throws IOException {
         Workspaces.solve(workspace, "1");
         var solution = Workspaces.read(workspace, "1");
