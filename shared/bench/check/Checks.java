@@ -99,10 +99,15 @@ public final class Checks {
                 request.subject().runner().parallelism(),
                 seed -> runWithControl(batch, seed).map(run -> trimmed(run, batch, lowestFailingSeed)),
                 run -> monitor.isStopped() || endsBatch(run.orElseThrow()),
-                run -> !monitor.isStopped()
-                        && OutOfMemory.ended(run.orElseThrow().outcome()),
+                run -> !monitor.isStopped() && mayHaveBeenCrowdedOut(run.orElseThrow()),
                 afterEachRun);
         return batch.series().select(runs.stream().flatMap(Optional::stream).toList());
+    }
+
+    /** Seeds that run side by side share the memory and the cores. */
+    private static boolean mayHaveBeenCrowdedOut(Run run) {
+        Stream<String> anomalies = run.outcome().anomalies().stream().map(Anomaly::type);
+        return OutOfMemory.ended(run.outcome()) || (run.failed() && anomalies.anyMatch(Outcome.BUSY_MACHINE::equals));
     }
 
     private Optional<Run> runWithControl(Batch batch, long seed) {

@@ -28,6 +28,8 @@ public record Outcome(
     /** The type of an anomaly that no history shows: a node did what none may do. */
     public static final String NODE_FAILURE = "node failure";
 
+    public static final String BUSY_MACHINE = "busy machine";
+
     /** A run without a trace. */
     public Outcome(long seed, History<?> history, Judge.Opinion opinion, Stats stats, List<String> log) {
         this(seed, history, opinion, stats, log, Optional.empty(), FaultSchedule.EMPTY);

@@ -182,7 +182,7 @@ public final class ProcessRun<A> {
                 outcome.anomalies().stream().anyMatch(anomaly -> anomaly.type().equals(Limits.TOO_SLOW));
         return isTooSlow && lateMillis >= LATE_MILLIS
                 ? outcome.with(Anomaly.warns(
-                        "busy machine",
+                        Outcome.BUSY_MACHINE,
                         1,
                         "the judge's timers were up to " + lateMillis
                                 + " ms late, so the nodes' probably were too. Try again when the machine is idle"))

@@ -46,8 +46,8 @@ public final class Seeds {
     }
 
     /**
-     * As {@link #each}. But seeds that run at once share the memory, and nobody knows whose nodes have filled it: so the first
-     * that found no room gets all of it for itself, and that result counts.
+     * As {@link #each}. But seeds that run at once share the memory and the cores. So the first that found no room
+     * runs again alone, and that result counts. The later seeds run half as many at once.
      */
     public static <T> List<T> eachWithRoom(
             List<Long> seeds,
@@ -64,7 +64,8 @@ public final class Seeds {
                 last, each(List.of(seeds.get(last)), 1, run, isEnough, () -> {}).getFirst());
         if (isEnough.test(results.getLast())) return results;
         var others = seeds.subList(last + 1, seeds.size());
-        results.addAll(eachWithRoom(others, atOnce, run, isEnough, foundNoRoom, () -> {})); // they have been counted
+        results.addAll(
+                eachWithRoom(others, atOnce / 2, run, isEnough, foundNoRoom, () -> {})); // they have been counted
         return results;
     }
 }

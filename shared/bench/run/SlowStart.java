@@ -41,16 +41,17 @@ final class SlowStart {
                 .map(ProcessNode::id)
                 .toList();
         int cores = Runtime.getRuntime().availableProcessors();
-        // The load average covers a minute, so it shows little of nodes that have only just started.
-        double load = Math.max(ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage(), computing.size());
+        // The load average covers a minute, so it shows little of the nodes that this and other runs have just started.
+        long started = ProcessHandle.current().children().count();
+        double load = Math.max(ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage(), started);
         if (computing.isEmpty() || load <= cores) {
             return Optional.empty();
         }
         String text = "the machine's load is the likely cause: " + computing.getFirst()
                 + " was still using the CPU when init timed out, and about " + Math.round(Math.ceil(load))
                 + " threads were competing for " + cores + (cores == 1 ? " core" : " cores")
-                + ". Close other programs, or run fewer nodes at a time";
-        return Optional.of(Anomaly.warns("busy machine", computing.size(), text));
+                + ". No other seed ran beside it, so --jobs will not help. Close other programs, or run fewer nodes";
+        return Optional.of(Anomaly.warns(Outcome.BUSY_MACHINE, computing.size(), text));
     }
 
     /** The total falls when a child process exits, which shows activity too. */

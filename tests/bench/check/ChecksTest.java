@@ -12,11 +12,14 @@ import bench.report.CheckSummary.AnomalyTotal;
 import bench.run.Judge;
 import bench.run.Limits;
 import bench.run.Outcome;
+import bench.run.Trial;
 import bench.run.Verdict;
 import bench.source.NodeSource;
 import bench.source.SourceProblem;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -47,6 +50,27 @@ class ChecksTest {
         String vacuous = kind == 'V' ? "no reads" : null;
         var opinion = new Judge.Opinion(Findings.of(anomalies, vacuous), anomalies, vacuous);
         return new Outcome(seed, new History<>(List.of()), opinion, new Outcome.Stats(1, 1, 0, 0, 0, 0), List.of());
+    }
+
+    @Test
+    void aSeedThatFailsOnABusyMachineRunsAgainAlone() {
+        Set<Long> tried = ConcurrentHashMap.newKeySet();
+        var runner = new Runner() {
+            @Override
+            public Optional<Outcome> run(Trial trial, long seed, boolean inspectsNode) {
+                Outcome crowdedOut = outcome(seed, 'N').with(Anomaly.warns(Outcome.BUSY_MACHINE, 1, ""));
+                return Optional.of(seed == 1 && tried.add(seed) ? crowdedOut : outcome(seed, '.'));
+            }
+
+            @Override
+            public int parallelism() {
+                return 2;
+            }
+        };
+        assertEquals(
+                Verdict.PASS,
+                Checks.run(CheckRequest.of(new Subject(TWO_TRIALS, runner), List.of()))
+                        .verdict());
     }
 
     @ParameterizedTest

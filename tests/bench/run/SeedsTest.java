@@ -29,7 +29,7 @@ class SeedsTest {
 
     @Test
     void whoHasRoomAloneIsNotBlamedAndAllAfterItRun() {
-        assertEquals(List.of("ok 1", "ok 2", "ok 3", "ok 4", "ok 5"), results(2, crowded(1L, 3L)));
+        assertEquals(List.of("ok 1", "ok 2", "ok 3", "ok 4", "ok 5"), results(4, crowded(1L, 3L)));
         assertEquals(SEEDS.size(), counted.get());
     }
 
