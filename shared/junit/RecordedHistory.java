@@ -4,22 +4,25 @@ import bench.checker.Findings;
 import bench.checker.linearizable.Exchange;
 import bench.checker.linearizable.MachineChecker;
 import bench.checker.linearizable.StateMachine;
+import bench.checker.linearizable.Values;
 import bench.history.History;
 import bench.history.Op;
-import java.util.ArrayList;
-import java.util.Comparator;
+import bench.history.Operation;
+import bench.history.TimeOrder;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * A history from outside the simulator, such as that of real threads or a real database. Any thread may add to it.
- * Requests and replies can be any immutable values. Leave out an operation that certainly had no effect.
+ * Requests and replies can be any values, but must not be modified once they are recorded. Leave out an
+ * operation that certainly had no effect.
  */
 public final class RecordedHistory<Q> {
     static final String UNDECIDED_ADVICE =
-            "Use fewer clients or a shorter run, or override key, isReadOnly or canIgnore in the state machine.";
+            "Use fewer clients or a shorter run, or override key, isReadOnly, canIgnore or timeLimit in the state"
+                    + " machine.";
 
     /** An operation that may throw a checked exception, as JDBC calls do. */
     @FunctionalInterface
@@ -28,16 +31,33 @@ public final class RecordedHistory<Q> {
         R perform() throws E;
     }
 
-    private record Event(long nanos, Op.Type type, int operation, String client, Exchange exchange) {}
+    /** A request or a reply at the time when it was recorded. */
+    private record Event(Object value, int fingerprint, long nanos) {
+        Event(Object value, long nanos) {
+            this(value, Values.fingerprint(value), nanos);
+        }
+    }
 
-    private final Queue<Event> events = new ConcurrentLinkedQueue<>();
-    private final AtomicInteger operations = new AtomicInteger();
+    private static final class Entry {
+        final String client;
+        final Event request;
+
+        /** Null while the outcome is unknown. */
+        volatile Event reply;
+
+        Entry(String client, Event request) {
+            this.client = client;
+            this.request = request;
+        }
+    }
+
+    private final Queue<Entry> entries = new ConcurrentLinkedQueue<>();
 
     /** Performs and records an operation. If it throws, its outcome is unknown, and the exception passes through. */
     public <R, E extends Exception> R call(Q request, Action<R, E> operation) throws E {
-        Event invocation = invoke(Long.toString(Thread.currentThread().threadId()), request, System.nanoTime());
+        Entry entry = invoke(Long.toString(Thread.currentThread().threadId()), request, System.nanoTime());
         R reply = operation.perform();
-        complete(invocation, reply, System.nanoTime());
+        entry.reply = new Event(reply, System.nanoTime());
         return reply;
     }
 
@@ -51,7 +71,7 @@ public final class RecordedHistory<Q> {
             throw new IllegalArgumentException(request + " ends at " + endNanos + ", before its start at " + startNanos
                     + "; take both times from one monotonic clock");
         }
-        complete(invoke(client, request, startNanos), reply, endNanos);
+        invoke(client, request, startNanos).reply = new Event(reply, endNanos);
     }
 
     /** Adds an operation that may take effect at any time after its start, or never. */
@@ -59,33 +79,57 @@ public final class RecordedHistory<Q> {
         invoke(client, request, startNanos);
     }
 
-    private Event invoke(String client, Q request, long nanos) {
-        var invocation = new Event(nanos, Op.Type.INVOKE, operations.getAndIncrement(), client, Exchange.of(request));
-        events.add(invocation);
-        return invocation;
-    }
-
-    private void complete(Event invocation, Object reply, long nanos) {
-        var exchange = new Exchange(invocation.exchange().request(), reply);
-        events.add(new Event(nanos, Op.Type.OK, invocation.operation(), invocation.client(), exchange));
+    private Entry invoke(String client, Q request, long nanos) {
+        var entry = new Entry(client, new Event(request, nanos));
+        entries.add(entry);
+        return entry;
     }
 
     /** Returns the events so far, with times from the first of them, for a {@link MachineChecker}. */
     public History<Exchange> history() {
-        List<Event> sorted = new ArrayList<>(events);
-        sorted.sort(Comparator.comparingLong(Event::nanos).thenComparing(Event::type));
-        List<Op<Exchange>> ops = new ArrayList<>();
-        for (Event event : sorted) {
-            long nanos = event.nanos() - sorted.getFirst().nanos();
-            ops.add(new Op<>(
-                    ops.size(), nanos, event.operation(), event.type(), event.exchange(), null, event.client()));
-        }
-        return new History<>(ops);
+        requireUnmodified(
+                "after it was recorded; record a copy, and do not reuse a buffer or return a live collection");
+        List<Entry> recorded = List.copyOf(entries);
+        long origin = recorded.stream()
+                .mapToLong(entry -> entry.request.nanos())
+                .min()
+                .orElse(0);
+        return TimeOrder.of(
+                recorded.stream().map(entry -> operation(entry, origin)).toList());
     }
 
-    /** @throws AssertionError if the history is not linearizable, if that is undecided, or if nothing succeeded */
+    private static Operation<Exchange> operation(Entry entry, long origin) {
+        Exchange request = Exchange.of(entry.request.value());
+        var invocation = new Op<>(0, entry.request.nanos() - origin, 0, Op.Type.INVOKE, request, null, entry.client);
+        Event reply = entry.reply;
+        if (reply == null) {
+            return new Operation<>(invocation, null);
+        }
+        var exchange = new Exchange(request.request(), reply.value());
+        return new Operation<>(
+                invocation, new Op<>(0, reply.nanos() - origin, 0, Op.Type.OK, exchange, null, entry.client));
+    }
+
+    private void requireUnmodified(String when) {
+        for (Entry entry : entries) {
+            for (Event event : Arrays.asList(entry.request, entry.reply)) {
+                if (event != null && event.fingerprint() != Values.fingerprint(event.value())) {
+                    throw new IllegalArgumentException("a "
+                            + event.value().getClass().getTypeName() + ", the "
+                            + (event == entry.request ? "request" : "reply") + " of client " + entry.client + "'s "
+                            + Exchange.of(entry.request.value()) + ", was modified " + when);
+                }
+            }
+        }
+    }
+
+    /**
+     * @throws AssertionError if the history is not linearizable, if that is undecided, or if nothing succeeded
+     * @throws IllegalArgumentException if the machine, a request or a reply breaks a rule of {@link StateMachine}
+     */
     public void assertLinearizable(StateMachine<?, Q> machine) {
         Findings findings = new MachineChecker<>(machine).check(history());
+        requireUnmodified("during the check; step() must not change it, and a state must hold a copy of it");
         if (!findings.isValid()) {
             throw new AssertionError(findings.anomalies().getFirst().text());
         }

@@ -29,6 +29,7 @@ class DeterminismTest {
             "node.Stdio",
             "node.RealTimeLoop",
             "node.OtherThreads",
+            "bench.checker.linearizable.ResourceGuard", // It can only turn a verdict into "undecided".
             "bench.process.Children",
             "bench.run.ProcessRun",
             "bench.run.Seeds",

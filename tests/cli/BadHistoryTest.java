@@ -184,7 +184,7 @@ final class BadHistoryTest {
     void anotherOperationEndsThanBegan(String workload, String begun, String ended) throws IOException {
         judge(workload, history("invoke 0 " + begun, "ok 0 " + ended))
                 .isRefusedForItsInputWith(
-                        "line 2: process 0 completes a different operation than it invoked on line 1");
+                        "line 2: process 0 completes a different operation than it invoked on line 1: :", " there");
     }
 
     @Test

@@ -39,6 +39,27 @@ final class KvHistoryTest {
         assertTrue(malformed.contains("line 6: the :value of :get is 7"), malformed);
     }
 
+    /** A get that misses a put begins at the instant when the put ends. */
+    private Check judgeTie(String index, int getEnds) throws IOException {
+        String history = """
+            {:process 0, :type :invoke, :f :put, :value ["k" "a"], :time 0 %s}
+            {:process 0, :type :ok, :f :put, :value ["k" "a"], :time 10}
+            {:process 1, :type :invoke, :f :get, :value "k", :time 10}
+            {:process 1, :type :ok, :f :get, :value ["k" ""], :time %d}
+            """.formatted(index, getEnds);
+        return Check.run(
+                "judge",
+                "kv",
+                Files.writeString(folder.resolve("tie.edn"), history).toString());
+    }
+
+    @Test
+    void timesOrderAFileWithoutAnIndex() throws IOException {
+        judgeTie("", 20).passes();
+        assertTrue(judgeTie(":index 0", 20).out().startsWith("kv: fail"));
+        judgeTie("", 9).isRefusedForItsInputWith("line 4: ", ":time is 9 here, and 10 there");
+    }
+
     @Test
     @Tag("long")
     void measuresAFileAndOneTenTimesAsLong() throws IOException {

@@ -5,6 +5,7 @@ import bench.history.History;
 import bench.history.Installation;
 import bench.history.Op;
 import bench.history.Position;
+import bench.history.TimeOrder;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -12,10 +13,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Builds a history from the events of a file, and checks that invocations and completions pair up. The order of the
- * file is the order of the history, so an event needs neither {@code :time} nor {@code :index}.
+ * file is the order of the history, unless {@link Notation#isOrderedByTime}. An event needs no time and no index.
  */
 final class HistoryBuilder<A> {
     /** The key under which an event of our JSON lines carries a part of the history's installations. */
@@ -25,6 +27,7 @@ final class HistoryBuilder<A> {
     private final List<Op<A>> ops = new ArrayList<>();
     private final List<Installation> installations = new ArrayList<>();
     private final Map<Integer, Op<A>> pendingByProcess = new LinkedHashMap<>();
+    private final Map<Integer, Event> pendingEvents = new HashMap<>();
     private final Map<Integer, Position> lastCompletionByProcess = new HashMap<>();
     private int finalPhase = Integer.MAX_VALUE;
     private long lastLine;
@@ -68,7 +71,16 @@ final class HistoryBuilder<A> {
             assumptions.add("the history has no invocations, so each operation counts as ending before the next began");
         }
         var history = new History<>(List.copyOf(ops), Math.min(finalPhase, ops.size()), List.copyOf(installations));
+        if (notation.isOrderedByTime() && lastIndex < 0 && history.hasTimes() && !isInTimeOrder()) {
+            assumptions.add(
+                    "the history has no :index, so :time orders it, and operations that share an instant overlap");
+            history = TimeOrder.of(history.operations());
+        }
         return new HistoryReader.Recording<>(history, List.copyOf(assumptions));
+    }
+
+    private boolean isInTimeOrder() {
+        return ops.stream().sorted(TimeOrder.comparator()).toList().equals(ops);
     }
 
     private boolean hasProcesses() {
@@ -144,6 +156,7 @@ final class HistoryBuilder<A> {
     private void invoke(Event event) {
         int process = hasProcesses() ? process(event) : ops.size();
         var invocation = append(event, process, Op.Type.INVOKE, action(event, Op.Type.INVOKE, null));
+        pendingEvents.put(process, event);
         var pending = pendingByProcess.put(process, invocation);
         if (pending != null) {
             throw event.invalid(invocation.client() + " invokes :" + invocation.f() + " before its :" + pending.f()
@@ -161,10 +174,28 @@ final class HistoryBuilder<A> {
             throw event.invalid(completion.client() + " completes :" + completion.f() + ", which "
                     + (earlier == null ? "it never invoked" : "already completed on " + earlier));
         }
+        Event invoked = pendingEvents.remove(process);
         if (!matches(invocation, action)) {
+            String field = differingField(invoked, event);
             throw event.invalid(completion.client() + " completes a different operation than it invoked on "
-                    + invocation.position());
+                    + invocation.position() + contrast(field, invoked, event));
         }
+        if (notation.isOrderedByTime() && completion.hasTime() && completion.timeNanos() < invocation.timeNanos()) {
+            throw event.invalid(completion.client() + " completes an operation before it invoked it on "
+                    + invocation.position() + contrast("time", invoked, event) + "; use one monotonic clock");
+        }
+    }
+
+    private static String differingField(Event invoked, Event completed) {
+        return Stream.of("f", "key")
+                .filter(field -> invoked.has(field) && completed.has(field))
+                .filter(field -> !invoked.get(field).equals(completed.get(field)))
+                .findFirst()
+                .orElse("value");
+    }
+
+    private static String contrast(String field, Event invoked, Event completed) {
+        return ": :" + field + " is " + completed.shown(field) + " here, and " + invoked.shown(field) + " there";
     }
 
     /** Guessing between two invocations could turn a correct history into a violation, so that is refused. */

@@ -65,6 +65,11 @@ public final class KvNotation implements Notation<Exchange> {
     }
 
     @Override
+    public boolean isOrderedByTime() {
+        return true;
+    }
+
+    @Override
     public boolean canEnd(Exchange invoked, Exchange completed) {
         return invoked.request().equals(completed.request());
     }

@@ -38,6 +38,11 @@ public interface Notation<A> {
         return false;
     }
 
+    /** Whether times order the operations of a file that has no {@code :index}. Jepsen's checkers ignore them. */
+    default boolean isOrderedByTime() {
+        return false;
+    }
+
     /** Whether what was begun as {@code invoked} can have been completed as {@code completed}, an action of the same name. */
     default boolean canEnd(A invoked, A completed) {
         return invoked.equals(completed);

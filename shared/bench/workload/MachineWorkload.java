@@ -4,6 +4,7 @@ import bench.checker.Checker;
 import bench.checker.linearizable.Exchange;
 import bench.checker.linearizable.MachineChecker;
 import bench.checker.linearizable.StateMachine;
+import bench.checker.linearizable.Values;
 import bench.history.Op;
 import java.time.Duration;
 import java.util.HashMap;
@@ -50,6 +51,8 @@ public class MachineWorkload<Q> implements Workload<Exchange> {
         return new Generator<>() {
             private final PrimitiveIterator.OfLong values = Recognisable.values();
             private final Map<Integer, Object> lastReplies = new HashMap<>();
+            private Object lastRequest;
+            private int lastFingerprint;
 
             @Override
             public Exchange next(int process, long nowNanos) {
@@ -60,6 +63,13 @@ public class MachineWorkload<Q> implements Workload<Exchange> {
                     throw new IllegalArgumentException("the generator of " + name + " returned " + request
                             + "; it must return a record that implements Request");
                 }
+                if (lastFingerprint != Values.fingerprint(lastRequest)) {
+                    throw new IllegalArgumentException("the generator of " + name + " modified an earlier "
+                            + lastRequest.getClass().getName()
+                            + "; give each request arrays and collections of its own");
+                }
+                lastRequest = request;
+                lastFingerprint = Values.fingerprint(request);
                 return Exchange.of(request);
             }
 

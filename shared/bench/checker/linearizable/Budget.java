@@ -12,8 +12,8 @@ final class Budget {
     /** The flags of this many slots take as much memory as the rest of a configuration. */
     private static final int SLOTS_PER_CONFIGURATION = 1_000;
 
-    private final long maxEffort;
     private final long maxStored;
+    private long maxEffort;
     private long effort;
     private long stored;
 
@@ -21,6 +21,10 @@ final class Budget {
         this.maxEffort = maxEffort;
         this.maxStored = MAX_CONFIGURATIONS / (1 + calls.slots() / SLOTS_PER_CONFIGURATION)
                 + (long) MORE_CONFIGURATIONS_PER_CALL * calls.completions();
+    }
+
+    void raiseLimit(long maxEffort) {
+        this.maxEffort = maxEffort;
     }
 
     void spend(int amount) {
@@ -40,11 +44,15 @@ final class Budget {
         return effort;
     }
 
-    boolean isOutOfEffort() {
-        return effort > maxEffort;
+    long stored() {
+        return stored;
+    }
+
+    boolean isOutOfMemory() {
+        return stored > maxStored;
     }
 
     boolean isExhausted() {
-        return isOutOfEffort() || stored > maxStored;
+        return effort > maxEffort || isOutOfMemory();
     }
 }

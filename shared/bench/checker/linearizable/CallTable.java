@@ -1,7 +1,7 @@
 package bench.checker.linearizable;
 
 import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,26 +26,32 @@ final class CallTable<A> {
      * @param invoked those of them that began in this interval
      * @param unknown the calls of unknown outcome that have begun
      */
-    record Interval<A>(List<Entry<A>> pending, List<Entry<A>> invoked, List<Entry<A>> unknown) {}
+    record Interval<A>(List<Entry<A>> pending, List<Entry<A>> invoked, List<Entry<A>> unknown) {
+        boolean hasOneCall() {
+            return pending.size() == 1 && unknown.isEmpty();
+        }
+    }
 
     private final List<Entry<A>> known = new ArrayList<>();
     private final List<Entry<A>> unknown = new ArrayList<>();
-    private final Map<A, Integer> kinds = new HashMap<>();
+    private final Map<A, Integer> kinds;
 
     /** For each slot, when its latest call ends. */
-    private final List<Integer> slotEnds = new ArrayList<>();
+    private final int[] slotEnds;
 
+    private int slots;
     private final List<Interval<A>> intervals = new ArrayList<>();
     private int knownBegun;
     private int unknownBegun;
 
     CallTable(Transitions<?, A> model, List<Call<A>> calls) {
-        List<Integer> byStart = new ArrayList<>();
-        for (int index = 0; index < calls.size(); index++) {
-            byStart.add(index);
-        }
-        byStart.sort(Comparator.comparingInt(index -> calls.get(index).start()));
-        for (int index : byStart) {
+        kinds = HashMap.newHashMap(calls.size());
+        slotEnds = new int[calls.size()];
+        long[] byStart = new long[calls.size()];
+        Arrays.setAll(byStart, index -> (long) calls.get(index).start() << Integer.SIZE | index);
+        Arrays.sort(byStart);
+        for (long startAndIndex : byStart) {
+            int index = (int) startAndIndex;
             Call<A> call = calls.get(index);
             A operation = call.operation();
             boolean reads = model.isReadOnly(operation);
@@ -62,18 +68,17 @@ final class CallTable<A> {
 
     /** A call of unknown outcome shares its slot with no other, because the search may choose to ignore that slot. */
     private int takeSlot(Call<A> call) {
-        for (int slot = 0; slot < slotEnds.size() && !call.isUnknown(); slot++) {
-            if (slotEnds.get(slot) < call.start()) {
-                slotEnds.set(slot, call.end());
-                return slot;
-            }
+        int slot = call.isUnknown() ? slots : 0;
+        while (slot < slots && slotEnds[slot] >= call.start()) {
+            slot++;
         }
-        slotEnds.add(call.end());
-        return slotEnds.size() - 1;
+        slotEnds[slot] = call.end();
+        slots = Math.max(slots, slot + 1);
+        return slot;
     }
 
     int slots() {
-        return slotEnds.size();
+        return slots;
     }
 
     int kinds() {
@@ -97,10 +102,11 @@ final class CallTable<A> {
     }
 
     private Interval<A> nextInterval() {
-        List<Entry<A>> pending = new ArrayList<>(
-                intervals.isEmpty() ? List.of() : intervals.getLast().pending());
-        if (!pending.isEmpty()) {
-            pending.removeFirst();
+        List<Entry<A>> before =
+                intervals.isEmpty() ? List.of() : intervals.getLast().pending();
+        List<Entry<A>> pending = new ArrayList<>(before.size() + 1);
+        for (int i = 1; i < before.size(); i++) {
+            pending.add(before.get(i));
         }
         int firstInvoked = knownBegun;
         while (knownBegun < known.size() && known.get(knownBegun).start() <= firstEnd(pending)) {

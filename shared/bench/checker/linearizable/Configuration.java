@@ -1,9 +1,9 @@
 package bench.checker.linearizable;
 
 import bench.checker.linearizable.CallTable.Entry;
+import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
-import java.util.Objects;
-import java.util.stream.Stream;
 
 /**
  * The start of an order: the state that it leads to, and two flags for each call in progress. A call is <i>owed</i> if
@@ -141,10 +141,14 @@ final class Configuration<S> {
 
     /** Keeps the last occurrence of each call. */
     private static List<Entry<?>> calls(Trail last) {
-        return Stream.iterate(last, Objects::nonNull, Trail::earlier)
-                .<Entry<?>>map(Trail::call)
-                .distinct()
-                .toList()
-                .reversed();
+        var seen = new BitSet();
+        List<Entry<?>> calls = new ArrayList<>();
+        for (Trail trail = last; trail != null; trail = trail.earlier()) {
+            if (!seen.get(trail.call().index())) {
+                seen.set(trail.call().index());
+                calls.add(trail.call());
+            }
+        }
+        return calls.reversed();
     }
 }

@@ -8,9 +8,13 @@ import bench.checker.linearizable.MachineTransitions.Observed;
 import bench.history.Op;
 import bench.history.Operation;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -20,25 +24,48 @@ import java.util.stream.Stream;
  *
  * @param misfit the position in the history of the first operation that fits no order
  * @param order the positions of the longest order that fits
+ * @param states those after that order, or none if there are too many
  */
-record Counterexample<S, Q>(KeyHistory<S, Q> history, int misfit, List<Integer> order) {
+record Counterexample<S, Q>(KeyHistory<S, Q> history, int misfit, List<Integer> order, List<S> states)
+        implements KeySearch.Result<S, Q> {
     private static final int STEPS_SHOWN = 5;
     private static final int STATES_SHOWN = 3;
-    private static final int MAX_STATES_REPLAYED = 1_000;
     private static final long MILLISECOND = 1_000_000;
     private static final long MICROSECOND = 1_000;
 
+    /** Refuses a reply that can never equal another. Any operation in progress can be why the misfit does not fit. */
+    Counterexample {
+        int end = history.calls().get(misfit).end();
+        for (Call<Observed<Q>> call : history.calls()) {
+            if (call.start() < end && end <= call.end() && !call.isUnknown() && !states.isEmpty()) {
+                StateMachine<S, Q> machine = history.machine();
+                ListedStep.replies(
+                                machine.step(states.getFirst(), call.operation().request()))
+                        .forEach(reply -> Values.requireMethod(ValueType.Comparison.EQUALS, reply, machine, "step"));
+            }
+        }
+    }
+
+    Conflict conflict(ResourceGuard guard) {
+        return new ConflictSearch<>(history.calls(), misfit, searched -> history.transitions(searched, guard))
+                .find(List.of());
+    }
+
+    /** Confirms and explains the violation, within the machine's time limit. */
     Anomaly anomaly() {
-        Conflict conflict = new ConflictSearch<>(history, misfit).find();
+        var guard = new ResourceGuard(history.machine().timeLimit());
+        new Replay<>(history, order, guard).confirmMisfit(misfit);
+        Conflict conflict = conflict(guard);
         List<String> lines = new ArrayList<>();
-        String key = history.hasKey() ? "key " + history.key() + ": " : "";
+        String key = history.hasKey() ? "key " + Values.show(history.key()) + ": " : "";
         lines.add(key + operation(misfit).invocation().client() + "'s " + exchange(misfit) + " cannot be linearized");
         lines.addAll(describe(conflict));
         lines.addAll(describeOrder());
-        List<S> states = statesAfterOrder();
-        lines.add("State after that order: " + describeStates(states));
-        lines.addAll(describeExpected(states));
+        lines.add("State after that order: " + describeStates());
+        lines.addAll(describeExpected());
         lines.addAll(describeUnknown());
+        doubtAboutNumbers().ifPresent(lines::add);
+        doubtAboutUnknown().ifPresent(lines::add);
 
         List<Integer> context = conflict.others().stream()
                 .map(other -> operation(other).invocation().index())
@@ -94,34 +121,45 @@ record Counterexample<S, Q>(KeyHistory<S, Q> history, int misfit, List<Integer> 
         return lines;
     }
 
-    /** Replays the order, because the search may have merged the real state with others. */
-    private List<S> statesAfterOrder() {
-        List<S> states = List.of(history.machine().initial());
-        for (int index : order) {
-            Observed<Q> observed = history.calls().get(index).operation();
-            states = states.stream()
-                    .flatMap(state ->
-                            history.machine().step(state, observed.request()).statesAfter(observed.reply()).stream())
-                    .distinct()
-                    .limit(MAX_STATES_REPLAYED)
-                    .toList();
-        }
-        return states;
+    /** The machine compares these itself, so {@link Values} cannot help. */
+    private Optional<String> doubtAboutNumbers() {
+        Q request = history.calls().get(misfit).operation().request();
+        Map<Object, Object> inState = new HashMap<>();
+        Values.leaves(states).filter(Values::isWholeNumber).forEach(n -> inState.put(Values.content(n), n));
+        return Values.leaves(request)
+                .filter(number -> !number.equals(inState.getOrDefault(Values.content(number), number)))
+                .findFirst()
+                .map(number -> "Check the state machine: " + number + " is of type " + type(number)
+                        + " in the request, and " + type(inState.get(Values.content(number)))
+                        + " in the state, which equals tells apart.");
     }
 
-    private String describeStates(List<S> states) {
+    /** A listed step handles an unknown outcome by itself, but a lambda has to. */
+    private Optional<String> doubtAboutUnknown() {
+        S state = states.isEmpty() ? history.machine().initial() : states.getFirst();
+        return history.calls().stream()
+                .filter(call -> call.isUnknown()
+                        && call.start() < history.calls().get(misfit).end())
+                .map(call -> call.operation().request())
+                .filter(request -> !(history.machine().step(state, request) instanceof ListedStep))
+                .findFirst()
+                .map(request -> "Check the state machine: for the reply Step.UNKNOWN, its lambda must return every"
+                        + " state that " + Values.show(request) + " can leave. Otherwise this violation may be false.");
+    }
+
+    private String describeStates() {
         if (states.isEmpty()) {
             return "one of too many to list";
         }
         String shown = states.stream()
                 .limit(STATES_SHOWN)
-                .map(state -> state instanceof String ? "\"" + state + "\"" : state.toString())
+                .map(state -> state instanceof String ? "\"" + state + "\"" : Values.show(state))
                 .collect(Collectors.joining(" or "));
         return states.size() > STATES_SHOWN ? shown + " or others" : shown;
     }
 
     /** The mistake may be in the state machine, such as a reply of the wrong type. */
-    private List<String> describeExpected(List<S> states) {
+    private List<String> describeExpected() {
         Observed<Q> observed = history.calls().get(misfit).operation();
         List<String> expected = states.stream()
                 .limit(STATES_SHOWN)
@@ -131,15 +169,29 @@ record Counterexample<S, Q>(KeyHistory<S, Q> history, int misfit, List<Integer> 
                 .toList();
         return expected.isEmpty()
                 ? List.of()
-                : List.of("Expected in that state: " + observed.request() + " -> " + String.join(" or ", expected));
+                : List.of("Expected in that state: " + Values.show(observed.request()) + " -> "
+                        + String.join(" or ", expected));
     }
 
     private static String contrast(Object expected, Object actual) {
-        if (expected == null || actual == null || !expected.toString().equals(actual.toString())) {
-            return String.valueOf(expected);
+        String text = Values.show(expected);
+        if (expected == null || actual == null || !text.equals(Values.show(actual))) {
+            return text;
         }
-        return expected + " (this " + expected.getClass().getSimpleName() + " does not equal the actual "
-                + actual.getClass().getSimpleName() + ")";
+        return text + " (this " + types(expected) + " does not equal the actual " + types(actual) + ")";
+    }
+
+    /** Returns, for example, {@code ReadOk of String}. */
+    private static String types(Object value) {
+        Set<String> parts = Values.leaves(value)
+                .filter(leaf -> leaf != value)
+                .map(Counterexample::type)
+                .collect(Collectors.toCollection(TreeSet::new));
+        return type(value) + (parts.isEmpty() ? "" : " of " + String.join(" and ", parts));
+    }
+
+    private static String type(Object value) {
+        return value.getClass().getSimpleName();
     }
 
     /** Real threads make many calls per millisecond, so the misfit's duration sets the precision. */
@@ -161,7 +213,8 @@ record Counterexample<S, Q>(KeyHistory<S, Q> history, int misfit, List<Integer> 
 
     private String exchange(int index) {
         Exchange exchange = operation(index).action();
-        return exchange.request() + " -> " + (operation(index).isOk() ? exchange.reply() : "outcome unknown");
+        String reply = operation(index).isOk() ? Values.show(exchange.reply()) : "outcome unknown";
+        return Values.show(exchange.request()) + " -> " + reply;
     }
 
     private Operation<Exchange> operation(int index) {

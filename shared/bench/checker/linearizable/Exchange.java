@@ -2,6 +2,7 @@ package bench.checker.linearizable;
 
 import bench.history.Op;
 import com.fasterxml.jackson.annotation.JsonValue;
+import java.util.Objects;
 import node.Json;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
@@ -31,8 +32,26 @@ public record Exchange(Object request, Object reply) implements Op.Named {
         return Json.MAPPER.createObjectNode().set("value", fields.size() > 1 ? fields : fields.get(0));
     }
 
+    /** Two runs of one seed must have equal histories, even if a message has an array or a class without equals. */
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof Exchange that
+                && request.getClass() == that.request.getClass()
+                && sendAlike(request, that.request)
+                && sendAlike(reply, that.reply);
+    }
+
+    private static boolean sendAlike(Object one, Object other) {
+        return Objects.equals(one, other) || Json.MAPPER.valueToTree(one).equals(Json.MAPPER.valueToTree(other));
+    }
+
+    @Override
+    public int hashCode() {
+        return request.getClass().getName().hashCode();
+    }
+
     @Override
     public String toString() {
-        return reply == null ? request.toString() : request + " -> " + reply;
+        return Values.show(request) + (reply == null ? "" : " -> " + Values.show(reply));
     }
 }

@@ -18,7 +18,10 @@ final class Frontier<S> {
         }
     }
 
-    private final Map<S, List<Configuration<S>>> byState = new LinkedHashMap<>(2);
+    /** Most frontiers have one state. That one is not hashed, because a state may be large. */
+    private final List<Configuration<S>> withFirstState = new ArrayList<>(1);
+
+    private final Map<S, List<Configuration<S>>> withOtherStates = new LinkedHashMap<>();
     private final PriorityQueue<Queued<S>> open = new PriorityQueue<>(2);
     private final long[] ignored;
     private final Budget budget;
@@ -33,7 +36,10 @@ final class Frontier<S> {
 
     /** Adds a configuration unless another dominates it, and returns whether it did. */
     boolean add(Configuration<S> added) {
-        List<Configuration<S>> rivals = byState.computeIfAbsent(added.state, _ -> new ArrayList<>(1));
+        List<Configuration<S>> rivals =
+                withFirstState.isEmpty() || withFirstState.getFirst().state.equals(added.state)
+                        ? withFirstState
+                        : withOtherStates.computeIfAbsent(added.state, _ -> new ArrayList<>(1));
         budget.spend(rivals.size() + 1);
         for (int i = rivals.size() - 1; i >= 0; i--) {
             Configuration<S> rival = rivals.get(i);
@@ -56,6 +62,11 @@ final class Frontier<S> {
         open.add(new Queued<>(configuration, configuration.cost(), queued));
     }
 
+    /** Returns how many configurations were ever added. */
+    int size() {
+        return stored;
+    }
+
     boolean hasOpen() {
         return !open.isEmpty();
     }
@@ -69,11 +80,13 @@ final class Frontier<S> {
     }
 
     Stream<Configuration<S>> configurations() {
-        return byState.values().stream().flatMap(List::stream);
+        return Stream.concat(
+                withFirstState.stream(), withOtherStates.values().stream().flatMap(List::stream));
     }
 
     List<S> states() {
-        return List.copyOf(byState.keySet());
+        return Stream.concat(Stream.of(withFirstState.getFirst().state), withOtherStates.keySet().stream())
+                .toList();
     }
 
     /** Gives this frontier's memory back to the budget. */

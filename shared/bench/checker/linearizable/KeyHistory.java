@@ -4,6 +4,7 @@ import bench.checker.linearizable.MachineTransitions.Observed;
 import bench.history.History;
 import bench.history.Operation;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,11 +21,20 @@ record KeyHistory<S, Q>(
         Map<Object, KeyHistory<S, Q>> byKey = new LinkedHashMap<>();
         for (Operation<Exchange> operation : history.operations()) {
             if (!operation.isFailed()) {
-                byKey.computeIfAbsent(machine.key(request(operation.action())), key -> empty(machine, key))
+                Object key = machine.key(request(operation.action()));
+                byKey.computeIfAbsent(Values.content(key), _ -> empty(machine, comparable(machine, key)))
                         .add(operation);
             }
         }
         return byKey.values().stream().map(KeyHistory::withoutIgnorable).toList();
+    }
+
+    /** If equal keys looked different, each operation would be a history of its own, and would pass. */
+    private static Object comparable(StateMachine<?, ?> machine, Object key) {
+        for (ValueType.Comparison method : ValueType.Comparison.values()) {
+            Values.requireMethod(method, key, machine, "key");
+        }
+        return key;
     }
 
     /** A history has only the requests of its own machine. */
@@ -40,7 +50,7 @@ record KeyHistory<S, Q>(
     private void add(Operation<Exchange> operation) {
         Object reply = operation.isOk() ? operation.action().reply() : Step.UNKNOWN;
         int end = operation.isOk() ? operation.completion().index() : Call.NEVER;
-        var observed = new Observed<Q>(request(operation.action()), reply, false);
+        var observed = new Observed<Q>(request(operation.action()), reply);
         operations.add(operation);
         calls.add(new Call<>(observed, operation.invocation().index(), end));
     }
@@ -49,7 +59,7 @@ record KeyHistory<S, Q>(
         if (calls.stream().noneMatch(Call::isUnknown)) {
             return this;
         }
-        List<Object> replies = MachineTransitions.replies(calls);
+        List<Object> replies = replies(observed());
         KeyHistory<S, Q> kept = empty(machine, key);
         for (Operation<Exchange> operation : operations) {
             if (operation.isOk() || !machine.canIgnore(request(operation.action()), replies)) {
@@ -63,8 +73,22 @@ record KeyHistory<S, Q>(
         return key != StateMachine.NO_KEY;
     }
 
-    /** Returns a search over these calls, which are this key's or a variation of them. */
-    Linearization<S, Observed<Q>> linearization(List<Call<Observed<Q>>> searched, long patience) {
-        return new Linearization<>(new MachineTransitions<>(machine, searched), searched, patience);
+    List<Observed<Q>> observed() {
+        return calls.stream().map(Call::operation).toList();
+    }
+
+    /** Returns the machine for a search over these operations, which are some or all of this key's. */
+    MachineTransitions<S, Q> transitions(List<Observed<Q>> searched, ResourceGuard guard) {
+        return new MachineTransitions<>(machine, machine.mergeStates(replies(searched)), guard);
+    }
+
+    private static <Q> List<Object> replies(List<Observed<Q>> operations) {
+        List<Object> replies = new ArrayList<>(operations.size());
+        for (Observed<Q> operation : operations) {
+            if (operation.reply() != Step.UNKNOWN) {
+                replies.add(operation.reply());
+            }
+        }
+        return Collections.unmodifiableList(replies);
     }
 }

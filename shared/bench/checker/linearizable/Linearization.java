@@ -43,6 +43,8 @@ public final class Linearization<S, A> {
     private final Transitions<S, A> model;
     private final CallTable<A> calls;
     private final Budget budget;
+    private final BitSet repeatableKinds = new BitSet();
+    private OrderSearch<S, A> pass;
     private Optional<Configuration<S>> longest = Optional.empty();
 
     /**
@@ -53,6 +55,8 @@ public final class Linearization<S, A> {
         this.model = model;
         this.calls = new CallTable<>(model, calls);
         this.budget = new Budget(patience, this.calls);
+        repeatableKinds.set(0, this.calls.kinds(), model.hasFewStates());
+        pass = new OrderSearch<>(model, this.calls, repeatableKinds, budget);
     }
 
     /** Classes that were compiled against {@link Model} link to this signature. */
@@ -68,11 +72,8 @@ public final class Linearization<S, A> {
      * history has none. If the best order needs a repeat, the search forbids it and starts again.
      */
     public Outcome<S> search() {
-        var repeatableKinds = new BitSet();
-        repeatableKinds.set(0, calls.kinds(), model.hasFewStates());
         Outcome<S> outcome = new Undecided<>();
         while (true) {
-            var pass = new OrderSearch<>(model, calls, repeatableKinds, budget);
             boolean isDecided = pass.run();
             if (!isDecided) {
                 return outcome;
@@ -88,6 +89,7 @@ public final class Linearization<S, A> {
                 return pending.isEmpty() ? new Linearizable<>() : outcome;
             }
             best.repeatedCalls().forEach(call -> repeatableKinds.clear(call.kind()));
+            pass = new OrderSearch<>(model, calls, repeatableKinds, budget);
         }
     }
 
@@ -100,9 +102,9 @@ public final class Linearization<S, A> {
                 .orElseThrow();
     }
 
-    /** Returns whether more patience could help an undecided search. If not, it has reached the limit on memory. */
-    boolean ranOutOfPatience() {
-        return budget.isOutOfEffort();
+    /** An undecided {@link #search} can be called again, and continues if its budget has been raised. */
+    Budget budget() {
+        return budget;
     }
 
     /** Returns the order that explains the most completions, as positions in the list of calls. Search first. */

@@ -24,7 +24,7 @@ record ListedStep<S>(Step<S> others, S nextState, Object reply) implements Step<
 
     @Override
     public List<S> statesAfter(Object actual) {
-        List<S> own = actual == UNKNOWN || Objects.equals(reply, actual) ? List.of(nextState) : List.of();
+        List<S> own = actual == UNKNOWN || Values.same(reply, actual) ? List.of(nextState) : List.of();
         if (others == null) {
             return own;
         }

@@ -2,27 +2,25 @@ package bench.checker.linearizable;
 
 import bench.checker.Checker;
 import bench.checker.Findings;
-import bench.checker.linearizable.Linearization.Misfit;
-import bench.checker.linearizable.Linearization.Outcome;
-import bench.checker.linearizable.Linearization.Undecided;
 import bench.history.History;
 import bench.history.Op;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.PriorityQueue;
 import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Judges a history against a {@link StateMachine}, with one {@link Linearization} for each key. Every key gets a little
- * effort before any gets more, and the first violation ends the check. So a hard key cannot hide a violation in
- * another, and only one search is in memory at a time.
+ * Judges a history against a {@link StateMachine}, with one search for each key. The searches take turns, and the first
+ * violation ends the check. So a hard key cannot hide a violation in another.
  */
 public final class MachineChecker<S, Q> implements Checker<Exchange> {
     public static final String NONLINEARIZABLE = "nonlinearizable";
 
-    private static final int FIRST_EFFORT_PER_CALL = 2_000;
-    private static final int GROWTH_PER_ROUND = 4;
+    /** How many configurations the searches that wait for their turn may keep in memory together. */
+    private static final long MAX_WAITING_CONFIGURATIONS = 250_000;
 
     public enum Verdict {
         LINEARIZABLE,
@@ -30,13 +28,13 @@ public final class MachineChecker<S, Q> implements Checker<Exchange> {
         UNDECIDED
     }
 
-    private record Decision<S, Q>(Optional<Counterexample<S, Q>> violation, List<KeyHistory<S, Q>> undecided) {}
+    private record Decision<S, Q>(Optional<Counterexample<S, Q>> violation, List<String> undecided) {}
 
     private final StateMachine<S, Q> machine;
     private final long patience;
 
     public MachineChecker(StateMachine<S, Q> machine) {
-        this(machine, Linearization.PATIENCE);
+        this(machine, Long.MAX_VALUE);
     }
 
     /** @param patience the effort after which a key is left undecided, in comparisons of configurations */
@@ -50,7 +48,7 @@ public final class MachineChecker<S, Q> implements Checker<Exchange> {
         return Set.of(NONLINEARIZABLE);
     }
 
-    /** Returns only the verdict, which saves the search for a small counterexample. */
+    /** Returns only the verdict, which saves the searches around a violation that confirm and explain it. */
     public Verdict verdict(History<Exchange> history) {
         Decision<S, Q> decision = decide(history);
         if (decision.violation().isPresent()) {
@@ -66,31 +64,32 @@ public final class MachineChecker<S, Q> implements Checker<Exchange> {
             return Findings.of(List.of(decision.violation().get().anomaly()), null);
         }
         if (!decision.undecided().isEmpty()) {
-            KeyHistory<S, Q> first = decision.undecided().getFirst();
-            String subject = first.hasKey() ? "key " + first.key() : "the history";
-            return Findings.undecided(List.of(), Undecided.describe(subject, first.operations()), NONLINEARIZABLE);
+            return Findings.undecided(List.of(), decision.undecided().getFirst(), NONLINEARIZABLE);
         }
         return Findings.of(List.of(), whyVacuous(history).orElse(null));
     }
 
     private Decision<S, Q> decide(History<Exchange> history) {
-        List<KeyHistory<S, Q>> open = KeyHistory.split(machine, history);
-        List<KeyHistory<S, Q>> undecided = new ArrayList<>();
-        for (long perCall = FIRST_EFFORT_PER_CALL; !open.isEmpty(); perCall *= GROWTH_PER_ROUND) {
-            List<KeyHistory<S, Q>> harder = new ArrayList<>();
-            for (KeyHistory<S, Q> key : open) {
-                long effort = Math.min(patience, perCall * key.calls().size());
-                Linearization<S, ?> search = key.linearization(key.calls(), effort);
-                Outcome<S> outcome = search.search();
-                if (outcome instanceof Misfit<S> misfit) {
-                    var violation = new Counterexample<>(key, misfit.call(), search.longestOrder());
+        var guard = new ResourceGuard(machine.timeLimit());
+        var waiting = new PriorityQueue<KeySearch<S, Q>>(
+                Comparator.comparingLong(KeySearch<S, Q>::effortPerCall).thenComparingInt(KeySearch::start));
+        KeyHistory.split(machine, history).forEach(key -> waiting.add(new KeySearch<>(key, patience, guard)));
+        List<String> undecided = new ArrayList<>();
+        long stored = 0;
+        while (!waiting.isEmpty()) {
+            KeySearch<S, Q> search = waiting.remove();
+            stored -= search.stored();
+            switch (search.takeTurn(MAX_WAITING_CONFIGURATIONS - stored)) {
+                case KeySearch.Passed<S, Q> _ -> {}
+                case Counterexample<S, Q> violation -> {
                     return new Decision<>(Optional.of(violation), List.of());
                 }
-                if (outcome instanceof Undecided) {
-                    (effort < patience && search.ranOutOfPatience() ? harder : undecided).add(key);
+                case KeySearch.GaveUp<S, Q>(String reason) -> undecided.add(reason);
+                case KeySearch.Paused<S, Q> _ -> {
+                    stored += search.stored();
+                    waiting.add(search);
                 }
             }
-            open = harder;
         }
         return new Decision<>(Optional.empty(), undecided);
     }

@@ -4,92 +4,104 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
-/** Presents a user's state machine to the search, and rejects states that would mislead it. */
-final class MachineTransitions<S, Q> implements Transitions<S, MachineTransitions.Observed<Q>> {
-    /** Hashing can cost as much as a step, so only the first steps and a sample are checked for modifying a state. */
-    private static final int CHECKED_STEPS = 200;
+/** Presents a user's state machine to the search, and refuses one that would mislead it. */
+final class MachineTransitions<S, Q>
+        implements Transitions<MachineTransitions.State<S>, MachineTransitions.Observed<Q>> {
+    /** @param reply may be {@link Step#UNKNOWN} */
+    record Observed<Q>(Q request, Object reply) {}
 
-    private static final int SAMPLE_INTERVAL = 31;
+    /** A user's state, compared by content. The fingerprint is the one that it had when the machine returned it. */
+    record State<S>(S value, int fingerprint) {
+        State(S value) {
+            this(value, Values.fingerprint(value));
+        }
 
-    /**
-     * @param reply may be {@link Step#UNKNOWN}
-     * @param isOptional whether an order may leave the operation out
-     */
-    record Observed<Q>(Q request, Object reply, boolean isOptional) {}
+        @Override
+        public boolean equals(Object other) {
+            return other instanceof State<?> state
+                    && fingerprint == state.fingerprint
+                    && Values.same(value, state.value);
+        }
+
+        @Override
+        public int hashCode() {
+            return fingerprint == 0 ? value.hashCode() : fingerprint;
+        }
+    }
 
     private final StateMachine<S, Q> machine;
     private final UnaryOperator<S> representative;
-    private long steps;
+    private final ResourceGuard guard;
 
-    MachineTransitions(StateMachine<S, Q> machine, List<Call<Observed<Q>>> calls) {
+    /** @param representative see {@link StateMachine#mergeStates} */
+    MachineTransitions(StateMachine<S, Q> machine, UnaryOperator<S> representative, ResourceGuard guard) {
         this.machine = machine;
-        this.representative = machine.mergeStates(replies(calls));
-    }
-
-    static <Q> List<Object> replies(List<Call<Observed<Q>>> calls) {
-        return calls.stream()
-                .map(call -> call.operation().reply())
-                .filter(reply -> reply != Step.UNKNOWN)
-                .toList();
+        this.representative = representative;
+        this.guard = guard;
     }
 
     @Override
-    public S initial() {
+    public State<S> initial() {
         S initial = machine.initial();
-        if (initial == null || !initial.equals(machine.initial())) {
-            throw new IllegalArgumentException(machine.getClass().getName()
-                    + ".initial() returned " + initial + ", but a state needs equals and hashCode, and the initial one"
-                    + " must not vary; use a record, List, Set, Map or Optional, not an array or ArrayDeque");
+        if (initial == null || !Values.same(initial, machine.initial())) {
+            Values.requireMethod(ValueType.Comparison.EQUALS, initial, machine, "initial");
+            throw new IllegalArgumentException(name("initial") + " returned " + Values.show(initial)
+                    + ", but the initial state must always be the same, and not null");
         }
-        return initial;
+        return new State<>(initial);
     }
 
     @Override
-    public List<S> next(S state, Observed<Q> operation) {
-        steps++;
-        boolean isChecked = steps <= CHECKED_STEPS || steps % SAMPLE_INTERVAL == 0;
-        List<S> states = isChecked ? checkedStep(state, operation) : step(state, operation);
-        if (states.size() <= 1 && !operation.isOptional()) {
-            return states.isEmpty() ? states : List.of(merged(state, states.getFirst()));
+    public List<State<S>> next(State<S> state, Observed<Q> operation) {
+        List<S> values = step(state, operation);
+        if (values.size() <= 1) {
+            return values.isEmpty() ? List.of() : List.of(merged(state, values.getFirst()));
         }
-        List<S> merged = new ArrayList<>();
-        for (S next : states) {
-            merged.add(merged(state, next));
-        }
-        if (operation.isOptional()) {
-            merged.add(state);
-        }
-        return merged;
-    }
-
-    private S merged(S before, S after) {
-        return after.equals(before) ? before : representative.apply(after);
-    }
-
-    private List<S> step(S state, Observed<Q> operation) {
-        try {
-            return machine.step(state, operation.request()).statesAfter(operation.reply());
-        } catch (RuntimeException e) {
-            throw new IllegalArgumentException(
-                    machine.getClass().getName() + ".step() threw " + e + " for "
-                            + operation.request() + " in the state " + state + "; return a Step for every request in"
-                            + " every state, because the checker also tries orders that did not happen",
-                    e);
-        }
-    }
-
-    private List<S> checkedStep(S state, Observed<Q> operation) {
-        int hash = state.hashCode();
-        List<S> states = step(state, operation);
-        if (state.hashCode() != hash) {
-            throw new IllegalArgumentException(machine.getClass().getName() + ".step() modified its state for "
-                    + operation.request() + "; return a changed copy, because the checker reuses the old state");
+        List<State<S>> states = new ArrayList<>();
+        for (S value : values) {
+            states.add(merged(state, value));
         }
         return states;
+    }
+
+    /** A state that a step leaves as it is must stay so, even if it is not its own representative. */
+    private State<S> merged(State<S> before, S value) {
+        if (value == before.value()) {
+            return before;
+        }
+        S merged = representative.apply(value);
+        boolean isUnchanged = merged == before.value() || (merged != value && Values.same(value, before.value()));
+        return isUnchanged ? before : new State<>(merged);
+    }
+
+    /** Returns the states that the machine itself gives, none of them merged with another. */
+    List<S> step(State<S> state, Observed<Q> operation) {
+        guard.beforeStep();
+        List<S> values;
+        try {
+            values = machine.step(state.value(), operation.request()).statesAfter(operation.reply());
+        } catch (RuntimeException | AssertionError e) {
+            throw new IllegalArgumentException(
+                    name("step") + " threw " + e + " for " + Values.show(operation.request()) + " in the state "
+                            + Values.show(state.value()) + "; return a Step for every request in every state, because"
+                            + " the checker also tries orders that did not happen"
+                            + (operation.reply() == Step.UNKNOWN ? ", and accept the reply Step.UNKNOWN" : ""),
+                    e);
+        }
+        if (state.fingerprint() != 0 && state.fingerprint() != Values.fingerprint(state.value())) {
+            throw new IllegalArgumentException(name("step") + " modified its state for "
+                    + Values.show(operation.request()) + "; return a changed copy, because the checker reuses the old"
+                    + " state. Copy the collections inside it too");
+        }
+        return values;
     }
 
     @Override
     public boolean isReadOnly(Observed<Q> operation) {
         return machine.isReadOnly(operation.request());
+    }
+
+    private String name(String method) {
+        return machine.getClass().getName() + "." + method + "()";
     }
 }

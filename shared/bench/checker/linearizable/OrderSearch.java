@@ -25,6 +25,13 @@ final class OrderSearch<S, A> {
 
     private final BitSet triedKinds = new BitSet();
     private final BitSet triedOwedKinds = new BitSet();
+
+    /** Operations that have been seen to change a state. */
+    private final BitSet changingKinds = new BitSet();
+
+    /** Whether one of those has also left a state as it was. Until then, testing them for that is a waste of steps. */
+    private boolean changersMayBeHarmless;
+
     private int freed;
     private boolean hasOrder;
 
@@ -34,6 +41,7 @@ final class OrderSearch<S, A> {
         this.calls = calls;
         this.repeatableKinds = repeatableKinds;
         this.budget = budget;
+        this.changersMayBeHarmless = model.hasFewStates();
         this.agenda = new Agenda(model.hasFewStates());
         List<Entry<A>> repeatable = new ArrayList<>(calls.unknown());
         repeatable.removeIf(call -> !repeatableKinds.get(call.kind()));
@@ -42,9 +50,11 @@ final class OrderSearch<S, A> {
 
     /** Searches until it has a whole order without repeats, or has tried everything. Returns false if it gave up. */
     boolean run() {
-        var initial = new Configuration<>(model.initial(), calls.slots());
-        invoke(initial, 0);
-        advance(initial, 0);
+        if (frontiers.isEmpty()) {
+            var initial = new Configuration<>(model.initial(), calls.slots());
+            invoke(initial, 0);
+            advance(initial, 0);
+        }
         while (!hasOrder && !agenda.isEmpty()) {
             if (budget.isExhausted()) {
                 return false;
@@ -55,8 +65,15 @@ final class OrderSearch<S, A> {
         return true;
     }
 
-    /** Diving with a repeat cannot find a real order, so a dive backs up to where it has a move without one. */
+    /**
+     * Where there is no choice, the earliest interval is finished first, which frees its state. Diving with a repeat
+     * cannot find a real order, so a dive backs up to where it has a move without one.
+     */
     private int nextInterval() {
+        int earliest = agenda.earliest();
+        if (calls.interval(earliest).hasOneCall() && frontiers.get(earliest).size() == 1) {
+            return earliest;
+        }
         int interval = agenda.next(budget.effort());
         while (interval > agenda.earliest()
                 && frontiers.get(interval).cheapest().repeats() > 0) {
@@ -94,13 +111,14 @@ final class OrderSearch<S, A> {
         Interval<A> now = calls.interval(interval);
         switch (from.stage) {
             case ENDING_CALL -> {
-                from.stage = Stage.PENDING_CALLS;
+                from.stage = now.hasOneCall() ? Stage.DONE : Stage.PENDING_CALLS;
                 place(from, now.pending().getFirst(), interval);
             }
             case PENDING_CALLS -> {
                 from.stage = now.unknown().isEmpty() ? Stage.DONE : Stage.UNKNOWN_CALLS;
-                for (Entry<A> call : pendingMoves(from, now).reversed()) {
-                    place(from, call, interval);
+                List<Entry<A>> moves = pendingMoves(from, now);
+                while (!moves.isEmpty()) {
+                    place(from, moves.removeLast(), interval);
                 }
             }
             case UNKNOWN_CALLS -> {
@@ -177,7 +195,10 @@ final class OrderSearch<S, A> {
         Entry<A> ending = pending.getFirst();
         for (S state : step(from.state, call)) {
             if (!call.overwrites() && state.equals(from.state)) {
-                continue; // The call is settled already, and spending it would gain nothing.
+                changersMayBeHarmless |= changingKinds.get(call.kind());
+                if (!from.owes(call)) {
+                    continue; // The call is settled already, and spending it would gain nothing.
+                }
             }
             var next = new Configuration<>(state, from);
             if (call.overwrites()) {
@@ -205,10 +226,20 @@ final class OrderSearch<S, A> {
     /** A call that fits the state and does not change it, such as a read, can take effect now at no cost. */
     private void settleHarmless(Configuration<S> configuration, List<Entry<A>> candidates) {
         for (Entry<A> call : candidates) {
-            if (configuration.owes(call) && step(configuration.state, call).contains(configuration.state)) {
+            if (!configuration.owes(call) || isLikelyToChange(call)) {
+                continue;
+            }
+            List<S> states = step(configuration.state, call);
+            if (states.contains(configuration.state)) {
                 configuration.settle(call);
+            } else if (!changersMayBeHarmless && !states.isEmpty() && !call.reads()) {
+                changingKinds.set(call.kind());
             }
         }
+    }
+
+    private boolean isLikelyToChange(Entry<A> call) {
+        return !changersMayBeHarmless && !call.reads() && changingKinds.get(call.kind());
     }
 
     private List<S> step(S state, Entry<A> call) {
@@ -239,11 +270,13 @@ final class OrderSearch<S, A> {
     }
 
     private void invoke(Configuration<S> configuration, int interval) {
-        List<Entry<A>> invoked = calls.interval(interval).invoked();
-        for (Entry<A> call : invoked) {
+        Interval<A> now = calls.interval(interval);
+        for (Entry<A> call : now.invoked()) {
             configuration.owe(call);
         }
-        settleHarmless(configuration, invoked);
+        if (!now.hasOneCall() || now.pending().getFirst().reads()) {
+            settleHarmless(configuration, now.invoked());
+        }
     }
 
     private boolean store(Configuration<S> configuration, int interval) {

@@ -18,10 +18,10 @@ public interface Step<S> {
     /** Stands for the reply to a request that took effect, but whose client never learned the outcome. */
     Object UNKNOWN = new Object();
 
-    /** Returns the states that can follow this reply, or none if the reply is illegal. */
+    /** Returns the states that can follow this reply, or none if it is illegal. It must handle {@link #UNKNOWN} too. */
     List<S> statesAfter(Object reply);
 
-    /** Returns a step with one outcome. Replies are compared with {@code equals}, and may be null. */
+    /** Returns a step with one outcome. Replies are compared by content, and may be null. */
     static <S> Step<S> of(S nextState, Object reply) {
         return new ListedStep<>(null, nextState, reply);
     }

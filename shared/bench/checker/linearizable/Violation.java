@@ -3,11 +3,13 @@ package bench.checker.linearizable;
 import static java.util.stream.Collectors.joining;
 
 import bench.checker.PlainJson;
+import bench.checker.linearizable.ConflictSearch.Conflict;
 import bench.checker.linearizable.Linearization.Linearizable;
 import bench.checker.linearizable.Register.Content;
 import bench.checker.linearizable.Register.Step;
 import bench.history.Operation;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +24,7 @@ import java.util.stream.Stream;
  */
 record Violation(String reason, List<Integer> context) {
     private static final int MAX_FAILED_WRITES_TRIED = 5;
+    private static final long PATIENCE = Linearization.PATIENCE / 100;
 
     /**
      * @param judged the operations that fit no order, including the misfit
@@ -38,8 +41,18 @@ record Violation(String reason, List<Integer> context) {
                 .forEach(operation -> names.put(operation.invocation().index(), OneRegister.name(operation)));
         Call<Step> last = OneRegister.call(misfit);
         List<Call<Step>> calls = until(last.end(), judged.stream().map(OneRegister::call));
-        Optional<Contradiction> found = Contradiction.find(calls, last);
-        if (found.isEmpty()) {
+        var search = new ConflictSearch<>(calls, calls.indexOf(last), _ -> new Register());
+        Conflict conflict = search.find(List.of());
+        if (!conflict.others().isEmpty()) {
+            // A write that is shown anyway may do the job of the read that saw it.
+            List<Call<Step>> found = others(calls, conflict);
+            conflict = search.find(Stream.concat(sources(calls, last, found).stream(), found.stream())
+                    .map(calls::indexOf)
+                    .toList());
+        }
+        List<Call<Step>> others = others(calls, conflict);
+        if (others.isEmpty()
+                && (conflict.assumed() > 0 || latestSource(calls, last).isPresent())) {
             String values = contents.stream().map(Content::toString).sorted().collect(joining(" or "));
             return new Violation("in every valid order of the earlier operations, the key has " + values, List.of());
         }
@@ -47,34 +60,62 @@ record Violation(String reason, List<Integer> context) {
         String hint = failed.map(write -> "; " + names.get(write.start()) + " would explain it, but that failed")
                 .orElse("");
         List<Integer> context = Stream.of(
-                        found.get().others(),
-                        found.get().sources(),
-                        failed.stream().toList())
+                        others, sources(calls, last, others), failed.stream().toList())
                 .flatMap(List::stream)
                 .map(Call::start)
                 .distinct()
                 .sorted()
                 .toList();
-        return new Violation(reason(found.get(), names, failed.isPresent()) + hint, context);
+        return new Violation(reason(last, others, names, failed.isPresent()) + hint, context);
     }
 
-    /** Returns the history as it was known at the given time. */
+    private static List<Call<Step>> others(List<Call<Step>> calls, Conflict conflict) {
+        return conflict.others().stream().sorted().map(calls::get).toList();
+    }
+
+    /** Returns the latest writes of the values that the misfit and the reads among the others found. */
+    private static List<Call<Step>> sources(List<Call<Step>> calls, Call<Step> misfit, List<Call<Step>> others) {
+        return Stream.concat(
+                        Stream.of(misfit), others.stream().filter(call -> call.operation() instanceof Register.Has))
+                .flatMap(call -> latestSource(calls, call).stream())
+                .filter(source -> !source.equals(misfit) && !others.contains(source))
+                .toList();
+    }
+
+    /** Returns the last of {@code writes} that began before {@code reader} ended, and wrote what it found. */
+    private static Optional<Call<Step>> latestSource(List<Call<Step>> writes, Call<Step> reader) {
+        return writes.stream()
+                .filter(write -> !write.equals(reader) && write.start() < reader.end())
+                .filter(write -> switch (write.operation()) {
+                    case Register.Set(var value) -> isFoundBy(value, reader);
+                    case Register.Change(var _, var to) -> isFoundBy(to, reader);
+                    case Register.Has _, Register.HasNot _ -> false;
+                })
+                .max(Comparator.comparingInt(Call::start));
+    }
+
+    private static boolean isFoundBy(Object value, Call<Step> reader) {
+        return new Register().step(new Content(value), reader.operation()).isPresent();
+    }
+
+    /** Returns the history as it was known at the given time, by start. */
     private static List<Call<Step>> until(int time, Stream<Call<Step>> calls) {
         return calls.filter(call -> call.start() < time)
                 .map(call -> call.end() <= time ? call : new Call<>(call.operation(), call.start(), Call.NEVER))
                 .filter(call -> !call.isUnknown() || !new Register().isReadOnly(call.operation()))
+                .sorted(Comparator.comparingInt(Call::start))
                 .toList();
     }
 
     /** Returns the latest write of what the misfit found, if it failed and the history would have an order with it. */
     private static Optional<Call<Step>> failedSource(
             List<Call<Step>> calls, List<Operation<KvAction>> failedWrites, Call<Step> misfit) {
-        int after = Contradiction.latestSource(calls, misfit).map(Call::start).orElse(-1);
+        int after = latestSource(calls, misfit).map(Call::start).orElse(-1);
         List<Call<Step>> attempts =
                 new ArrayList<>(until(misfit.end(), failedWrites.stream().map(Violation::attempt)));
         attempts.removeIf(attempt -> attempt.start() < after || attempt.start() == misfit.start());
         for (int tried = 0; tried < MAX_FAILED_WRITES_TRIED; tried++) {
-            Optional<Call<Step>> latest = Contradiction.latestSource(attempts, misfit);
+            Optional<Call<Step>> latest = latestSource(attempts, misfit);
             if (latest.isEmpty() || fitsWith(calls, latest.get())) {
                 return latest;
             }
@@ -85,7 +126,7 @@ record Violation(String reason, List<Integer> context) {
 
     private static boolean fitsWith(List<Call<Step>> calls, Call<Step> attempt) {
         List<Call<Step>> all = Stream.concat(calls.stream(), Stream.of(attempt)).toList();
-        return UnknownWrites.search(all, Contradiction.PATIENCE) instanceof Linearizable;
+        return UnknownWrites.search(all, PATIENCE) instanceof Linearizable;
     }
 
     /** A node that rejected a cas for the key's value has evaluated it. Any other failed write may still be queued. */
@@ -95,15 +136,14 @@ record Violation(String reason, List<Integer> context) {
                 OneRegister.effect(failed.action()), failed.invocation().index(), end);
     }
 
-    private static String reason(Contradiction contradiction, Map<Integer, String> names, boolean hasFailedWrite) {
-        Call<Step> misfit = contradiction.misfit();
-        List<Call<Step>> others = contradiction.others();
+    private static String reason(
+            Call<Step> misfit, List<Call<Step>> others, Map<Integer, String> names, boolean hasFailedWrite) {
         String write = (hasFailedWrite ? "successful write of " : "write of ") + valueFound(misfit.operation());
         String listed = others.stream().map(call -> names.get(call.start())).collect(joining(", "));
         if (others.isEmpty()) {
             return "no " + write + " had begun by then";
         }
-        if (others.size() > 1 || others.getFirst().isUnknown()) {
+        if (others.size() > 1) {
             return "in every order that their times allow, it or one of these finds the wrong value: " + listed;
         }
         if (others.getFirst().end() < misfit.start()) {

@@ -9,12 +9,11 @@ import bench.checker.linearizable.Specimen.Add;
 import bench.checker.linearizable.Specimen.FifoQueue;
 import bench.checker.linearizable.Specimen.Take;
 import java.io.IOException;
-import java.util.ArrayList;
+import java.time.Duration;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import junit.RecordedHistory;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 final class MachineCheckerTest {
@@ -82,11 +81,17 @@ final class MachineCheckerTest {
         assertTrue(failure(new TwoQueues()).startsWith("key easy: "));
     }
 
-    @Tag("long")
     @Test
     void anUndecidedHistoryFailsTheTestUntilAHintDecidesIt() {
         recordHardViolation();
-        assertTrue(failure(new FifoQueue()).startsWith("undecided: the history has too many possible orders"));
+        String message = failure(new FifoQueue() {
+            @Override
+            public Duration timeLimit() {
+                return Duration.ZERO;
+            }
+        });
+        assertTrue(
+                message.startsWith("undecided: the history has") && message.contains("time limit of 0.0 s"), message);
         assertTrue(failure(new Specimen.HintedQueue()).contains("No order explains this reply"));
     }
 
@@ -121,10 +126,10 @@ final class MachineCheckerTest {
     @Test
     void aViolationTellsApartCloseTimesAndRepliesThatPrintAlike() {
         recorded.add("c1", new Add(1), true, 0, 2_000);
-        recorded.add("c1", new Take(), 1L, 5_000, 8_000);
+        recorded.add("c1", new Take(), "1", 5_000, 8_000);
         String message = failure(new FifoQueue());
         assertTrue(message.contains("0.000005 s to 0.000008 s: Take[] -> 1"), message);
-        assertTrue(message.endsWith("Take[] -> 1 (this Integer does not equal the actual Long)"), message);
+        assertTrue(message.endsWith("Take[] -> 1 (this Integer does not equal the actual String)"), message);
     }
 
     @Test
@@ -138,23 +143,5 @@ final class MachineCheckerTest {
         completed(new Take(), false);
         var rejected = assertThrows(IllegalArgumentException.class, () -> recorded.assertLinearizable(partial));
         assertTrue(rejected.getMessage().contains("NoSuchElementException for Take[] in the state []"));
-    }
-
-    @Test
-    void aStepThatModifiesItsStateIsRejected() {
-        var inPlace = new FifoQueue() {
-            @Override
-            public List<Integer> initial() {
-                return new ArrayList<>();
-            }
-
-            @Override
-            public Step<List<Integer>> step(List<Integer> queue, Record request) {
-                return Step.of(queue, queue.add(1));
-            }
-        };
-        completed(new Add(1), true);
-        var rejected = assertThrows(IllegalArgumentException.class, () -> recorded.assertLinearizable(inPlace));
-        assertTrue(rejected.getMessage().contains("step() modified its state for Add[value=1]"));
     }
 }

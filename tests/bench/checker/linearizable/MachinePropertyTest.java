@@ -51,20 +51,24 @@ final class MachinePropertyTest {
                     new MachineChecker<>(machine).verdict(history),
                     history::toString);
             KeyHistory<S, Q> key = KeyHistory.split(machine, history).getFirst();
-            Linearization<S, ?> search = key.linearization(key.calls(), Linearization.PATIENCE);
+            var guard = new ResourceGuard(machine.timeLimit());
+            var search = new Linearization<>(key.transitions(key.observed(), guard), key.calls(), Long.MAX_VALUE);
             int explainedUntil = Call.NEVER;
-            if (search.search() instanceof Misfit<S> misfit) {
+            if (search.search() instanceof Misfit<?> misfit) {
                 violations++;
                 explainedUntil = key.calls().get(misfit.call()).end();
-                assertContradiction(key, misfit.call());
+                if (violations <= 100) { // It is slow, and must only show that a sound machine is not refused.
+                    new Replay<>(key, search.longestOrder(), guard).confirmMisfit(misfit.call());
+                }
+                assertContradiction(key, misfit.call(), guard);
             }
             assertLegal(key, search.longestOrder(), explainedUntil);
         }
         assertTrue(violations > histories / 25 && violations < histories * 9 / 10, violations + " violations");
     }
 
-    private static <S, Q> void assertContradiction(KeyHistory<S, Q> key, int misfit) {
-        Conflict conflict = new ConflictSearch<>(key, misfit).find();
+    private static <S, Q> void assertContradiction(KeyHistory<S, Q> key, int misfit, ResourceGuard guard) {
+        Conflict conflict = new Counterexample<>(key, misfit, List.of(), List.of()).conflict(guard);
         List<Operation<Exchange>> shown = Stream.concat(conflict.others().stream(), Stream.of(misfit))
                 .map(key.operations()::get)
                 .toList();
