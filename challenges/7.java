@@ -14,6 +14,7 @@
 //SOURCES ../shared/broker/*.java
 //SOURCES ../shared/broker/*/*.java
 //RUNTIME_OPTIONS --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow
+//RUNTIME_OPTIONS -XX:+ExitOnOutOfMemoryError -XX:MaxDirectMemorySize=1g
 //MAIN BrokerMain
 
 import broker.Broker;

@@ -7,6 +7,7 @@
 //SOURCES ApacheKafka.java
 //SOURCES Churn.java
 //SOURCES KafkaClients.java
+//SOURCES SmallDisks.java
 //SOURCES Soak.java
 //SOURCES ../../shared/tools/benchmark/*.java
 //SOURCES ../../shared/bench/Bench.java
@@ -133,8 +134,8 @@ public final class BenchBroker implements Callable<Integer> {
             names = "--soak",
             paramLabel = "MINUTES",
             description =
-                    "Instead, churn producers, groups and topics under kills and partitions, and check that nothing is"
-                            + " lost and that memory, threads, files and disk level off. Needs Linux.")
+                    "Instead, churn producers, groups and topics under kills, partitions and full disks, and check that"
+                            + " nothing is lost and that memory, threads, files and disk level off. Needs Linux.")
     private Integer soakMinutes;
 
     @Option(names = "--adoc", paramLabel = "OUT", description = "Also write the results to this file as AsciiDoc.")

@@ -3,6 +3,7 @@ package comparison;
 import brokercheck.ClusterException;
 import brokercheck.LocalCluster;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -15,6 +16,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewPartitions;
@@ -28,6 +30,8 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.errors.GroupIdNotFoundException;
 import org.apache.kafka.common.errors.InvalidPartitionsException;
+import org.apache.kafka.common.errors.KafkaStorageException;
+import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.errors.TopicExistsException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.apache.kafka.common.serialization.StringDeserializer;
@@ -78,7 +82,7 @@ final class Churn implements AutoCloseable {
 
     void begin() throws InterruptedException {
         var ledger = new NewTopic(LEDGER, 3, (short) 3).configs(Map.of("retention.bytes", "1000000"));
-        change(admin.createTopics(List.of(ledger)).all(), TopicExistsException.class);
+        change(() -> admin.createTopics(List.of(ledger)).all(), TopicExistsException.class);
         auditor.subscribe(List.of(LEDGER));
         repeat(Duration.ofMillis(250), () -> sendToLedger(steadyProducer));
         repeat(POLL, this::audit);
@@ -134,16 +138,19 @@ final class Churn implements AutoCloseable {
                     .partitionsToOffsetAndMetadata()
                     .get();
             require(found.equals(old.offsets()), old + " has become " + found);
-            change(admin.deleteConsumerGroups(List.of(old.group())).all(), GroupIdNotFoundException.class);
+            change(() -> admin.deleteConsumerGroups(List.of(old.group())).all(), GroupIdNotFoundException.class);
         }
     }
 
     /** Each topic has the name of the one before, and must hold only its own records. */
     private void useTopic() throws ExecutionException, InterruptedException {
         int number = topics.incrementAndGet();
-        change(admin.createTopics(List.of(new NewTopic(SCRATCH, 1, (short) 3))).all(), TopicExistsException.class);
         change(
-                admin.createPartitions(Map.of(SCRATCH, NewPartitions.increaseTo(2)))
+                () -> admin.createTopics(List.of(new NewTopic(SCRATCH, 1, (short) 3)))
+                        .all(),
+                TopicExistsException.class);
+        change(
+                () -> admin.createPartitions(Map.of(SCRATCH, NewPartitions.increaseTo(2)))
                         .all(),
                 InvalidPartitionsException.class);
         var partition = new TopicPartition(SCRATCH, number % 2);
@@ -161,16 +168,26 @@ final class Churn implements AutoCloseable {
             consumer.poll(LocalCluster.PATIENCE).forEach(record -> found.add(record.key()));
         }
         require(found.equals(sent), "topic " + number + " holds " + found);
-        change(admin.deleteTopics(List.of(SCRATCH)).all(), UnknownTopicOrPartitionException.class);
+        change(() -> admin.deleteTopics(List.of(SCRATCH)).all(), UnknownTopicOrPartitionException.class);
     }
 
-    /** @param alreadyDone what the admin client reports when it has retried a change that had succeeded */
-    private static void change(Future<Void> result, Class<? extends ApiException> alreadyDone)
+    /** @param alreadyDone what a retry reports if the change had succeeded */
+    private static void change(Supplier<Future<Void>> request, Class<? extends ApiException> alreadyDone)
             throws InterruptedException {
-        try {
-            result.get();
-        } catch (ExecutionException e) {
-            require(alreadyDone.isInstance(e.getCause()), "the admin client reported " + e.getCause());
+        Instant end = Instant.now().plus(LocalCluster.PATIENCE);
+        while (true) {
+            try {
+                request.get().get();
+                return;
+            } catch (ExecutionException e) {
+                if (alreadyDone.isInstance(e.getCause())) {
+                    return;
+                }
+                boolean isTemporary =
+                        e.getCause() instanceof TimeoutException || e.getCause() instanceof KafkaStorageException;
+                require(isTemporary && Instant.now().isBefore(end), "the admin client reported " + e.getCause());
+                Thread.sleep(POLL);
+            }
         }
     }
 

@@ -21,12 +21,13 @@ import java.util.stream.Stream;
 import tools.measure.kit.Samples;
 
 /**
- * Runs {@link Churn} against three brokers under kills and partitions, and checks that their resources level off. A
+ * Runs {@link Churn} against three brokers at their minimum heap, under kills, partitions and full disks. It checks that their resources level off. A
  * restart would hide a leak, so n0 is only ever cut off, and the verdict on memory, threads and files is about n0.
  */
 final class Soak {
     private static final Duration FAULT = Duration.ofSeconds(12);
     private static final Duration CALM = Duration.ofSeconds(25);
+    private static final long BELOW_RESERVE_BYTES = 10 << 20;
 
     /** How far the median of the last third of the samples may exceed that of the middle third. */
     private static final double MAX_GROWTH = 1.15;
@@ -48,15 +49,23 @@ final class Soak {
     /** @throws ClusterException if the brokers fail the soak */
     void run(BrokerProgram program, Path folder, Duration length) throws IOException, InterruptedException {
         List<Ports> ports = Ports.forCluster(3);
-        BrokerProgram quickStarting = program.withJvmOptions("-XX:TieredStopAtLevel=1");
-        try (var testbed = new Testbed(folder.resolve("hook"));
+        BrokerProgram quickStarting = program.withJvmOptions("-XX:TieredStopAtLevel=1", "-Xmx256m");
+        try (var disks = new SmallDisks(folder, ports.size());
+                var testbed = new Testbed(folder.resolve("hook"));
                 var cluster = LocalCluster.start(testbed.attach(quickStarting, ports), folder, ports);
                 var churn = new Churn(cluster.bootstrapServers())) {
+            if (!disks.areMounted()) {
+                output.accept("No disk will be filled, because mount failed. Run the soak under `unshare -rm`.");
+            }
             churn.begin();
             Instant end = Instant.now().plus(length);
             for (int round = 0; Instant.now().isBefore(end); round++) {
                 String fault = inject(round, cluster, testbed);
-                Thread.sleep(FAULT);
+                if (disks.areMounted() && round % 3 == 2) {
+                    fault += fillDisks(round, cluster, disks);
+                } else {
+                    Thread.sleep(FAULT);
+                }
                 testbed.unblockLinks();
                 cluster.heal();
                 cluster.awaitHealthy();
@@ -80,6 +89,21 @@ final class Soak {
         BrokerProcess victim = cluster.broker(1 + round / 2 % 2);
         victim.kill();
         return "killed " + victim.id();
+    }
+
+    /** The other fault has just caused elections. A broker may stop only on a disk that has no space at all. */
+    private static String fillDisks(int round, LocalCluster cluster, SmallDisks disks)
+            throws IOException, InterruptedException {
+        if (round / 3 % 3 == 0) {
+            disks.keepFull(cluster.brokers(), BELOW_RESERVE_BYTES, FAULT);
+            return " and filled all disks to below their reserve";
+        }
+        List<BrokerProcess> victims = cluster.brokers().subList(1, 3);
+        victims.forEach(victim -> victim.allowRefusal("error: The disk that holds"));
+        disks.keepFull(victims, 0, FAULT);
+        cluster.requireNoExit();
+        victims.forEach(BrokerProcess::kill);
+        return " and filled the disks of n1 and n2";
     }
 
     private Map<Resource, Long> sample(LocalCluster cluster) throws IOException {

@@ -4,18 +4,21 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import broker.api.BrokerCore;
 import broker.api.FatalException;
+import broker.api.Heap;
 import broker.core.Export;
 import broker.core.RaftBroker;
 import broker.http.HttpServer;
 import broker.kafka.KafkaServer;
 import broker.membership.Membership;
 import broker.testhook.TestHook;
+import com.sun.management.HotSpotDiagnosticMXBean;
 import java.io.BufferedWriter;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.OutputStreamWriter;
+import java.lang.management.ManagementFactory;
 import java.net.BindException;
 import java.net.DatagramSocket;
 import java.net.InetSocketAddress;
@@ -53,6 +56,8 @@ public final class Broker {
             export(options.export);
             return;
         }
+        requireMinimumHeap();
+        Thread.setDefaultUncaughtExceptionHandler(Broker::exitIfOutOfMemory);
         if (options.exitWithStdin) {
             Thread.ofPlatform().name("stdin-watcher").daemon().start(Broker::exitWhenStdinCloses);
         }
@@ -67,6 +72,25 @@ public final class Broker {
             Runtime.getRuntime().halt(EXIT_FAILED);
         }
         System.out.println(options.nodeId + " is ready at " + options.url());
+    }
+
+    /** Some collectors report less than was asked for as {@code Runtime.maxMemory}, so read the option. */
+    private static void requireMinimumHeap() {
+        var jvm = ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
+        long megabytes = Long.parseLong(jvm.getVMOption("MaxHeapSize").getValue()) >> 20;
+        if (megabytes < Heap.MIN_MEGABYTES) {
+            fail(new FatalException("The heap has " + megabytes + " MB, but a broker needs " + Heap.MIN_MEGABYTES
+                    + ". Set JAVA_TOOL_OPTIONS=-Xmx" + Heap.MIN_MEGABYTES + "m, or more."));
+        }
+    }
+
+    /** The JVM itself exits when the heap is full, by an option in 7.java. That does not cover threads and buffers. */
+    private static void exitIfOutOfMemory(Thread thread, Throwable failure) {
+        if (failure instanceof OutOfMemoryError) {
+            fail(new FatalException("The broker is out of memory (" + failure.getMessage()
+                    + "). Nothing acknowledged is lost. Give it more memory, and start it again."));
+        }
+        LoggerFactory.getLogger(Broker.class).error("The thread {} has failed.", thread.getName(), failure);
     }
 
     private static void export(Path dataDirectory) {

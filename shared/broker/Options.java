@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNullElse;
 import broker.api.BrokerConfig;
 import broker.api.Names;
 import broker.membership.Profile;
+import broker.storage.Disk;
 import java.net.Inet4Address;
 import java.net.NetworkInterface;
 import java.net.SocketException;
@@ -139,14 +140,16 @@ final class Options {
     }
 
     BrokerConfig coreConfig() {
+        Path directory = dataDirectory == null ? Path.of("data", nodeId) : dataDirectory;
         return new BrokerConfig(
                 nodeId,
                 address.getHostAddress(),
                 clusterPort + RAFT_PORT_OFFSET,
-                dataDirectory == null ? Path.of("data", nodeId) : dataDirectory,
+                directory,
                 !otherSeeds().isEmpty(),
                 profile.rebalance(),
-                BrokerConfig.DEFAULT_ELECTION_TIMEOUT);
+                BrokerConfig.DEFAULT_ELECTION_TIMEOUT,
+                () -> Disk.freeBytes(directory));
     }
 
     private void validate() throws SocketException {

@@ -130,7 +130,7 @@ public final class BrokerProcess {
     }
 
     /** Until the next kill, the broker may exit with code 1 and a line that starts with {@code message}. */
-    synchronized void allowRefusal(String message) {
+    public synchronized void allowRefusal(String message) {
         allowedRefusal = message;
     }
 

@@ -40,6 +40,7 @@ final class CoreCluster implements AutoCloseable {
     }
 
     final BlockingQueue<FatalException> fatalErrors = new LinkedBlockingQueue<>();
+    final Map<String, Long> freeDiskBytes = new ConcurrentHashMap<>();
     private final Path root;
     private final Map<String, BrokerCore> running = new ConcurrentHashMap<>();
     private final Map<String, Integer> ports = new ConcurrentHashMap<>();
@@ -66,10 +67,17 @@ final class CoreCluster implements AutoCloseable {
         return config(nodeId, port(nodeId), directory(nodeId));
     }
 
-    static BrokerConfig config(String nodeId, int port, Path directory) {
+    BrokerConfig config(String nodeId, int port, Path directory) {
         boolean hasSeeds = !nodeId.equals("n0");
         return new BrokerConfig(
-                nodeId, "127.0.0.1", port, directory, hasSeeds, Duration.ofSeconds(1), Duration.ofSeconds(1));
+                nodeId,
+                "127.0.0.1",
+                port,
+                directory,
+                hasSeeds,
+                Duration.ofSeconds(1),
+                Duration.ofSeconds(1),
+                () -> freeDiskBytes.getOrDefault(nodeId, Long.MAX_VALUE));
     }
 
     void setPort(String nodeId, int port) {

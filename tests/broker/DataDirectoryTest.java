@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import broker.api.FatalException;
 import broker.storage.DataDirectory;
 import broker.storage.Disk;
+import broker.storage.DiskReserve;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -45,9 +46,9 @@ class DataDirectoryTest {
     }
 
     @Test
-    void aDiskIsFullBelow16MiB() {
-        assertFalse(Disk.isFull(16 << 20));
-        assertTrue(Disk.isFull((16 << 20) - 1));
+    void theReserveIs16MiBAndOneForEachGroup() {
+        assertTrue(new DiskReserve(() -> 81 << 20, () -> 65).admits(0));
+        assertFalse(new DiskReserve(() -> (81 << 20) - 1, () -> 65).admits(0));
     }
 
     @Test

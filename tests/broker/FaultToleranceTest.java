@@ -66,7 +66,8 @@ class FaultToleranceTest {
                 usual.dataDirectory(),
                 usual.hasSeeds(),
                 usual.rebalanceInterval(),
-                CoreCluster.PATIENCE.dividedBy(3));
+                CoreCluster.PATIENCE.dividedBy(3),
+                usual.freeDiskBytes());
     }
 
     @Test

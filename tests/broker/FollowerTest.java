@@ -102,7 +102,8 @@ class FollowerTest {
         directory = openDirectory();
         group = directory.group(GROUP);
         var self = new Peer("n1", directory.directoryId(), address);
-        var config = new BrokerConfig("n1", "127.0.0.1", port, directory.root(), true, NEVER, NEVER);
+        var config =
+                new BrokerConfig("n1", "127.0.0.1", port, directory.root(), true, NEVER, NEVER, () -> Long.MAX_VALUE);
         follower = new RaftNode(config, self, directory, _ -> new Replica(), _ -> {});
         follower.start();
         follower.open(GROUP, List.of(leaderPeer, self));

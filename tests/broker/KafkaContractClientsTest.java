@@ -1,5 +1,6 @@
 package broker;
 
+import static broker.KafkaFixture.POLL;
 import static broker.KafkaFixture.assertFails;
 import static broker.KafkaFixture.await;
 import static broker.KafkaFixture.awaitSharing;
@@ -25,10 +26,12 @@ import org.apache.kafka.clients.admin.ConsumerGroupDescription;
 import org.apache.kafka.clients.admin.CreateTopicsOptions;
 import org.apache.kafka.clients.admin.DescribeTopicsOptions;
 import org.apache.kafka.clients.admin.MemberDescription;
+import org.apache.kafka.clients.admin.MemberToRemove;
 import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.RecordsToDelete;
+import org.apache.kafka.clients.admin.RemoveMembersFromConsumerGroupOptions;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.clients.consumer.CooperativeStickyAssignor;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
@@ -172,6 +175,55 @@ class KafkaContractClientsTest {
                         .partitionsToOffsetAndMetadata()
                         .get());
         assertEquals(List.of("b"), kafka.kcat("", consume));
+    }
+
+    @Test
+    void theSizeIsUnlimitedUnlessASettingShowsALimit() throws Exception {
+        var topic = new ConfigResource(ConfigResource.Type.TOPIC, kafka.newTopic(1));
+        awaitRetentionBytes(topic, "-1", ConfigEntry.ConfigSource.DEFAULT_CONFIG);
+        for (String value : List.of("1000000", "-1")) {
+            var entry = new ConfigEntry("retention.bytes", value);
+            var set = new AlterConfigOp(entry, AlterConfigOp.OpType.SET);
+            kafka.admin
+                    .incrementalAlterConfigs(Map.of(topic, List.of(set)))
+                    .all()
+                    .get();
+            awaitRetentionBytes(topic, value, ConfigEntry.ConfigSource.DYNAMIC_TOPIC_CONFIG);
+
+            var reset = new AlterConfigOp(entry, AlterConfigOp.OpType.DELETE);
+            kafka.admin
+                    .incrementalAlterConfigs(Map.of(topic, List.of(reset)))
+                    .all()
+                    .get();
+            awaitRetentionBytes(topic, "-1", ConfigEntry.ConfigSource.DEFAULT_CONFIG);
+        }
+    }
+
+    private static void awaitRetentionBytes(ConfigResource topic, String value, ConfigEntry.ConfigSource source)
+            throws Exception {
+        await("retention.bytes=" + value + " from " + source, () -> {
+            Config settings =
+                    kafka.admin.describeConfigs(List.of(topic)).all().get().get(topic);
+            ConfigEntry entry = settings.get("retention.bytes");
+            return entry.value().equals(value) && entry.source() == source;
+        });
+    }
+
+    @Test
+    void anAdministratorRemovesAStaticMember() throws Exception {
+        String topic = kafka.newTopic(1);
+        var consumer = kafka.consumer("group.id=" + topic, "group.instance.id=static");
+        consumer.subscribe(List.of(topic));
+        await(
+                "an assignment",
+                () -> consumer.poll(POLL).isEmpty() && !consumer.assignment().isEmpty());
+        consumer.close();
+
+        var options = new RemoveMembersFromConsumerGroupOptions(List.of(new MemberToRemove("static")));
+        kafka.admin.removeMembersFromConsumerGroup(topic, options).all().get();
+
+        var groups = kafka.admin.describeConsumerGroups(List.of(topic)).all().get();
+        assertTrue(groups.get(topic).members().isEmpty());
     }
 
     @Test

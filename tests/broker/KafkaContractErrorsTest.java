@@ -28,6 +28,7 @@ import org.apache.kafka.common.record.internal.DefaultRecordBatch;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.requests.FindCoordinatorResponse;
 import org.apache.kafka.common.requests.JoinGroupResponse;
+import org.apache.kafka.common.requests.ProduceResponse;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -62,6 +63,16 @@ class KafkaContractErrorsTest {
             assertEquals("OUT_OF_ORDER_SEQUENCE_NUMBER", leader.produce(topic, batch(1, 6, 1)));
             assertEquals("offset 6", leader.produce(topic, batch(1, 0, 1)));
             assertEquals("INVALID_PRODUCER_EPOCH", leader.produce(topic, batch(0, 6, 1)));
+            var reply = (ProduceResponse) leader.call(produceRequest(topic, batch(1, 1, 1)), 8);
+            assertEquals(
+                    0,
+                    reply.data()
+                            .responses()
+                            .iterator()
+                            .next()
+                            .partitionResponses()
+                            .getFirst()
+                            .logStartOffset());
         }
     }
 

@@ -107,6 +107,12 @@ class LifecycleTest {
         assertRefusesToStart(broker, broker.dataDirectory.toString());
     }
 
+    @Test
+    void aHeapBelowTheMinimumIsRefused() throws Exception {
+        broker.heapMegabytes = 200;
+        assertRefusesToStart(broker, "The heap has 200 MB, but a broker needs 256");
+    }
+
     @ParameterizedTest
     @CsvSource({
         "--address=0.0.0.0, --allow-unauthenticated",

@@ -280,7 +280,7 @@ class ReplicationTest {
     void aSecondBrokerWithTheSameNodeIdIsRefused() throws Exception {
         try (var cluster = new CoreCluster(root)) {
             cluster.start("n0", "n1");
-            cluster.launch("twin", CoreCluster.config("n1", cluster.port("twin"), cluster.directory("twin")));
+            cluster.launch("twin", cluster.config("n1", cluster.port("twin"), cluster.directory("twin")));
             String refusal = cluster.awaitFatalError();
             assertContains(refusal, "already has a broker with the node id n1");
             assertFalse(cluster.broker("twin").status().ready());

@@ -185,7 +185,7 @@ class SingleCoreTest {
     void aPortInUseGetsOneMessageAndDoesNotClaimTheDirectory() throws Exception {
         try (var cluster = new CoreCluster(root);
                 var occupant = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            var config = CoreCluster.config("n0", occupant.getLocalPort(), cluster.directory("n0"));
+            var config = cluster.config("n0", occupant.getLocalPort(), cluster.directory("n0"));
             String message = assertThrows(FatalException.class, () -> cluster.launch("n0", config))
                     .getMessage();
             assertTrue(message.startsWith("Cannot listen for Raft on 127.0.0.1:" + occupant.getLocalPort()), message);

@@ -69,6 +69,7 @@ final class TestBroker implements AutoCloseable {
     private final Path stdout;
     private final Path stderr;
     private Process process;
+    int heapMegabytes = 512;
 
     TestBroker(Path folder, String nodeId) {
         this.nodeId = nodeId;
@@ -79,7 +80,10 @@ final class TestBroker implements AutoCloseable {
 
     TestBroker launch(String... flags) throws IOException {
         var command = Jvm.command(
-                List.of("-Xmx512m", "--enable-native-access=ALL-UNNAMED", "--sun-misc-unsafe-memory-access=allow"),
+                List.of(
+                        "-Xmx" + heapMegabytes + "m",
+                        "--enable-native-access=ALL-UNNAMED",
+                        "--sun-misc-unsafe-memory-access=allow"),
                 Broker.class,
                 "--exit-with-stdin",
                 "--node-id=" + nodeId,

@@ -2,6 +2,7 @@ package broker.api;
 
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.function.LongSupplier;
 
 /**
  * How to start a broker.
@@ -12,6 +13,7 @@ import java.time.Duration;
  * @param rebalanceInterval how often the controller moves replicas and leaders return to their preferred broker
  * @param electionTimeout a follower starts an election after one to two times this much silence; a leader sends
  *     heartbeats at half of it
+ * @param freeDiskBytes measures the space that is left for the data directory
  */
 public record BrokerConfig(
         String nodeId,
@@ -20,6 +22,7 @@ public record BrokerConfig(
         Path dataDirectory,
         boolean hasSeeds,
         Duration rebalanceInterval,
-        Duration electionTimeout) {
+        Duration electionTimeout,
+        LongSupplier freeDiskBytes) {
     public static final Duration DEFAULT_ELECTION_TIMEOUT = Duration.ofSeconds(1);
 }

@@ -66,6 +66,9 @@ public interface BrokerCore extends AutoCloseable {
     /** Finds the record with the highest timestamp. Only the leader serves this. */
     Optional<TimedOffset> newest(PartitionId partition) throws BrokerException;
 
+    /** Returns the offset of the oldest record in this broker's replica, or -1 if it has no replica. */
+    long startOffset(PartitionId partition);
+
     /** Deletes the records before {@code offset}. Only the leader serves this. */
     void deleteRecords(PartitionId partition, long offset) throws BrokerException;
 

@@ -30,7 +30,7 @@ public final class BrokerException extends Exception {
         OFFSET_OUT_OF_RANGE,
         /** A value is out of range, or the request would exceed one of the {@link CoreLimits}. */
         INVALID,
-        /** The leader's disk is nearly full. Reads still work. */
+        /** This broker's disk is nearly full. Reads and deletions still work. */
         DISK_FULL
     }
 

@@ -40,7 +40,7 @@ public final class CoreLimits {
     /** The smallest retention of a topic. */
     public static final long MIN_RETENTION_BYTES = 64 << 10;
 
-    /** A leader refuses appends while its disk has less free space than this. */
+    /** A leader refuses appends while its disk has less free space than this, plus 1 MiB for each Raft group. */
     public static final long MIN_FREE_DISK_BYTES = 16 << 20;
 
     private CoreLimits() {}

@@ -2,7 +2,7 @@ package broker.core;
 
 import broker.api.BrokerException;
 import broker.api.BrokerException.Kind;
-import broker.api.CoreLimits;
+import broker.api.Heap;
 import broker.api.PartitionId;
 import broker.api.TopicSettings;
 import broker.metadata.Peer;
@@ -100,7 +100,7 @@ final class Appender {
         int bytes = 0;
         while (!queue.isEmpty()) {
             bytes += queue.peek().append().encodedSize();
-            if (bytes > CoreLimits.MAX_APPEND_BYTES && !batch.isEmpty()) {
+            if (bytes > Heap.RAFT_FILE_BYTES && !batch.isEmpty()) {
                 break;
             }
             batch.add(queue.remove());

@@ -102,6 +102,17 @@ final class Cluster {
         return contactEnds.hasPassed();
     }
 
+    /** Refuses a client that wants to add records, or this many partitions, if this broker has no room for them. */
+    void requireDiskSpace(int newPartitions) throws BrokerException {
+        if (!raft.reserve().admits(newPartitions)) {
+            String forWhat = newPartitions == 0 ? "" : " for " + newPartitions + " more partitions";
+            throw new BrokerException(
+                    Kind.DISK_FULL,
+                    "The disk of broker " + self.nodeId() + " has no room" + forWhat
+                            + ". Free some space there, or delete a topic, and retry.");
+        }
+    }
+
     void forgetDeletedPartitions() {
         groupIds.clear();
         appenders.keySet().retainAll(metadata().partitions().keySet());
@@ -147,6 +158,7 @@ final class Cluster {
             Optional<Group> group = metadataGroup();
             Optional<Peer> leader = group.flatMap(Group::leader);
             if (leader.isPresent()) {
+                boolean isResend = wasSent;
                 wasSent = true;
                 Optional<RaftClientReply> reply = success(
                         leader.get().equals(self)
@@ -155,7 +167,9 @@ final class Cluster {
                         deadline);
                 var replica = (MetadataStateMachine) group.get().stateMachine();
                 if (reply.isPresent() && replica.awaitApplied(reply.get().getLogIndex(), deadline)) {
-                    return outcomeOf(reply.get());
+                    // If a resend finds nothing to do, the copy whose reply was lost has probably done it.
+                    Outcome outcome = outcomeOf(reply.get());
+                    return isResend && outcome == Outcome.UNCHANGED ? Outcome.DONE : outcome;
                 }
             }
             deadline.pause();

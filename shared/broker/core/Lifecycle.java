@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
  * Starts the parts of the core in order, and stops them. After a failed write, a broker cannot know what its disk
  * holds, so it stops instead of retrying: the other replicas carry on, and a restart recovers from the Raft log.
  */
-final class Lifecycle implements DurableStateMachine.Listener {
+final class Lifecycle implements DurableStateMachine.Listener, RaftNode.Listener {
     private static final Logger LOG = LoggerFactory.getLogger(Lifecycle.class);
 
     private final BrokerConfig config;
@@ -48,7 +48,7 @@ final class Lifecycle implements DurableStateMachine.Listener {
         try {
             directory = DataDirectory.open(config.dataDirectory(), config.nodeId(), raftAddress);
             var self = new Peer(config.nodeId(), directory.directoryId(), raftAddress);
-            raft = new RaftNode(config, self, directory, this::newStateMachine, this::calledAsPredecessor);
+            raft = new RaftNode(config, self, directory, this::newStateMachine, this);
             cluster = new Cluster(self, raft, members);
             bootstrap = new Bootstrap(cluster, raft, directory, members);
             var reconciler = new Reconciler(cluster, raft);
@@ -73,7 +73,8 @@ final class Lifecycle implements DurableStateMachine.Listener {
         return isMetadata ? new MetadataStateMachine(this) : new PartitionStateMachine(this);
     }
 
-    private void calledAsPredecessor(String caller) {
+    @Override
+    public void calledAsPredecessor(String caller) {
         try {
             bootstrap.calledAsPredecessor(caller);
         } catch (FatalException e) {
@@ -91,10 +92,6 @@ final class Lifecycle implements DurableStateMachine.Listener {
 
     Path dataDirectory() {
         return directory.root();
-    }
-
-    boolean isDiskFull() {
-        return Disk.isFull(directory.root());
     }
 
     @Override

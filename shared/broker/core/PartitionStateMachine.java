@@ -152,6 +152,11 @@ final class PartitionStateMachine extends CheckpointedStateMachine<PartitionStat
     // end::apply[]
 
     @Override
+    protected boolean holdsRecords() {
+        return true;
+    }
+
+    @Override
     protected List<Path> filesOf(State state) {
         return state.segments().stream().map(log::pathOf).toList();
     }

@@ -110,11 +110,7 @@ public final class RaftBroker implements BrokerCore {
         awaitLeadership(partition, deadline);
         var append = new Append(sequence, batch);
         Require.range("size of an append", append.encodedSize(), 1, CoreLimits.MAX_APPEND_BYTES);
-        if (lifecycle.isDiskFull()) {
-            throw new BrokerException(
-                    Kind.DISK_FULL,
-                    "The disk of broker " + cluster.self().nodeId() + " is full. Free some space there, and retry.");
-        }
+        cluster.requireDiskSpace(0);
         OptionalLong offset = cluster.appender(partition).append(append, deadline);
         while (offset.isEmpty()) {
             awaitLeadership(partition, deadline);
@@ -173,6 +169,13 @@ public final class RaftBroker implements BrokerCore {
     @Override
     public Optional<TimedOffset> newest(PartitionId partition) throws BrokerException {
         return PartitionStateMachine.of(confirmedLeader(partition)).query(PartitionLog::newest);
+    }
+
+    @Override
+    public long startOffset(PartitionId partition) {
+        return cluster.group(partition)
+                .map(group -> PartitionStateMachine.of(group).status().startOffset())
+                .orElse(-1L);
     }
 
     @Override

@@ -76,7 +76,10 @@ final class Reconciler {
         if (!assignment.holders().contains(self)) {
             return false;
         }
-        if (group.isEmpty() || !group.get().isOpen()) {
+        if (group.isEmpty()) {
+            return raft.reserve().admitsCopies();
+        }
+        if (!group.get().isOpen()) {
             return true;
         }
         // After a crash before the group's first election, Ratis has not stored the founders.

@@ -13,6 +13,8 @@ import broker.metadata.Placement;
 import broker.raft.Deadline;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
@@ -32,7 +34,13 @@ final class Topics {
     boolean create(String name, TopicSettings settings) throws BrokerException {
         Require.that(!name.equals(ClusterMetadata.METADATA.topic()), "The topic name " + name + " is reserved.");
         validate(settings);
-        cluster.freshMetadata();
+        Optional<TopicSettings> known = cluster.freshMetadata().topic(name);
+        if (known.isEmpty()) {
+            cluster.requireDiskSpace(settings.partitions());
+        } else if (known.get().withNamed(Set.of()).equals(settings.withNamed(Set.of()))) {
+            awaitLeaders(name);
+            return false;
+        }
         Outcome outcome = place(name, settings, replicas -> new Command.CreateTopic(name, settings, replicas));
         if (outcome == Outcome.CONFLICT) {
             TopicSettings existing = settingsIn(cluster.metadata(), name);
@@ -62,6 +70,9 @@ final class Topics {
                     to.partitions() >= from.partitions() && to.replicas() == from.replicas(),
                     "A topic can neither lose partitions nor change its number of replicas.");
             TopicSettings added = to.withPartitions(to.partitions() - from.partitions());
+            if (added.partitions() > 0) {
+                cluster.requireDiskSpace(added.partitions());
+            }
             outcome = place(name, added, replicas -> new Command.AlterTopic(name, incarnation, from, to, replicas));
         }
         awaitLeaders(name);

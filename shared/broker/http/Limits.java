@@ -1,5 +1,6 @@
 package broker.http;
 
+import broker.api.Heap;
 import broker.api.Names;
 
 /** The limits on requests, and the checks that enforce them. */
@@ -10,7 +11,7 @@ final class Limits {
     static final int MAX_WAIT_MILLIS = 30_000;
     static final int MAX_REQUESTS_IN_FLIGHT = 256;
     static final int MAX_LONG_POLLS = 256;
-    static final int MAX_BODY_BYTES_IN_FLIGHT = 32 << 20;
+    static final int MAX_BODY_BYTES_IN_FLIGHT = Heap.BYTES_IN_FLIGHT / 4;
 
     private Limits() {}
 

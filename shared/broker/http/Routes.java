@@ -78,10 +78,15 @@ final class Routes {
     private void createTopic(Context context) throws BrokerException {
         String name = name(context, "topic");
         TopicRequest request = Guards.body(context, TopicRequest.class);
+        // A Kafka client may have created the topic with its own default, which is no conflict.
+        long defaultRetention = core.topic(name)
+                .filter(existing -> existing.retentionBytes() == Long.MAX_VALUE)
+                .orElse(TopicSettings.DEFAULT)
+                .retentionBytes();
         var settings = new TopicSettings(
                 requireNonNullElse(request.partitions(), TopicSettings.DEFAULT.partitions()),
                 requireNonNullElse(request.replicas(), TopicSettings.DEFAULT.replicas()),
-                requireNonNullElse(request.retentionBytes(), TopicSettings.DEFAULT.retentionBytes()));
+                requireNonNullElse(request.retentionBytes(), defaultRetention));
         core.createTopic(name, settings);
         reply(context, new TopicReply(name, settings.partitions(), settings.replicas(), settings.retentionBytes()));
     }

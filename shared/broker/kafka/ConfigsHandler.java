@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNullElse;
 import broker.api.BrokerCore;
 import broker.api.BrokerException;
 import broker.api.TopicSettings;
+import java.io.IOException;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -35,13 +36,14 @@ final class ConfigsHandler {
         this.core = core;
     }
 
-    DescribeConfigsResponseData describe(DescribeConfigsRequestData request) {
+    DescribeConfigsResponseData describe(DescribeConfigsRequestData request) throws IOException {
         var reply = new DescribeConfigsResponseData();
         for (DescribeConfigsResource resource : request.resources()) {
             var result = new DescribeConfigsResult()
                     .setResourceType(resource.resourceType())
                     .setResourceName(resource.resourceName());
             ApiError error = ErrorCodes.attempt(() -> result.setConfigs(describe(resource)));
+            disconnectIfUnavailable(error);
             reply.results().add(result.setErrorCode(error.error().code()).setErrorMessage(error.message()));
         }
         return reply;
@@ -62,8 +64,7 @@ final class ConfigsHandler {
 
     private static DescribeConfigsResourceResult describe(TopicSetting setting, TopicSettings topic) {
         String value = setting.valueIn(topic);
-        ConfigSource source =
-                value.equals(setting.defaultIn(topic)) ? ConfigSource.DEFAULT_CONFIG : ConfigSource.TOPIC_CONFIG;
+        ConfigSource source = setting.isSetIn(topic) ? ConfigSource.TOPIC_CONFIG : ConfigSource.DEFAULT_CONFIG;
         return new DescribeConfigsResourceResult()
                 .setName(setting.key)
                 .setValue(value)
@@ -96,13 +97,13 @@ final class ConfigsHandler {
         TopicSetting setting = TopicSetting.named(config.name());
         return switch (config.configOperation()) {
             case SET -> setting.set(topic, config.value());
-            case DELETE -> setting.set(topic, setting.defaultIn(topic));
+            case DELETE -> setting.reset(topic);
             default -> throw new InvalidConfigurationException(setting.key + " can only be set or deleted.");
         };
     }
 
     /** Serves the older request, which also resets the settings that it does not name. */
-    AlterConfigsResponseData replace(AlterConfigsRequestData request) {
+    AlterConfigsResponseData replace(AlterConfigsRequestData request) throws IOException {
         var reply = new AlterConfigsResponseData();
         for (var resource : request.resources()) {
             ApiError error = change(resource.resourceType(), resource.resourceName(), request.validateOnly(), old -> {
@@ -112,6 +113,7 @@ final class ConfigsHandler {
                 }
                 return topic;
             });
+            disconnectIfUnavailable(error);
             reply.responses()
                     .add(new AlterConfigsResponseData.AlterConfigsResourceResponse()
                             .setResourceType(resource.resourceType())
@@ -120,6 +122,13 @@ final class ConfigsHandler {
                             .setErrorMessage(error.message()));
         }
         return reply;
+    }
+
+    /** For two of these requests, Kafka's client gives up on any error, but asks another broker after a disconnect. */
+    private static void disconnectIfUnavailable(ApiError error) throws IOException {
+        if (error.is(Errors.NOT_CONTROLLER)) {
+            throw new IOException(error.message());
+        }
     }
 
     private ApiError change(byte type, String name, boolean isDryRun, UnaryOperator<TopicSettings> change) {

@@ -35,6 +35,9 @@ final class Connection {
     /** When the client's time is up. Empty while it is the broker's turn. */
     private volatile OptionalLong deadlineNanos = OptionalLong.empty();
 
+    /** When the time is up if others wait for memory. Empty unless this client holds some during a transfer. */
+    private volatile OptionalLong contendedDeadlineNanos = OptionalLong.empty();
+
     Connection(Socket socket, Dispatcher dispatcher, Semaphore freeBytes, LongSupplier nanoClock) {
         this.socket = socket;
         this.dispatcher = dispatcher;
@@ -53,7 +56,7 @@ final class Connection {
                     Optional<ByteBuffer> reply =
                             dispatcher.serve(receive(input, memory), memory, socket.getInetAddress());
                     if (reply.isPresent()) {
-                        send(reply.get(), output);
+                        send(reply.get(), output, memory);
                     }
                 }
             }
@@ -75,19 +78,31 @@ final class Connection {
         }
         allow(Limits.TRANSFER_TIMEOUT);
         memory.add(length);
+        beginTransfer(memory);
         byte[] frame = new byte[length];
         for (int start = 0; start < length; start += READ_BYTES) {
             input.readFully(frame, start, Math.min(READ_BYTES, length - start));
         }
         deadlineNanos = OptionalLong.empty();
+        contendedDeadlineNanos = OptionalLong.empty();
         return ByteBuffer.wrap(frame);
     }
 
-    private void send(ByteBuffer reply, DataOutputStream output) throws IOException {
+    private void send(ByteBuffer reply, DataOutputStream output, Reservation memory) throws IOException {
+        memory.shrinkTo(reply.remaining());
         allow(Limits.TRANSFER_TIMEOUT);
+        beginTransfer(memory);
         output.writeInt(reply.remaining());
         Utils.writeTo(output, reply, reply.remaining());
         output.flush();
+        contendedDeadlineNanos = OptionalLong.empty();
+    }
+
+    private void beginTransfer(Reservation memory) {
+        if (!memory.isEmpty()) {
+            contendedDeadlineNanos =
+                    OptionalLong.of(nanoClock.getAsLong() + Limits.CONTENDED_TRANSFER_TIMEOUT.toNanos());
+        }
     }
 
     private void allow(Duration time) {
@@ -96,10 +111,15 @@ final class Connection {
 
     /** A socket's own timeout covers neither writes, nor a client that sends a byte now and then. */
     void closeIfOverdue() {
-        OptionalLong deadline = deadlineNanos;
-        if (deadline.isPresent() && nanoClock.getAsLong() - deadline.getAsLong() > 0) {
+        if (hasPassed(deadlineNanos)) {
             close();
+        } else if (hasPassed(contendedDeadlineNanos) && freeBytes.hasQueuedThreads()) {
+            refuse("Its transfer has stalled, and other clients need the memory.");
         }
+    }
+
+    private boolean hasPassed(OptionalLong deadline) {
+        return deadline.isPresent() && nanoClock.getAsLong() - deadline.getAsLong() > 0;
     }
 
     /** The protocol has no reply to a request that cannot be read, so only the log can give the reason. */

@@ -163,13 +163,22 @@ final class ConsumerGroup {
         }
     }
 
-    void leave(String memberId) {
+    /** An administrator names a static member by its instance id alone. */
+    void leave(String memberId, String instanceId) {
         if (invitations.containsKey(memberId)) {
             invitations.remove(memberId);
             return;
         }
-        removeIf(find(memberId, null)::equals, Errors.UNKNOWN_MEMBER_ID);
+        GroupMember member =
+                staticMember(instanceId).filter(_ -> memberId.isEmpty()).orElseGet(() -> find(memberId, instanceId));
+        removeIf(member::equals, Errors.UNKNOWN_MEMBER_ID);
         advance();
+    }
+
+    Optional<GroupMember> staticMember(String instanceId) {
+        return members.values().stream()
+                .filter(member -> member.hasInstanceId(instanceId))
+                .findAny();
     }
 
     void dissolve(Errors reason) {
@@ -289,7 +298,7 @@ final class ConsumerGroup {
         if (members.containsKey(memberId)) {
             return members.get(memberId);
         }
-        boolean isReplaced = members.values().stream().anyMatch(member -> member.hasInstanceId(instanceId));
+        boolean isReplaced = staticMember(instanceId).isPresent();
         throw (isReplaced ? Errors.FENCED_INSTANCE_ID : Errors.UNKNOWN_MEMBER_ID).exception();
     }
 

@@ -133,7 +133,7 @@ final class Dispatcher {
             case JoinGroupRequest request -> coordinator.join(request, client);
             case SyncGroupRequest request -> coordinator.sync(request.data());
             case HeartbeatRequest request -> coordinator.heartbeat(request.data());
-            case LeaveGroupRequest request -> coordinator.leave(request.data());
+            case LeaveGroupRequest request -> coordinator.leave(request);
             case OffsetCommitRequest request -> offsets.commit(request.data());
             case OffsetFetchRequest request -> offsets.fetch(request.data());
             case DeleteTopicsRequest request -> topics.delete(request.data());

@@ -1,6 +1,11 @@
 package broker.kafka;
 
 import broker.api.BrokerException;
+import java.util.Collection;
+import java.util.Iterator;
+import java.util.List;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.ApiError;
@@ -52,11 +57,28 @@ final class ErrorCodes {
         }
     }
 
+    /**
+     * Attempts a change to each topic, and then reports each result. On {@code NOT_CONTROLLER}, the client sends the
+     * whole request again, so that error becomes a timeout if any change may have happened.
+     */
+    static <T> void attemptEach(Collection<T> topics, Function<T, ApiError> attempt, BiConsumer<T, ApiError> report) {
+        List<ApiError> errors = topics.stream().map(attempt).toList();
+        boolean mayHaveChanged =
+                errors.stream().anyMatch(error -> error.isSuccess() || error.is(Errors.REQUEST_TIMED_OUT));
+        Iterator<T> each = topics.iterator();
+        for (ApiError error : errors) {
+            boolean mustNotRetry = mayHaveChanged && error.is(Errors.NOT_CONTROLLER);
+            report.accept(each.next(), mustNotRetry ? new ApiError(Errors.REQUEST_TIMED_OUT, error.message()) : error);
+        }
+    }
+
     private static Errors ofTopic(BrokerException failure) {
         return switch (failure.kind()) {
             case TOPIC_CONFLICT -> Errors.TOPIC_ALREADY_EXISTS;
             case NOT_FOUND -> Errors.UNKNOWN_TOPIC_OR_PARTITION;
             case INVALID -> Errors.POLICY_VIOLATION;
+            case DISK_FULL -> Errors.KAFKA_STORAGE_ERROR;
+            case OUTCOME_UNKNOWN -> Errors.REQUEST_TIMED_OUT; // A retry could report our own change as a conflict.
             default -> Errors.NOT_CONTROLLER; // The admin client looks for the new controller, and retries.
         };
     }

@@ -1,5 +1,6 @@
 package broker.kafka;
 
+import broker.api.Heap;
 import java.time.Duration;
 
 /** The limits that bound the memory and the time that Kafka clients can take from a broker. */
@@ -8,13 +9,13 @@ final class Limits {
     static final int MAX_CONNECTIONS = 4096;
 
     /** Kafka's default. It is far above the limit for a batch, because only a request that we read can get a reply. */
-    static final int MAX_FRAME_BYTES = 100 << 20;
+    static final int MAX_FRAME_BYTES = Math.min(100 << 20, Heap.BYTES_IN_FLIGHT);
 
     /** Lengths and small numbers in one request. Two bytes on the wire can become a hundred on the heap. */
     static final int MAX_FIELDS = 16_384;
 
     /** For the large requests and the fetch replies of all connections. */
-    static final int MAX_BYTES_IN_FLIGHT = 128 << 20;
+    static final int MAX_BYTES_IN_FLIGHT = Heap.BYTES_IN_FLIGHT;
 
     /** Kafka's default for {@code message.max.bytes}. It also applies to one record after decompression. */
     static final int MAX_BATCH_BYTES = (1 << 20) + 12;
@@ -46,6 +47,9 @@ final class Limits {
 
     /** For receiving the rest of a request, and for sending a reply. */
     static final Duration TRANSFER_TIMEOUT = Duration.ofSeconds(30);
+
+    /** The same for a transfer that holds memory for which other clients are waiting. */
+    static final Duration CONTENDED_TRANSFER_TIMEOUT = Duration.ofSeconds(2);
 
     private Limits() {}
 }

@@ -136,7 +136,7 @@ final class MetadataHandler {
             if (!mayCreate) {
                 return Errors.UNKNOWN_TOPIC_OR_PARTITION;
             }
-            core.createTopic(name, TopicSettings.DEFAULT);
+            core.createTopic(name, TopicSettings.KAFKA_DEFAULT);
             return Errors.NONE;
         } catch (BrokerException e) {
             return e.kind() == Kind.INVALID ? Errors.POLICY_VIOLATION : Errors.LEADER_NOT_AVAILABLE;

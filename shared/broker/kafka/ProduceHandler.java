@@ -83,6 +83,7 @@ final class ProduceHandler {
         try {
             KafkaBatch batch = validator.validate(records, version);
             result.setBaseOffset(core.append(partition, batch, Optional.empty()));
+            result.setLogStartOffset(core.startOffset(partition));
             onAcknowledged.accept(batch.count());
         } catch (BrokerException e) {
             result.setErrorCode(ErrorCodes.ofPartition(e).code()).setErrorMessage(e.getMessage());

@@ -29,6 +29,17 @@ final class Reservation implements AutoCloseable {
         held += bytes;
     }
 
+    /** Gives back what exceeds the reply's real size. */
+    void shrinkTo(int bytes) {
+        int kept = bytes <= EXEMPT_BYTES ? 0 : Math.min(bytes, held);
+        freeBytes.release(held - kept);
+        held = kept;
+    }
+
+    boolean isEmpty() {
+        return held == 0;
+    }
+
     @Override
     public void close() {
         freeBytes.release(held);

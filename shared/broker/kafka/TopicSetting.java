@@ -2,6 +2,7 @@ package broker.kafka;
 
 import broker.api.CoreLimits;
 import broker.api.TopicSettings;
+import java.util.HashSet;
 import java.util.OptionalLong;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -36,7 +37,7 @@ enum TopicSetting {
     }
 
     static TopicSettings defaultsFor(TopicSettings topic) {
-        return new TopicSettings(topic.partitions(), topic.replicas(), TopicSettings.DEFAULT.retentionBytes());
+        return new TopicSettings(topic.partitions(), topic.replicas(), TopicSettings.KAFKA_DEFAULT.retentionBytes());
     }
 
     String valueIn(TopicSettings topic) {
@@ -50,11 +51,28 @@ enum TopicSetting {
         };
     }
 
-    String defaultIn(TopicSettings topic) {
+    private String defaultIn(TopicSettings topic) {
         return valueIn(defaultsFor(topic));
     }
 
+    /** Kafka's tools show only such settings. One that was set over HTTP is not named, but may delete records. */
+    boolean isSetIn(TopicSettings topic) {
+        return topic.named().contains(key) || !valueIn(topic).equals(defaultIn(topic));
+    }
+
     TopicSettings set(TopicSettings topic, String value) {
+        var named = new HashSet<>(topic.named());
+        named.add(key);
+        return withValue(topic, value).withNamed(named);
+    }
+
+    TopicSettings reset(TopicSettings topic) {
+        var named = new HashSet<>(topic.named());
+        named.remove(key);
+        return withValue(topic, defaultIn(topic)).withNamed(named);
+    }
+
+    private TopicSettings withValue(TopicSettings topic, String value) {
         if (isAlreadyMet(topic, value)) {
             return topic;
         }

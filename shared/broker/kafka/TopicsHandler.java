@@ -45,14 +45,14 @@ final class TopicsHandler {
             throw tooManyPartitions();
         }
         var reply = new CreateTopicsResponseData();
-        for (CreatableTopic topic : request.topics()) {
-            ApiError error = ErrorCodes.attempt(() -> create(topic.name(), settingsOf(topic), request.validateOnly()));
-            reply.topics()
-                    .add(new CreatableTopicResult()
-                            .setName(topic.name())
-                            .setErrorCode(error.error().code())
-                            .setErrorMessage(error.message()));
-        }
+        ErrorCodes.attemptEach(
+                request.topics(),
+                topic -> ErrorCodes.attempt(() -> create(topic.name(), settingsOf(topic), request.validateOnly())),
+                (topic, error) -> reply.topics()
+                        .add(new CreatableTopicResult()
+                                .setName(topic.name())
+                                .setErrorCode(error.error().code())
+                                .setErrorMessage(error.message())));
         return reply;
     }
 
@@ -86,27 +86,27 @@ final class TopicsHandler {
 
     DeleteTopicsResponseData delete(DeleteTopicsRequestData request) {
         var reply = new DeleteTopicsResponseData();
-        for (String name : new LinkedHashSet<>(request.topicNames())) {
-            ApiError error = ErrorCodes.attempt(() -> core.deleteTopic(name));
-            reply.responses()
-                    .add(new DeletableTopicResult()
-                            .setName(name)
-                            .setErrorCode(error.error().code())
-                            .setErrorMessage(error.message()));
-        }
+        ErrorCodes.attemptEach(
+                new LinkedHashSet<>(request.topicNames()),
+                name -> ErrorCodes.attempt(() -> core.deleteTopic(name)),
+                (name, error) -> reply.responses()
+                        .add(new DeletableTopicResult()
+                                .setName(name)
+                                .setErrorCode(error.error().code())
+                                .setErrorMessage(error.message())));
         return reply;
     }
 
     CreatePartitionsResponseData addPartitions(CreatePartitionsRequestData request) {
         var reply = new CreatePartitionsResponseData();
-        for (CreatePartitionsTopic topic : request.topics()) {
-            ApiError error = alter(core, topic.name(), request.validateOnly(), settings -> grow(settings, topic));
-            reply.results()
-                    .add(new CreatePartitionsTopicResult()
-                            .setName(topic.name())
-                            .setErrorCode(error.error().code())
-                            .setErrorMessage(error.message()));
-        }
+        ErrorCodes.attemptEach(
+                request.topics(),
+                topic -> alter(core, topic.name(), request.validateOnly(), settings -> grow(settings, topic)),
+                (topic, error) -> reply.results()
+                        .add(new CreatePartitionsTopicResult()
+                                .setName(topic.name())
+                                .setErrorCode(error.error().code())
+                                .setErrorMessage(error.message())));
         return reply;
     }
 
@@ -163,7 +163,7 @@ final class TopicsHandler {
             throw new InvalidReplicationFactorException(
                     "The replication factor must be between 1 and " + brokers + ", the number of brokers.");
         }
-        var settings = new TopicSettings(partitions, replicas, TopicSettings.DEFAULT.retentionBytes());
+        var settings = new TopicSettings(partitions, replicas, TopicSettings.KAFKA_DEFAULT.retentionBytes());
         for (CreatableTopicConfig config : topic.configs()) {
             settings = TopicSetting.named(config.name()).set(settings, config.value());
         }

@@ -21,7 +21,7 @@ final class Versions {
             Map.entry(ApiKeys.JOIN_GROUP, 5),
             Map.entry(ApiKeys.SYNC_GROUP, 3),
             Map.entry(ApiKeys.HEARTBEAT, 3),
-            Map.entry(ApiKeys.LEAVE_GROUP, 2),
+            Map.entry(ApiKeys.LEAVE_GROUP, 3),
             Map.entry(ApiKeys.OFFSET_COMMIT, 7),
             Map.entry(ApiKeys.OFFSET_FETCH, 5),
             Map.entry(ApiKeys.DELETE_TOPICS, 5),

@@ -59,6 +59,11 @@ public abstract class CheckpointedStateMachine<S> extends DurableStateMachine {
     /** Returns the files that a checkpoint refers to. They must never change. */
     protected abstract List<Path> filesOf(S state);
 
+    /** Returns whether this is a partition. The metadata may use the disk's reserve, and records may not. */
+    protected boolean holdsRecords() {
+        return false;
+    }
+
     /** Throws if one of {@link #filesOf} is damaged. */
     protected void verifyFileOf(S state, Path file) throws IOException {}
 
@@ -137,13 +142,6 @@ public abstract class CheckpointedStateMachine<S> extends DurableStateMachine {
         }
         purgedUpTo = latest.getIndex();
         return purgedUpTo;
-    }
-
-    /** Stops the broker if there is no room for another chunk of the leader's snapshot. */
-    final void requireSpace() {
-        if (Disk.isFull(directory)) {
-            listener().failed(Disk.noSpaceLeft()); // Ratis would retry forever, and tell nobody.
-        }
     }
 
     /**

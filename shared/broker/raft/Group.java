@@ -2,6 +2,7 @@ package broker.raft;
 
 import broker.metadata.Peer;
 import java.io.IOException;
+import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -34,6 +35,9 @@ public final class Group {
 
     /** A follower that is at most this many entries behind can take over without a noticeable gap. */
     private static final int CAUGHT_UP_ENTRIES = 16;
+
+    private static final Method EVICT_CACHE =
+            PatchedGrpc.findMethod("org.apache.ratis.server.raftlog.segmented.SegmentedRaftLog", "checkAndEvictCache");
 
     private record Follower(Peer peer, long silentMillis, long matchIndex) {}
 
@@ -160,9 +164,11 @@ public final class Group {
                 .anyMatch(follower -> follower.peer().equals(peer) && follower.silentMillis() > time.toMillis());
     }
 
-    /** Forces the high-water mark, and lets a group without a leader notice that a member is back. */
-    void maintain() throws IOException {
+    /** Forces the high-water mark, frees memory, and lets a group without a leader notice that a member is back. */
+    void maintain() throws IOException, ReflectiveOperationException {
         replicaOf(division).forceMark();
+        // Ratis tries this only as it closes a file, when that file is still being written and has to stay.
+        EVICT_CACHE.invoke(division.getRaftLog());
         if (leader().isEmpty()) {
             for (RaftPeer peer : division.getRaftConf().getAllPeers()) {
                 if (!peer.getId().equals(division.getId())) {

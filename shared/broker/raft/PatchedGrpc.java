@@ -1,5 +1,6 @@
 package broker.raft;
 
+import broker.storage.DiskReserve;
 import java.io.IOException;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
@@ -26,7 +27,10 @@ public final class PatchedGrpc implements RpcType {
     /** The key under which the server's parameters hold its {@link RaftNode.Listener}. */
     static final String LISTENER = "broker.listener";
 
-    private static final Method RESET_BACKOFF = findResetBackoff();
+    static final String RESERVE = "broker.reserve";
+
+    private static final Method RESET_BACKOFF =
+            findMethod("org.apache.ratis.grpc.server.GrpcServerProtocolClient", "resetConnectBackoff");
 
     /** Ratis creates the transport from this name, by reflection. */
     @Override
@@ -44,7 +48,10 @@ public final class PatchedGrpc implements RpcType {
 
             @Override
             public GrpcServices newRaftServerRpc(RaftServer server) {
-                var requests = new PeerRequests(server, parameters.get(LISTENER, RaftNode.Listener.class));
+                var requests = new PeerRequests(
+                        server,
+                        parameters.get(LISTENER, RaftNode.Listener.class),
+                        parameters.get(RESERVE, DiskReserve.class));
                 return super.newRaftServerRpc(intercept(server, requests));
             }
         };
@@ -82,14 +89,14 @@ public final class PatchedGrpc implements RpcType {
         }
     }
 
-    private static Method findResetBackoff() {
+    /** Returns a method that Ratis does not make public. */
+    static Method findMethod(String className, String name) {
         try {
-            Method method = Class.forName("org.apache.ratis.grpc.server.GrpcServerProtocolClient")
-                    .getMethod("resetConnectBackoff");
+            Method method = Class.forName(className).getDeclaredMethod(name);
             method.setAccessible(true);
             return method;
         } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException("This release of Ratis has no resetConnectBackoff", e);
+            throw new IllegalStateException("This release of Ratis has no " + name, e);
         }
     }
 }

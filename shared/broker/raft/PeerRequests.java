@@ -1,5 +1,7 @@
 package broker.raft;
 
+import broker.storage.AppendEntry;
+import broker.storage.DiskReserve;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collections;
@@ -16,6 +18,7 @@ import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotResult;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
@@ -37,13 +40,15 @@ final class PeerRequests {
 
     private final RaftServer server;
     private final RaftNode.Listener listener;
+    private final DiskReserve reserve;
 
     /** The keys are weak, so that a deleted group leaves nothing behind. */
     private final Map<RaftServer.Division, Executor> writers = Collections.synchronizedMap(new WeakHashMap<>());
 
-    PeerRequests(RaftServer server, RaftNode.Listener listener) {
+    PeerRequests(RaftServer server, RaftNode.Listener listener, DiskReserve reserve) {
         this.server = server;
         this.listener = listener;
+        this.reserve = reserve;
     }
 
     /**
@@ -70,6 +75,9 @@ final class PeerRequests {
 
     private AppendEntriesReplyProto append(RaftServer.Division division, AppendEntriesRequestProto request)
             throws IOException {
+        if (!reserve.admitsCopies() && addsRecords(division, request)) {
+            throw new IOException("The disk of " + server.getId() + " is full");
+        }
         AppendEntriesReplyProto reply = awaitWhileOpen(division, server.appendEntriesAsync(request));
         if (reply.getResult() == AppendResult.SUCCESS) {
             // Ratis checks the term before it appends. A vote in between was cast without regard to these entries.
@@ -80,6 +88,16 @@ final class PeerRequests {
             Group.replicaOf(division).raiseMark(stored);
         }
         return reply;
+    }
+
+    private static boolean addsRecords(RaftServer.Division division, AppendEntriesRequestProto request) {
+        return Group.replicaOf(division).holdsRecords()
+                && request.getEntriesList().stream()
+                        .filter(LogEntryProto::hasStateMachineLogEntry)
+                        .map(entry -> entry.getStateMachineLogEntry().getLogData())
+                        .anyMatch(data -> !AppendEntry.decode(data.asReadOnlyByteBuffer())
+                                .appends()
+                                .isEmpty());
     }
 
     /** Ratis holds this lock while it decides on a vote. */
@@ -97,7 +115,9 @@ final class PeerRequests {
     private InstallSnapshotReplyProto install(RaftServer.Division division, InstallSnapshotRequestProto request)
             throws IOException {
         CheckpointedStateMachine<?> replica = Group.replicaOf(division);
-        replica.requireSpace();
+        if (replica.holdsRecords() && !reserve.admitsCopies()) {
+            throw new IOException("The disk of " + server.getId() + " is full");
+        }
         InstallSnapshotReplyProto reply = server.installSnapshot(request);
         if (request.getSnapshotChunk().getDone() && reply.getResult() == InstallSnapshotResult.SUCCESS) {
             replica.forceInstalledSnapshot(

@@ -5,6 +5,7 @@ import broker.api.FatalException;
 import broker.metadata.Peer;
 import broker.storage.CrashRecovery;
 import broker.storage.DataDirectory;
+import broker.storage.DiskReserve;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -39,14 +40,17 @@ import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.rpc.CallId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
+import org.apache.ratis.util.AtomicFileOutputStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The broker's one Ratis server, which hosts all its Raft groups on one port. */
 public final class RaftNode implements Closeable {
     /** How the server calls back into the broker. It must not block. */
-    @FunctionalInterface
     public interface Listener {
+        /** The storage has failed, so the broker must stop. */
+        void failed(Throwable cause);
+
         /** Broker {@code caller} has addressed this broker by its node id, but expects another data directory. */
         void calledAsPredecessor(String caller);
     }
@@ -61,6 +65,7 @@ public final class RaftNode implements Closeable {
 
     private final ScheduledExecutorService timer;
     private final DataDirectory directory;
+    private final DiskReserve reserve;
     private final RaftServer server;
     private final RaftClientRpc client;
     private final Map<UUID, Group> groups = new ConcurrentHashMap<>();
@@ -74,9 +79,12 @@ public final class RaftNode implements Closeable {
             throws IOException {
         requireFreePort(config);
         this.directory = directory;
-        RaftProperties properties = RatisSettings.of(config, directory.groups());
+        reserve = new DiskReserve(config.freeDiskBytes(), groups::size);
+        AtomicFileOutputStream.addListener(directory.groups(), listener::failed);
+        RaftProperties properties = RatisSettings.of(config, directory.groups(), reserve.preallocationAtStart());
         var parameters = new Parameters();
         parameters.put(PatchedGrpc.LISTENER, listener, Listener.class);
+        parameters.put(PatchedGrpc.RESERVE, reserve, DiskReserve.class);
         server = RaftServer.newBuilder()
                 .setServerId(Group.toRatis(self).getId())
                 .setProperties(properties)
@@ -113,10 +121,14 @@ public final class RaftNode implements Closeable {
         for (Group group : groups.values()) {
             try {
                 group.maintain();
-            } catch (IOException | RuntimeException e) {
+            } catch (IOException | ReflectiveOperationException | RuntimeException e) {
                 LOG.debug("Skipped a group that is closing, or whose failure has been reported", e);
             }
         }
+    }
+
+    public DiskReserve reserve() {
+        return reserve;
     }
 
     public Optional<Group> group(UUID id) {
@@ -213,6 +225,7 @@ public final class RaftNode implements Closeable {
     @Override
     public void close() throws IOException {
         timer.close();
+        AtomicFileOutputStream.removeListener(directory.groups());
         // Ratis would close the groups after we have unlocked the data directory.
         try (server;
                 client) {

@@ -2,6 +2,7 @@ package broker.raft;
 
 import broker.api.BrokerConfig;
 import broker.api.CoreLimits;
+import broker.api.Heap;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -22,7 +23,7 @@ final class RatisSettings {
 
     private RatisSettings() {}
 
-    static RaftProperties of(BrokerConfig config, Path groupsDirectory) {
+    static RaftProperties of(BrokerConfig config, Path groupsDirectory, int preallocatedBytes) {
         var properties = new RaftProperties();
         RaftServerConfigKeys.setStorageDir(properties, List.of(groupsDirectory.toFile()));
         RaftConfigKeys.Rpc.setType(properties, new PatchedGrpc());
@@ -57,9 +58,9 @@ final class RatisSettings {
         // Memory. Every group has its own buffers and its own cache of log entries.
         Log.Appender.setBufferByteLimit(properties, SizeInBytes.valueOf(MAX_ENTRY_BYTES));
         Log.setWriteBufferSize(properties, SizeInBytes.valueOf(MAX_ENTRY_BYTES + Long.BYTES));
-        Log.setSegmentSizeMax(properties, SizeInBytes.valueOf("2MB"));
-        Log.setPreallocatedSize(properties, SizeInBytes.valueOf("1MB"));
-        Log.setSegmentCacheNumMax(properties, 1);
+        Log.setSegmentSizeMax(properties, SizeInBytes.valueOf(Heap.RAFT_FILE_BYTES));
+        Log.setPreallocatedSize(properties, SizeInBytes.valueOf(preallocatedBytes));
+        Log.setSegmentCacheNumMax(properties, Heap.CACHED_RAFT_FILES);
         Log.Appender.setSnapshotChunkSizeMax(properties, SizeInBytes.valueOf("1MB"));
         RaftServerConfigKeys.RetryCache.setExpiryTime(properties, time(Duration.ofSeconds(5)));
 

@@ -32,6 +32,7 @@ public final class CrashRecovery {
                 removeTornWrite(file);
             }
         }
+        RaftMetadataFiles.repair(group);
     }
 
     private static void requireExists(Path path) throws FatalException {

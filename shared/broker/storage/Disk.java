@@ -24,18 +24,11 @@ public final class Disk {
 
     private Disk() {}
 
-    /** Returns whether the disk is too full for more records. The rest is kept for elections and metadata. */
-    public static boolean isFull(Path directory) {
+    /** Returns the space that this process can still use, or any amount if the file system does not say. */
+    public static long freeBytes(Path directory) {
         File file = directory.toFile();
-        return isFull(file.getUsableSpace()) && file.getTotalSpace() > 0;
-    }
-
-    public static boolean isFull(long usableBytes) {
-        return usableBytes < CoreLimits.MIN_FREE_DISK_BYTES;
-    }
-
-    public static IOException noSpaceLeft() {
-        return new IOException(NO_SPACE);
+        long usable = file.getUsableSpace();
+        return usable == 0 && file.getTotalSpace() == 0 ? Long.MAX_VALUE : usable;
     }
 
     /** Writes a file so that a crash leaves either all of the new content or none of it. */
@@ -101,7 +94,8 @@ public final class Disk {
     /** Turns any failure of the storage under {@code directory} into one message for the operator. */
     public static FatalException explain(Path directory, Throwable failure) {
         Throwable rootCause = failure;
-        boolean isFull = isFull(directory); // Ratis does not always pass the cause on.
+        // Ratis does not always pass the cause on.
+        boolean isFull = freeBytes(directory) < CoreLimits.MIN_FREE_DISK_BYTES;
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
             if (cause instanceof FatalException explained) {
                 return explained;

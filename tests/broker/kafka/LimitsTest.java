@@ -114,6 +114,37 @@ class LimitsTest {
     }
 
     @Test
+    void aStalledTransferEndsSoonerIfOthersWaitForItsMemory() {
+        var free = new Semaphore(MIB);
+        var socket = new StalledSocket(HexFormat.of().parseHex("00100000"));
+        var connection = new Connection(socket, null, free, nanos::get);
+        var closed = new ArrayList<Boolean>();
+        socket.whileStalled = () -> {
+            nanos.addAndGet(TimeUnit.SECONDS.toNanos(3));
+            connection.closeIfOverdue();
+            closed.add(socket.isClosed());
+            Thread.startVirtualThread(free::acquireUninterruptibly);
+            while (!free.hasQueuedThreads()) {
+                Thread.onSpinWait();
+            }
+            connection.closeIfOverdue();
+            closed.add(socket.isClosed());
+        };
+        connection.serve();
+
+        assertEquals(List.of(false, true), closed);
+    }
+
+    @Test
+    void aReplyHoldsOnlyItsOwnSize() throws Exception {
+        var free = new Semaphore(4 * MIB);
+        var memory = new Reservation(free);
+        memory.add(4 * MIB);
+        memory.shrinkTo(MIB);
+        assertEquals(3 * MIB, free.availablePermits());
+    }
+
+    @Test
     void aRequestAbove100MiBIsNotRead() {
         var socket = new StalledSocket(HexFormat.of().parseHex("06400001"));
         socket.whileStalled = () -> fail("the broker waits for the request");

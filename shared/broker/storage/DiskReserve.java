@@ -1,0 +1,57 @@
+package broker.storage;
+
+import broker.api.CoreLimits;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.IntSupplier;
+import java.util.function.LongSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The free space that records may not use. It is kept for elections, restarts and metadata, so that a broker with a
+ * full disk goes on serving reads, and a topic can be deleted.
+ */
+public final class DiskReserve {
+    /** Each new term begins a file of the Raft log, which Ratis fills with this many zeros in advance. */
+    private static final int BYTES_PER_GROUP = 1 << 20;
+
+    private static final int SMALLEST_PREALLOCATION = 4 << 10;
+    private static final Logger LOG = LoggerFactory.getLogger(DiskReserve.class);
+
+    private final LongSupplier freeBytes;
+    private final IntSupplier groups;
+    private final AtomicBoolean hasWarned = new AtomicBoolean();
+
+    public DiskReserve(LongSupplier freeBytes, IntSupplier groups) {
+        this.freeBytes = freeBytes;
+        this.groups = groups;
+    }
+
+    /** Returns whether a client may add records, and this many partitions. */
+    public boolean admits(int newPartitions) {
+        return spareBytes() - 2L * newPartitions * BYTES_PER_GROUP >= CoreLimits.MIN_FREE_DISK_BYTES;
+    }
+
+    /**
+     * Returns whether this broker may store what another has admitted. That may use a part of the reserve, so that
+     * brokers with equal disks refuse the client, and not each other.
+     */
+    public boolean admitsCopies() {
+        boolean hasRoom = spareBytes() >= CoreLimits.MIN_FREE_DISK_BYTES / 2;
+        boolean hadWarned = hasWarned.getAndSet(!hasRoom);
+        if (!hasRoom && !hadWarned) {
+            LOG.warn("The disk is full, so this broker copies no more records. Free some space, or delete a topic.");
+        }
+        return hasRoom;
+    }
+
+    /** A broker that starts on a full disk must not spend the rest on zeros, which only make writes a little faster. */
+    public int preallocationAtStart() {
+        long mostNeeded = CoreLimits.MIN_FREE_DISK_BYTES + (CoreLimits.MAX_PARTITIONS + 1L) * BYTES_PER_GROUP;
+        return freeBytes.getAsLong() < mostNeeded ? SMALLEST_PREALLOCATION : BYTES_PER_GROUP;
+    }
+
+    private long spareBytes() {
+        return freeBytes.getAsLong() - (long) groups.getAsInt() * BYTES_PER_GROUP;
+    }
+}
