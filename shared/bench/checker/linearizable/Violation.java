@@ -41,18 +41,9 @@ record Violation(String reason, List<Integer> context) {
                 .forEach(operation -> names.put(operation.invocation().index(), OneRegister.name(operation)));
         Call<Step> last = OneRegister.call(misfit);
         List<Call<Step>> calls = until(last.end(), judged.stream().map(OneRegister::call));
-        var search = new ConflictSearch<>(calls, calls.indexOf(last), _ -> new Register());
-        Conflict conflict = search.find(List.of());
-        if (!conflict.others().isEmpty()) {
-            // A write that is shown anyway may do the job of the read that saw it.
-            List<Call<Step>> found = others(calls, conflict);
-            conflict = search.find(Stream.concat(sources(calls, last, found).stream(), found.stream())
-                    .map(calls::indexOf)
-                    .toList());
-        }
-        List<Call<Step>> others = others(calls, conflict);
-        if (others.isEmpty()
-                && (conflict.assumed() > 0 || latestSource(calls, last).isPresent())) {
+        boolean lacksSource = latestSource(calls, last).isEmpty() && !isFoundBy(null, last);
+        List<Call<Step>> others = lacksSource ? List.of() : contradicted(calls, last);
+        if (others.isEmpty() && !lacksSource) {
             String values = contents.stream().map(Content::toString).sorted().collect(joining(" or "));
             return new Violation("in every valid order of the earlier operations, the key has " + values, List.of());
         }
@@ -69,7 +60,18 @@ record Violation(String reason, List<Integer> context) {
         return new Violation(reason(last, others, names, failed.isPresent()) + hint, context);
     }
 
-    private static List<Call<Step>> others(List<Call<Step>> calls, Conflict conflict) {
+    /** Returns the few calls that the misfit contradicts, by start, or none if the search finds no small set. */
+    private static List<Call<Step>> contradicted(List<Call<Step>> calls, Call<Step> misfit) {
+        var search = new ConflictSearch<>(calls, calls.indexOf(misfit), _ -> new Register());
+        List<Call<Step>> found = select(calls, search.find(List.of()));
+        // A write that is shown anyway may do the job of the read that saw it.
+        List<Integer> sourcesFirst = Stream.concat(sources(calls, misfit, found).stream(), found.stream())
+                .map(calls::indexOf)
+                .toList();
+        return found.isEmpty() ? found : select(calls, search.find(sourcesFirst));
+    }
+
+    private static List<Call<Step>> select(List<Call<Step>> calls, Conflict conflict) {
         return conflict.others().stream().sorted().map(calls::get).toList();
     }
 
