@@ -104,7 +104,15 @@ class FollowerTest {
         var self = new Peer("n1", directory.directoryId(), address);
         var config =
                 new BrokerConfig("n1", "127.0.0.1", port, directory.root(), true, NEVER, NEVER, () -> Long.MAX_VALUE);
-        follower = new RaftNode(config, self, directory, _ -> new Replica(), _ -> {});
+        follower = new RaftNode(config, self, directory, _ -> new Replica(), new RaftNode.Listener() {
+            @Override
+            public void failed(Throwable cause) {
+                throw new AssertionError(cause);
+            }
+
+            @Override
+            public void calledAsPredecessor(String caller) {}
+        });
         follower.start();
         follower.open(GROUP, List.of(leaderPeer, self));
         UUID metadataGroup = UUID.randomUUID();
