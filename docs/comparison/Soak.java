@@ -21,8 +21,9 @@ import java.util.stream.Stream;
 import tools.measure.kit.Samples;
 
 /**
- * Runs {@link Churn} against three brokers at their minimum heap, under kills, partitions and full disks. It checks that their resources level off. A
- * restart would hide a leak, so n0 is only ever cut off, and the verdict on memory, threads and files is about n0.
+ * Runs {@link Churn} against three brokers at their minimum heap, under kills, partitions and full disks. It checks
+ * that their resources level off. A restart would hide a leak, so n0 is only ever cut off, and the verdict on memory,
+ * threads and files is about n0.
  */
 final class Soak {
     private static final Duration FAULT = Duration.ofSeconds(12);

@@ -8,6 +8,7 @@ import bench.checker.linearizable.MachineTransitions.Observed;
 import bench.history.Op;
 import bench.history.Operation;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -33,16 +34,24 @@ record Counterexample<S, Q>(KeyHistory<S, Q> history, int misfit, List<Integer> 
     private static final long MILLISECOND = 1_000_000;
     private static final long MICROSECOND = 1_000;
 
-    /** Refuses a reply that can never equal another. Any operation in progress can be why the misfit does not fit. */
+    /** Refuses replies that can never match. Any operation in progress can be why the misfit does not fit. */
     Counterexample {
         int end = history.calls().get(misfit).end();
         for (Call<Observed<Q>> call : history.calls()) {
             if (call.start() < end && end <= call.end() && !call.isUnknown() && !states.isEmpty()) {
-                StateMachine<S, Q> machine = history.machine();
-                ListedStep.replies(
-                                machine.step(states.getFirst(), call.operation().request()))
-                        .forEach(reply -> Values.requireMethod(ValueType.Comparison.EQUALS, reply, machine, "step"));
+                requireRepeatableReplies(
+                        history.machine(), states.getFirst(), call.operation().request());
             }
+        }
+    }
+
+    private static <S, Q> void requireRepeatableReplies(StateMachine<S, Q> machine, S state, Q request) {
+        List<Object> replies = ListedStep.replies(machine.step(state, request)).toList();
+        replies.forEach(reply -> Values.requireMethod(ValueType.Comparison.EQUALS, reply, machine, "step"));
+        if (!Values.same(
+                replies, ListedStep.replies(machine.step(state, request)).toList())) {
+            throw new IllegalArgumentException(machine.getClass().getName() + ".step() gave two different replies to "
+                    + Values.show(request) + " in one state; it must depend only on its arguments, and not on a field");
         }
     }
 
@@ -123,28 +132,33 @@ record Counterexample<S, Q>(KeyHistory<S, Q> history, int misfit, List<Integer> 
 
     /** The machine compares these itself, so {@link Values} cannot help. */
     private Optional<String> doubtAboutNumbers() {
-        Q request = history.calls().get(misfit).operation().request();
+        Observed<Q> observed = history.calls().get(misfit).operation();
+        boolean readsReply = isLambda(observed.request());
         Map<Object, Object> inState = new HashMap<>();
         Values.leaves(states).filter(Values::isWholeNumber).forEach(n -> inState.put(Values.content(n), n));
-        return Values.leaves(request)
+        return Values.leaves(Arrays.asList(observed.request(), readsReply ? observed.reply() : null))
                 .filter(number -> !number.equals(inState.getOrDefault(Values.content(number), number)))
                 .findFirst()
                 .map(number -> "Check the state machine: " + number + " is of type " + type(number)
-                        + " in the request, and " + type(inState.get(Values.content(number)))
+                        + " in the operation, and " + type(inState.get(Values.content(number)))
                         + " in the state, which equals tells apart.");
     }
 
     /** A listed step handles an unknown outcome by itself, but a lambda has to. */
     private Optional<String> doubtAboutUnknown() {
-        S state = states.isEmpty() ? history.machine().initial() : states.getFirst();
         return history.calls().stream()
                 .filter(call -> call.isUnknown()
                         && call.start() < history.calls().get(misfit).end())
                 .map(call -> call.operation().request())
-                .filter(request -> !(history.machine().step(state, request) instanceof ListedStep))
+                .filter(this::isLambda)
                 .findFirst()
                 .map(request -> "Check the state machine: for the reply Step.UNKNOWN, its lambda must return every"
                         + " state that " + Values.show(request) + " can leave. Otherwise this violation may be false.");
+    }
+
+    private boolean isLambda(Q request) {
+        S state = states.isEmpty() ? history.machine().initial() : states.getFirst();
+        return !(history.machine().step(state, request) instanceof ListedStep);
     }
 
     private String describeStates() {

@@ -5,9 +5,13 @@ import bench.history.History;
 import bench.history.Operation;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
 
 /**
  * The operations on one key of a state machine that took effect, or may have.
@@ -19,10 +23,11 @@ record KeyHistory<S, Q>(
     /** Returns the keys in the order of their first operations. */
     static <S, Q> List<KeyHistory<S, Q>> split(StateMachine<S, Q> machine, History<Exchange> history) {
         Map<Object, KeyHistory<S, Q>> byKey = new LinkedHashMap<>();
+        Set<Object> fieldsOfKeys = new HashSet<>();
         for (Operation<Exchange> operation : history.operations()) {
             if (!operation.isFailed()) {
                 Object key = machine.key(request(operation.action()));
-                byKey.computeIfAbsent(Values.content(key), _ -> empty(machine, comparable(machine, key)))
+                byKey.computeIfAbsent(Values.content(key), _ -> empty(machine, comparable(machine, key, fieldsOfKeys)))
                         .add(operation);
             }
         }
@@ -30,9 +35,21 @@ record KeyHistory<S, Q>(
     }
 
     /** If equal keys looked different, each operation would be a history of its own, and would pass. */
-    private static Object comparable(StateMachine<?, ?> machine, Object key) {
+    private static Object comparable(StateMachine<?, ?> machine, Object key, Set<Object> fieldsOfKeys) {
         for (ValueType.Comparison method : ValueType.Comparison.values()) {
             Values.requireMethod(method, key, machine, "key");
+        }
+        Optional<Object> fields = Optional.ofNullable(key)
+                .filter(known ->
+                        Values.fingerprint(known) != 0 && ValueType.of(known).comparesItself())
+                .flatMap(known -> ValueType.of(known).valuesOfFields(known))
+                .filter(values -> !values.isEmpty())
+                .map(values -> Values.content(List.of(key.getClass(), values)));
+        boolean isDuplicate = fields.isPresent() && !fieldsOfKeys.add(fields.get());
+        if (isDuplicate) {
+            throw new IllegalArgumentException(machine.getClass().getName() + ".key() returned two keys with the same"
+                    + " fields, but equals or hashCode of " + key.getClass().getName() + " tells them apart; for an"
+                    + " array, use Arrays.equals and Arrays.hashCode");
         }
         return key;
     }
@@ -67,6 +84,11 @@ record KeyHistory<S, Q>(
             }
         }
         return kept;
+    }
+
+    boolean hasOverlap() {
+        return IntStream.range(1, calls.size())
+                .anyMatch(index -> calls.get(index - 1).end() > calls.get(index).start());
     }
 
     boolean hasKey() {

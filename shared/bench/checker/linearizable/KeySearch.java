@@ -84,6 +84,10 @@ final class KeySearch<S, Q> {
 
     private GaveUp<S, Q> giveUp(String reason) {
         String subject = history.hasKey() ? "key " + Values.show(history.key()) : "the history";
-        return new GaveUp<>(Undecided.describe(subject, history.operations()) + "; the search " + reason);
+        String finding = history.hasOverlap()
+                ? Undecided.describe(subject, history.operations())
+                : "undecided: " + subject + " has only one order, of "
+                        + history.calls().size() + " operations";
+        return new GaveUp<>(finding + "; the search " + reason);
     }
 }

@@ -20,7 +20,7 @@ public final class MachineChecker<S, Q> implements Checker<Exchange> {
     public static final String NONLINEARIZABLE = "nonlinearizable";
 
     /** How many configurations the searches that wait for their turn may keep in memory together. */
-    private static final long MAX_WAITING_CONFIGURATIONS = 250_000;
+    private static final long MAX_WAITING_CONFIGURATIONS = 500_000;
 
     public enum Verdict {
         LINEARIZABLE,
@@ -79,7 +79,7 @@ public final class MachineChecker<S, Q> implements Checker<Exchange> {
         while (!waiting.isEmpty()) {
             KeySearch<S, Q> search = waiting.remove();
             stored -= search.stored();
-            switch (search.takeTurn(MAX_WAITING_CONFIGURATIONS - stored)) {
+            switch (search.takeTurn(waiting.isEmpty() ? Long.MAX_VALUE : MAX_WAITING_CONFIGURATIONS - stored)) {
                 case KeySearch.Passed<S, Q> _ -> {}
                 case Counterexample<S, Q> violation -> {
                     return new Decision<>(Optional.of(violation), List.of());

@@ -41,6 +41,10 @@ final class Replay<S, Q> implements Transitions<List<Integer>, Integer> {
         if (states.isEmpty() && !hadTooManyStates) {
             throw refusal("an order that it had accepted is illegal");
         }
+        if (states.stream().anyMatch(Values::hashesAnArray)) {
+            throw new IllegalArgumentException(history.machine().getClass().getName() + ".step() uses an array in a key"
+                    + " of a Map or Set, which compares arrays by identity; use a String or a List there");
+        }
         return states;
     }
 

@@ -14,10 +14,11 @@ import java.util.stream.Stream;
  * What reflection says about the class of a user's value.
  *
  * @param isPlain whether its instances are immutable, and its {@code equals} is exact
- * @param fields those of a record whose {@code equals} the compiler wrote
+ * @param comparesItself false only for a record whose {@code equals} the compiler wrote
+ * @param fields all its fields, if they can be read
  * @param missing the methods that it should override, but does not
  */
-record ValueType(boolean isPlain, Optional<List<Field>> fields, Set<Comparison> missing) {
+record ValueType(boolean isPlain, boolean comparesItself, Optional<List<Field>> fields, Set<Comparison> missing) {
     enum Comparison {
         EQUALS,
         HASH_CODE;
@@ -51,17 +52,18 @@ record ValueType(boolean isPlain, Optional<List<Field>> fields, Set<Comparison> 
         if (type != Object.class && method(type, "hashCode").getDeclaringClass() == Object.class) {
             missing.add(Comparison.HASH_CODE);
         }
-        // The compiler makes its equals final, and programmers hardly ever do.
-        if (type.isRecord() && Modifier.isFinal(equals.getModifiers())) {
-            List<Field> fields = Stream.of(type.getDeclaredFields())
-                    .filter(field -> !Modifier.isStatic(field.getModifiers()))
-                    .toList();
-            if (fields.stream().allMatch(Field::trySetAccessible)) {
-                boolean isPlain = fields.stream().map(Field::getType).allMatch(ValueType::isScalar);
-                return new ValueType(isPlain, Optional.of(fields), missing);
-            }
+        boolean inheritsNoFields = type.isRecord() || type.getSuperclass() == Object.class;
+        List<Field> fields = Stream.of(type.getDeclaredFields())
+                .filter(field -> !Modifier.isStatic(field.getModifiers()))
+                .toList();
+        if (!inheritsNoFields || fields.stream().anyMatch(field -> !field.trySetAccessible())) {
+            return new ValueType(isScalar(type), true, Optional.empty(), missing);
         }
-        return new ValueType(isScalar(type), Optional.empty(), missing);
+        // The compiler makes its equals final, and programmers hardly ever do.
+        boolean comparesItself = !type.isRecord() || !Modifier.isFinal(equals.getModifiers());
+        boolean hasOnlyScalars = fields.stream().map(Field::getType).allMatch(ValueType::isScalar);
+        return new ValueType(
+                comparesItself ? isScalar(type) : hasOnlyScalars, comparesItself, Optional.of(fields), missing);
     }
 
     private static boolean isScalar(Class<?> type) {
@@ -76,13 +78,12 @@ record ValueType(boolean isPlain, Optional<List<Field>> fields, Set<Comparison> 
         }
     }
 
-    /** Returns the components of a record of this type, or nothing if the type compares itself. */
-    Optional<List<Object>> components(Object record) {
+    Optional<List<Object>> valuesOfFields(Object instance) {
         return fields.map(declared -> {
             List<Object> components = new ArrayList<>(declared.size());
             for (Field field : declared) {
                 try {
-                    components.add(field.get(record));
+                    components.add(field.get(instance));
                 } catch (IllegalAccessException e) {
                     throw new IllegalStateException(field + " was made accessible", e);
                 }

@@ -1,6 +1,7 @@
 package bench.checker.linearizable;
 
 import java.lang.reflect.Array;
+import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.Arrays;
 import java.util.Collection;
@@ -9,7 +10,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.SequencedSet;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -37,16 +42,19 @@ public final class Values {
     }
 
     private static boolean isPlain(Object value) {
-        return value == null || value instanceof String || ValueType.of(value).isPlain();
+        boolean isCommon =
+                value == null || value instanceof String || value instanceof Integer || value instanceof Long;
+        return isCommon || ValueType.of(value).isPlain();
     }
 
-    /** A collection's own hash would miss changes: that of a set stays the same when 0 is added. */
+    /** A collection's own hash would miss changes, such as adding 0 to a set, or reordering a LinkedHashMap. */
     private static int hash(Object value) {
         Optional<? extends Collection<?>> parts = parts(value);
         if (parts.isEmpty()) {
             return Objects.hashCode(value);
         }
-        int factor = isUnordered(value) ? 1 : 31;
+        boolean isSequenced = value instanceof SequencedSet || value instanceof SequencedMap;
+        int factor = isUnordered(value) && !isSequenced ? 1 : 31;
         int hash = 0;
         for (Object part : parts.get()) {
             int spread = (hash(part) + 1) * 0x9e3779b9;
@@ -87,6 +95,8 @@ public final class Values {
         return switch (value) {
             case Long _, Integer _, Short _, Byte _ -> true;
             case BigInteger number -> number.bitLength() < Long.SIZE;
+            case BigDecimal number -> number.compareTo(BigDecimal.valueOf(number.longValue())) == 0;
+            case Double _, Float _ -> ((Number) value).doubleValue() == ((Number) value).longValue();
             case null, default -> false;
         };
     }
@@ -121,6 +131,18 @@ public final class Values {
                 .isPresent();
     }
 
+    /** Returns whether a hash table in the value has an array in a key, so that it finds no other array of that content. */
+    static boolean hashesAnArray(Object value) {
+        Collection<?> hashed = switch (value) {
+            case SortedSet<?> _, SortedMap<?, ?> _ -> List.of();
+            case Set<?> set -> set;
+            case Map<?, ?> map -> map.keySet();
+            case null, default -> List.of();
+        };
+        return hashed.stream().anyMatch(Values::hasArray)
+                || parts(value).stream().flatMap(Collection::stream).anyMatch(Values::hashesAnArray);
+    }
+
     private static boolean isUnordered(Object value) {
         return value instanceof Set || value instanceof Map;
     }
@@ -141,7 +163,10 @@ public final class Values {
                 Optional.of(IntStream.range(0, Array.getLength(array))
                         .mapToObj(index -> Array.get(array, index))
                         .toList());
-            default -> ValueType.of(value).components(value);
+            default ->
+                ValueType.of(value).comparesItself()
+                        ? Optional.empty()
+                        : ValueType.of(value).valuesOfFields(value);
         };
     }
 }

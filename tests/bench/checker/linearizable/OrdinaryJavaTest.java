@@ -11,10 +11,12 @@ import java.math.BigInteger;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.SequencedSet;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -82,7 +84,8 @@ final class OrdinaryJavaTest {
         }
 
         Object of(int number, Random random) {
-            List<Number> alike = List.of(number, (long) number, (short) number, BigInteger.valueOf(number));
+            List<Number> alike =
+                    List.of(number, (long) number, (short) number, BigInteger.valueOf(number), (double) number);
             return wrapper.apply(alike.get(random.nextInt(alike.size())));
         }
     }
@@ -148,6 +151,40 @@ final class OrdinaryJavaTest {
     }
 
     @Test
+    void arraysThatTheUserComparesByIdentityAreRefused() {
+        record Wrapper(byte[] bytes) {
+            @Override
+            public boolean equals(Object other) {
+                return other instanceof Wrapper wrapper && wrapper.bytes == bytes;
+            }
+
+            @Override
+            public int hashCode() {
+                return 0;
+            }
+        }
+        completed(new byte[] {1}, 0);
+        completed(new byte[] {1}, 0);
+        assertRefuses(
+                new Machine<>(() -> 0, (_, _) -> Step.of(1, 0), bytes -> new Wrapper((byte[]) bytes)),
+                "tells them apart");
+        assertRefuses(
+                new Machine<>(Set::of, (_, bytes) -> Step.of(Set.of(bytes), 0)), "array in a key of a Map or Set");
+    }
+
+    @Test
+    void theOrderOfALinkedSetIsPartOfTheState() {
+        history.add("a", 1, 1, 0, 9);
+        history.add("b", 2, 2, 1, 8);
+        history.add("b", 3, 1, 10, 11);
+        history.assertLinearizable(new Machine<SequencedSet<Object>, Object>(LinkedHashSet::new, (set, added) -> {
+            var next = new LinkedHashSet<>(set);
+            next.add(added);
+            return Step.of(next, added.equals(3) ? next.getFirst() : added);
+        }));
+    }
+
+    @Test
     void aModificationIsNoticedHoweverLateAndSmall() {
         for (int i = 0; i < 300; i++) {
             completed("read", false);
@@ -188,6 +225,9 @@ final class OrdinaryJavaTest {
                     return Step.of(state, field.size());
                 }),
                 "contradicts itself");
+        assertRefuses(
+                new Machine<>(() -> 0, (state, _) -> Step.of(state, field.add(0) ? field.size() : 0)),
+                "two different replies");
     }
 
     @Test
@@ -214,7 +254,7 @@ final class OrdinaryJavaTest {
         completed(new Box(7), true);
         var contains = new Machine<Object, Object>(
                 () -> 7L, (state, request) -> Step.of(state, state.equals(((Box) request).content())));
-        assertSays(AssertionError.class, contains, "7 is of type Integer in the request, and Long in the state");
+        assertSays(AssertionError.class, contains, "7 is of type Integer in the operation, and Long in the state");
     }
 
     @Test
