@@ -3,7 +3,6 @@ package broker;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -47,8 +46,8 @@ class DataDirectoryTest {
 
     @Test
     void theReserveIs16MiBAndOneForEachGroup() {
-        assertTrue(new DiskReserve(() -> 81 << 20, () -> 65).admits(0));
-        assertFalse(new DiskReserve(() -> (81 << 20) - 1, () -> 65).admits(0));
+        assertEquals(0, new DiskReserve(() -> 81 << 20, () -> 65).shortfall(0));
+        assertEquals(1, new DiskReserve(() -> (81 << 20) - 1, () -> 65).shortfall(0));
     }
 
     @Test

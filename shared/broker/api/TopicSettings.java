@@ -51,6 +51,11 @@ public record TopicSettings(
         return new TopicSettings(partitions, replicas, retentionBytes, millis, named);
     }
 
+    /** Ignores which settings are named, which only changes how tools show them, and which not every release stores. */
+    public boolean hasSameEffectAs(TopicSettings other) {
+        return withNamed(other.named).equals(other);
+    }
+
     public TopicSettings withNamed(Set<String> names) {
         return new TopicSettings(partitions, replicas, retentionBytes, retentionMillis, names);
     }

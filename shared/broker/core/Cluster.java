@@ -104,12 +104,13 @@ final class Cluster {
 
     /** Refuses a client that wants to add records, or this many partitions, if this broker has no room for them. */
     void requireDiskSpace(int newPartitions) throws BrokerException {
-        if (!raft.reserve().admits(newPartitions)) {
-            String forWhat = newPartitions == 0 ? "" : " for " + newPartitions + " more partitions";
+        long shortfall = raft.reserve().shortfall(newPartitions);
+        if (shortfall > 0) {
             throw new BrokerException(
                     Kind.DISK_FULL,
-                    "The disk of broker " + self.nodeId() + " has no room" + forWhat
-                            + ". Free some space there, or delete a topic, and retry.");
+                    "The disk of broker " + self.nodeId() + " is too full for more "
+                            + (newPartitions == 0 ? "records" : "partitions") + ". Free at least "
+                            + Math.ceilDiv(shortfall, 1 << 20) + " MiB there, and retry.");
         }
     }
 

@@ -13,8 +13,6 @@ import broker.metadata.Placement;
 import broker.raft.Deadline;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
@@ -34,12 +32,8 @@ final class Topics {
     boolean create(String name, TopicSettings settings) throws BrokerException {
         Require.that(!name.equals(ClusterMetadata.METADATA.topic()), "The topic name " + name + " is reserved.");
         validate(settings);
-        Optional<TopicSettings> known = cluster.freshMetadata().topic(name);
-        if (known.isEmpty()) {
+        if (cluster.freshMetadata().topic(name).isEmpty()) {
             cluster.requireDiskSpace(settings.partitions());
-        } else if (known.get().withNamed(Set.of()).equals(settings.withNamed(Set.of()))) {
-            awaitLeaders(name);
-            return false;
         }
         Outcome outcome = place(name, settings, replicas -> new Command.CreateTopic(name, settings, replicas));
         if (outcome == Outcome.CONFLICT) {

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import broker.api.BrokerCore;
 import broker.api.BrokerException;
-import broker.api.BrokerException.Kind;
 import broker.api.BrokerStatus;
 import broker.api.Names;
 import broker.api.TopicSettings;
@@ -139,7 +138,11 @@ final class MetadataHandler {
             core.createTopic(name, TopicSettings.KAFKA_DEFAULT);
             return Errors.NONE;
         } catch (BrokerException e) {
-            return e.kind() == Kind.INVALID ? Errors.POLICY_VIOLATION : Errors.LEADER_NOT_AVAILABLE;
+            return switch (e.kind()) {
+                case INVALID -> Errors.POLICY_VIOLATION;
+                case DISK_FULL -> Errors.KAFKA_STORAGE_ERROR;
+                default -> Errors.LEADER_NOT_AVAILABLE;
+            };
         }
     }
 

@@ -169,7 +169,7 @@ public final class ClusterMetadata {
     private Outcome createTopic(Command.CreateTopic create) {
         TopicSettings existing = topics.get(create.name());
         if (existing != null) {
-            return existing.equals(create.settings()) ? Outcome.UNCHANGED : Outcome.CONFLICT;
+            return existing.hasSameEffectAs(create.settings()) ? Outcome.UNCHANGED : Outcome.CONFLICT;
         }
         return putTopic(create.name(), deletions, create.settings(), create.replicas());
     }
@@ -179,8 +179,8 @@ public final class ClusterMetadata {
         if (existing == null || incarnation(alter.name()) != alter.incarnation()) {
             return Outcome.CONFLICT;
         }
-        if (!existing.equals(alter.from())) {
-            return existing.equals(alter.to()) ? Outcome.UNCHANGED : Outcome.CONFLICT;
+        if (!existing.hasSameEffectAs(alter.from())) {
+            return existing.hasSameEffectAs(alter.to()) ? Outcome.UNCHANGED : Outcome.CONFLICT;
         }
         return putTopic(alter.name(), alter.incarnation(), alter.to(), alter.replicas());
     }

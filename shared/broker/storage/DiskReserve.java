@@ -20,16 +20,21 @@ public final class DiskReserve {
 
     private final LongSupplier freeBytes;
     private final IntSupplier groups;
-    private final AtomicBoolean hasWarned = new AtomicBoolean();
+    private final AtomicBoolean refusesClients = new AtomicBoolean();
+    private final AtomicBoolean refusesCopies = new AtomicBoolean();
 
     public DiskReserve(LongSupplier freeBytes, IntSupplier groups) {
         this.freeBytes = freeBytes;
         this.groups = groups;
     }
 
-    /** Returns whether a client may add records, and this many partitions. */
-    public boolean admits(int newPartitions) {
-        return spareBytes() - 2L * newPartitions * BYTES_PER_GROUP >= CoreLimits.MIN_FREE_DISK_BYTES;
+    /** Returns how many more bytes must be free before a client may add records, and this many partitions. */
+    public long shortfall(int newPartitions) {
+        long shortfall = CoreLimits.MIN_FREE_DISK_BYTES + 2L * newPartitions * BYTES_PER_GROUP - spareBytes();
+        if (newPartitions == 0) {
+            warnOnce(refusesClients, shortfall > 0, "takes no more records from clients");
+        }
+        return Math.max(0, shortfall);
     }
 
     /**
@@ -38,11 +43,15 @@ public final class DiskReserve {
      */
     public boolean admitsCopies() {
         boolean hasRoom = spareBytes() >= CoreLimits.MIN_FREE_DISK_BYTES / 2;
-        boolean hadWarned = hasWarned.getAndSet(!hasRoom);
-        if (!hasRoom && !hadWarned) {
-            LOG.warn("The disk is full, so this broker copies no more records. Free some space, or delete a topic.");
-        }
+        warnOnce(refusesCopies, !hasRoom, "copies no more records");
         return hasRoom;
+    }
+
+    private static void warnOnce(AtomicBoolean refusal, boolean isRefusing, String consequence) {
+        boolean wasRefusing = refusal.getAndSet(isRefusing);
+        if (isRefusing && !wasRefusing) {
+            LOG.warn("The disk is nearly full, so this broker {}. Free some space, or delete a topic.", consequence);
+        }
     }
 
     /** A broker that starts on a full disk must not spend the rest on zeros, which only make writes a little faster. */
