@@ -49,6 +49,9 @@ final class Churn implements AutoCloseable {
     private static final int KEPT_GROUPS = 10;
     private static final int RECORDS_PER_TOPIC = 20;
 
+    /** Full disks stop two of the three brokers, so a client must wait for as long as a restart may take. */
+    private static final String PATIENCE_MS = String.valueOf(LocalCluster.PATIENCE.toMillis());
+
     private record Position(int partition, long offset) {}
 
     private record Commit(String group, Map<TopicPartition, OffsetAndMetadata> offsets) {}
@@ -228,13 +231,16 @@ final class Churn implements AutoCloseable {
     private KafkaProducer<String, String> producer() {
         producers.incrementAndGet();
         return new KafkaProducer<>(
-                Map.of("bootstrap.servers", servers), new StringSerializer(), new StringSerializer());
+                Map.of("bootstrap.servers", servers, "max.block.ms", PATIENCE_MS, "delivery.timeout.ms", PATIENCE_MS),
+                new StringSerializer(),
+                new StringSerializer());
     }
 
     private KafkaConsumer<String, String> consumer(String group) {
         var settings = new Properties();
         settings.setProperty("bootstrap.servers", servers);
         settings.setProperty("group.id", group);
+        settings.setProperty("default.api.timeout.ms", PATIENCE_MS);
         settings.setProperty("auto.offset.reset", "earliest");
         settings.setProperty("enable.auto.commit", "false");
         return new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer());
