@@ -94,12 +94,16 @@ final class PlayTests {
         try (play) {
             page.getByLabel("Operation").selectOption("move_shard");
             page.getByLabel("Value, as JSON").fill("{\"shard\":0,\"group\":1}");
-            play.press("Skip 1 s", "Isolate group 1", "Send", "Skip 1 s");
+            play.press("Skip 1 s", "Send");
+            while (!page.textContent(".cluster-map").contains("frozen") && play.presses() < MAX_PRESSES) {
+                play.press("Next change");
+            }
+            play.press("Isolate group 1", "Skip 1 s");
             requireCaptions(page, "shards 0 (frozen), 3", "shards 1, 4", "shards 2, 5");
             require("1".equals(page.getAttribute(".group.cut-off", "data-group")), "group 1 is not shown as cut off");
             visitor.requireAccessible(page);
 
-            play.press("Reconnect group 1", "Retire", "Skip 1 s", "Skip 1 s");
+            play.press("Reconnect group 1", "Retire", "Skip 1 s", "Skip 1 s", "Skip 1 s");
             requireCaptions(page, "shards 3", "shards 0, 1, 4", "shards 2, 5");
             require("n0".equals(page.getAttribute(".server.retired", "data-node")), "n0 is not shown as retired");
         }
