@@ -5,7 +5,6 @@ import static java.util.Objects.requireNonNullElse;
 import broker.api.BrokerConfig;
 import broker.api.Names;
 import broker.membership.Profile;
-import broker.storage.Disk;
 import java.net.Inet4Address;
 import java.net.NetworkInterface;
 import java.net.SocketException;
@@ -149,7 +148,7 @@ final class Options {
                 !otherSeeds().isEmpty(),
                 profile.rebalance(),
                 BrokerConfig.DEFAULT_ELECTION_TIMEOUT,
-                () -> Disk.freeBytes(directory));
+                () -> BrokerConfig.freeBytes(directory));
     }
 
     private void validate() throws SocketException {

@@ -30,7 +30,14 @@ class BrokerDependencyTest {
                 "jakarta.servlet..",
                 "io.micrometer.."),
         KAFKA("broker.kafka", "broker.membership", "org.apache.kafka.common.."),
-        MAIN("broker", "broker.kafka", "broker.core", "broker.membership", "broker.http", "picocli");
+        MAIN(
+                "broker",
+                "broker.kafka",
+                "broker.core",
+                "broker.membership",
+                "broker.http",
+                "com.sun.management",
+                "picocli");
 
         private final String name;
         private final List<String> mayUse;

@@ -1,5 +1,6 @@
 package broker.api;
 
+import java.io.File;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.function.LongSupplier;
@@ -25,4 +26,11 @@ public record BrokerConfig(
         Duration electionTimeout,
         LongSupplier freeDiskBytes) {
     public static final Duration DEFAULT_ELECTION_TIMEOUT = Duration.ofSeconds(1);
+
+    /** Returns the space that this process can still use, or any amount if the file system does not say. */
+    public static long freeBytes(Path directory) {
+        File file = directory.toFile();
+        long usable = file.getUsableSpace();
+        return usable == 0 && file.getTotalSpace() == 0 ? Long.MAX_VALUE : usable;
+    }
 }

@@ -1,8 +1,8 @@
 package broker.storage;
 
+import broker.api.BrokerConfig;
 import broker.api.CoreLimits;
 import broker.api.FatalException;
-import java.io.File;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -23,13 +23,6 @@ public final class Disk {
     private static final String NO_SPACE = "No space left";
 
     private Disk() {}
-
-    /** Returns the space that this process can still use, or any amount if the file system does not say. */
-    public static long freeBytes(Path directory) {
-        File file = directory.toFile();
-        long usable = file.getUsableSpace();
-        return usable == 0 && file.getTotalSpace() == 0 ? Long.MAX_VALUE : usable;
-    }
 
     /** Writes a file so that a crash leaves either all of the new content or none of it. */
     static void writeAtomically(Path file, byte[] content) throws IOException {
@@ -95,7 +88,7 @@ public final class Disk {
     public static FatalException explain(Path directory, Throwable failure) {
         Throwable rootCause = failure;
         // Ratis does not always pass the cause on.
-        boolean isFull = freeBytes(directory) < CoreLimits.MIN_FREE_DISK_BYTES;
+        boolean isFull = BrokerConfig.freeBytes(directory) < CoreLimits.MIN_FREE_DISK_BYTES;
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
             if (cause instanceof FatalException explained) {
                 return explained;
