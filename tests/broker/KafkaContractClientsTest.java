@@ -217,6 +217,7 @@ class KafkaContractClientsTest {
         await(
                 "an assignment",
                 () -> consumer.poll(POLL).isEmpty() && !consumer.assignment().isEmpty());
+        consumer.commitSync(Map.of(new TopicPartition(topic, 0), new OffsetAndMetadata(0))); // It keeps the group.
         consumer.close();
 
         var options = new RemoveMembersFromConsumerGroupOptions(List.of(new MemberToRemove("static")));
