@@ -62,11 +62,11 @@ final class Configuration<S> {
     }
 
     private static int word(Entry<?> call) {
-        return call.slot() / SLOTS_PER_WORD;
+        return Integer.divideUnsigned(call.slot(), SLOTS_PER_WORD);
     }
 
     private static long bits(Entry<?> call, long flag) {
-        return flag << 2 * (call.slot() % SLOTS_PER_WORD);
+        return flag << 2 * call.slot(); // A shift counts modulo the size of a word.
     }
 
     boolean owes(Entry<?> call) {

@@ -21,7 +21,7 @@ final class Frontier<S> {
     /** Most frontiers have one state. That one is not hashed, because a state may be large. */
     private final List<Configuration<S>> withFirstState = new ArrayList<>(1);
 
-    private final Map<S, List<Configuration<S>>> withOtherStates = new LinkedHashMap<>();
+    private final Map<S, List<Configuration<S>>> withOtherStates = new LinkedHashMap<>(4);
     private final PriorityQueue<Queued<S>> open = new PriorityQueue<>(2);
     private final long[] ignored;
     private final Budget budget;

@@ -193,7 +193,9 @@ final class OrderSearch<S, A> {
     private void place(Configuration<S> from, Entry<A> call, int interval) {
         List<Entry<A>> pending = calls.interval(interval).pending();
         Entry<A> ending = pending.getFirst();
-        for (S state : step(from.state, call)) {
+        List<S> states = step(from.state, call);
+        for (int i = 0; i < states.size(); i++) {
+            S state = states.get(i);
             if (!call.overwrites() && state.equals(from.state)) {
                 changersMayBeHarmless |= changingKinds.get(call.kind());
                 if (!from.owes(call)) {
@@ -225,12 +227,13 @@ final class OrderSearch<S, A> {
 
     /** A call that fits the state and does not change it, such as a read, can take effect now at no cost. */
     private void settleHarmless(Configuration<S> configuration, List<Entry<A>> candidates) {
-        for (Entry<A> call : candidates) {
+        for (int i = 0; i < candidates.size(); i++) {
+            Entry<A> call = candidates.get(i);
             if (!configuration.owes(call) || isLikelyToChange(call)) {
                 continue;
             }
             List<S> states = step(configuration.state, call);
-            if (states.contains(configuration.state)) {
+            if (!states.isEmpty() && states.contains(configuration.state)) {
                 configuration.settle(call);
             } else if (!changersMayBeHarmless && !states.isEmpty() && !call.reads()) {
                 changingKinds.set(call.kind());
