@@ -27,7 +27,7 @@ public record BrokerConfig(
         LongSupplier freeDiskBytes) {
     public static final Duration DEFAULT_ELECTION_TIMEOUT = Duration.ofSeconds(1);
 
-    /** Returns the space that this process can still use, or any amount if the file system does not say. */
+    /** Returns the space that this process can still use, or {@code Long.MAX_VALUE} if the file system does not say. */
     public static long freeBytes(Path directory) {
         File file = directory.toFile();
         long usable = file.getUsableSpace();

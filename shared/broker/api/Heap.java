@@ -1,6 +1,6 @@
 package broker.api;
 
-/** Divides the heap, so that a broker with {@link CoreLimits#MAX_PARTITIONS} partitions fits into any from the minimum. */
+/** Sizes the broker's caches and buffers from its heap, with room for {@link CoreLimits#MAX_PARTITIONS} partitions. */
 public final class Heap {
     public static final int MIN_MEGABYTES = 256;
 

@@ -51,7 +51,7 @@ public record TopicSettings(
         return new TopicSettings(partitions, replicas, retentionBytes, millis, named);
     }
 
-    /** Ignores which settings are named, which only changes how tools show them, and which not every release stores. */
+    /** Compares everything but {@link #named}. That only affects what tools show, and some releases do not store it. */
     public boolean hasSameEffectAs(TopicSettings other) {
         return withNamed(other.named).equals(other);
     }

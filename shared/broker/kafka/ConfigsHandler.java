@@ -124,7 +124,7 @@ final class ConfigsHandler {
         return reply;
     }
 
-    /** For two of these requests, Kafka's client gives up on any error, but asks another broker after a disconnect. */
+    /** Kafka's client does not retry DescribeConfigs or AlterConfigs after an error, but does after a disconnect. */
     private static void disconnectIfUnavailable(ApiError error) throws IOException {
         if (error.is(Errors.NOT_CONTROLLER)) {
             throw new IOException(error.message());

@@ -35,7 +35,7 @@ final class Connection {
     /** When the client's time is up. Empty while it is the broker's turn. */
     private volatile OptionalLong deadlineNanos = OptionalLong.empty();
 
-    /** When the time is up if others wait for memory. Empty unless this client holds some during a transfer. */
+    /** An earlier deadline, which applies while others wait for memory. Empty unless a transfer holds memory. */
     private volatile OptionalLong contendedDeadlineNanos = OptionalLong.empty();
 
     Connection(Socket socket, Dispatcher dispatcher, Semaphore freeBytes, LongSupplier nanoClock) {

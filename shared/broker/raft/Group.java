@@ -167,7 +167,7 @@ public final class Group {
     /** Forces the high-water mark, frees memory, and lets a group without a leader notice that a member is back. */
     void maintain() throws IOException, ReflectiveOperationException {
         replicaOf(division).forceMark();
-        // Ratis tries this only as it closes a file, when that file is still being written and has to stay.
+        // Ratis evicts when it starts a new log file. The old file is not yet on disk then, so it would stay cached.
         EVICT_CACHE.invoke(division.getRaftLog());
         if (leader().isEmpty()) {
             for (RaftPeer peer : division.getRaftConf().getAllPeers()) {

@@ -54,7 +54,7 @@ public final class DiskReserve {
         }
     }
 
-    /** A broker that starts on a full disk must not spend the rest on zeros, which only make writes a little faster. */
+    /** Returns how many zeros Ratis may write ahead in each log file. On a nearly full disk, there is no room for many. */
     public int preallocationAtStart() {
         long mostNeeded = CoreLimits.MIN_FREE_DISK_BYTES + (CoreLimits.MAX_PARTITIONS + 1L) * BYTES_PER_GROUP;
         return freeBytes.getAsLong() < mostNeeded ? SMALLEST_PREALLOCATION : BYTES_PER_GROUP;

@@ -17,7 +17,7 @@ import tools.jackson.databind.JsonNode;
 final class RaftMetadataFiles {
     private static final Logger LOG = LoggerFactory.getLogger(RaftMetadataFiles.class);
 
-    /** An election takes more than a millisecond, so no group has had this many, or as many as the clock shows. */
+    /** The milliseconds in 35 years. An election takes longer than one, so no group has had this many terms. */
     private static final long MORE_THAN_ALL_ELECTIONS = 1L << 40;
 
     private RaftMetadataFiles() {}
@@ -56,6 +56,7 @@ final class RaftMetadataFiles {
      * it may have made there.
      */
     private static void skipLostTerms(Path file, long lastTermInLog) throws IOException {
+        // The clock makes a later repair skip further than an earlier one, whose term may have spread to this replica.
         long term = lastTermInLog + Math.max(MORE_THAN_ALL_ELECTIONS, System.currentTimeMillis());
         Disk.writeAtomically(file, ("term=" + term + "\nvotedFor=\n").getBytes(UTF_8));
         LOG.warn("{} was empty, so the replica continues in term {}, in which it cannot have voted.", file, term);

@@ -130,7 +130,7 @@ record Counterexample<S, Q>(KeyHistory<S, Q> history, int misfit, List<Integer> 
         return lines;
     }
 
-    /** The machine compares these itself, so {@link Values} cannot help. */
+    /** Points out a number that has two types, such as Long and Integer, which the user's own equals tells apart. */
     private Optional<String> doubtAboutNumbers() {
         Observed<Q> observed = history.calls().get(misfit).operation();
         boolean readsReply = isLambda(observed.request());

@@ -29,7 +29,7 @@ final class OrderSearch<S, A> {
     /** Operations that have been seen to change a state. */
     private final BitSet changingKinds = new BitSet();
 
-    /** Whether one of those has also left a state as it was. Until then, testing them for that is a waste of steps. */
+    /** Whether one of those has also left a state unchanged. Until one has, {@link #settleHarmless} skips them. */
     private boolean changersMayBeHarmless;
 
     private int freed;

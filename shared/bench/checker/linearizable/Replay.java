@@ -66,7 +66,7 @@ final class Replay<S, Q> implements Transitions<List<Integer>, Integer> {
                 throw refusal("the reply to " + Values.show(request) + ", which it had rejected, is legal");
             }
         } catch (ResourceGuard.Exhausted _) {
-            // Nothing has spoken against the violation.
+            // The search ran out of time or memory, so the violation stands.
         }
     }
 

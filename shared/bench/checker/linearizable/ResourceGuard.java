@@ -3,7 +3,7 @@ package bench.checker.linearizable;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
-/** Ends a search before it runs out of time or heap. Counting cannot, because a user's states may have any size. */
+/** Ends a search before it runs out of time or heap. It measures the heap, because a user's states may have any size. */
 final class ResourceGuard {
     /** Its message completes "the search ...". */
     static final class Exhausted extends RuntimeException {
@@ -16,7 +16,7 @@ final class ResourceGuard {
 
     static final String OUT_OF_MEMORY = "reached its limit of memory";
 
-    /** A thread allocates a few megabytes at most in this time. */
+    /** Short enough that a search cannot fill the rest of the heap between two looks. */
     private static final long NANOS_BETWEEN_LOOKS = 500_000;
 
     private static final int MAX_STEPS_BETWEEN_LOOKS = 256;

@@ -131,7 +131,7 @@ public final class Values {
                 .isPresent();
     }
 
-    /** Returns whether a hash table in the value has an array in a key, so that it finds no other array of that content. */
+    /** Returns whether a Map or Set in the value has an array in a key. Lookups of such a key go by identity. */
     static boolean hashesAnArray(Object value) {
         Collection<?> hashed = switch (value) {
             case SortedSet<?> _, SortedMap<?, ?> _ -> List.of();
