@@ -141,7 +141,7 @@ class ProgressFileTest {
             return exercise.id().equals("1")
                     ? new Judgement.Passed(List.of(), Map.of(), List.of())
                     : new Judgement.Failed(
-                            new FailedSeed(Phase.OFFICIAL_RUNS, 1),
+                            new FailedSeed(Phase.OFFICIAL_RUNS, 1, false),
                             "",
                             List.of(new Judgement.Problem("duplicated", 1, "twice")),
                             "",

@@ -43,16 +43,13 @@ public record Plan(CheckRequest request, List<Batch> batches) {
     }
 
     /** Returns a plan with only this seed's runs in one phase. */
-    public Plan only(Phase phase, long seed) {
+    public Plan only(Phase phase, long seed, boolean inspectsNode) {
         return new Plan(
                 request,
                 batches.stream()
                         .filter(batch -> batch.phase() == phase && batch.seeds().contains(seed))
-                        .map(batch -> new Batch(
-                                phase,
-                                batch.series(),
-                                List.of(seed),
-                                batch.inspectsNode() && batch.seeds().getFirst() == seed))
+                        .map(batch ->
+                                new Batch(phase, batch.series(), List.of(seed), inspectsNode && batch.inspectsNode()))
                         .toList());
     }
 

@@ -32,6 +32,9 @@ public final class Obstacles {
             if (Symptom.of(gravest).orElse(null) instanceof Symptom.Runaway) {
                 return Optional.of("shrinking would repeat this slow failure many times; see the line above");
             }
+            if (Symptom.isFullDisk(gravest)) {
+                return Optional.of("a short run would not fill the disk; see the line above");
+            }
         }
         if (outcome.anomalies().stream().anyMatch(anomaly -> anomaly.type().equals(Simulation.NOT_DETERMINISTIC))) {
             return Optional.of("the node is not deterministic, so the failing run cannot be replayed");

@@ -131,6 +131,7 @@ public final class Opinions {
                     switch (failure.reason()) {
                         case MISCONDUCT -> Anomaly.fails(Outcome.NODE_FAILURE, 1, failure.text());
                         case RUNAWAY -> new Symptom.Runaway().fails(Outcome.NODE_FAILURE, failure.text());
+                        case FULL_DISK -> new Symptom.FullDisk().fails(Outcome.NODE_FAILURE, failure.text());
                         case INVARIANT -> new Symptom.BrokenInvariant().fails(Outcome.NODE_FAILURE, failure.text());
                     });
         }

@@ -9,6 +9,9 @@ public sealed interface Symptom {
     /** A node looped, blocked, flooded the network or filled the memory, so every re-run takes seconds. */
     record Runaway() implements Symptom {}
 
+    /** A node's files outgrew the quota. */
+    record FullDisk() implements Symptom {}
+
     /** A node failed an assertion, or contradicted what a node had declared. */
     record BrokenInvariant() implements Symptom {}
 
@@ -29,6 +32,10 @@ public sealed interface Symptom {
 
     static boolean isBrokenInvariant(Anomaly anomaly) {
         return anomaly.evidence().value() instanceof BrokenInvariant;
+    }
+
+    static boolean isFullDisk(Anomaly anomaly) {
+        return anomaly.evidence().value() instanceof FullDisk;
     }
 
     /** Returns an anomaly that fails a run and carries this symptom as its evidence. */

@@ -58,7 +58,7 @@ final class SimulatedDisk implements Storage {
         files.computeIfAbsent(file, _ -> new SimulatedFile()).write(writes, write);
         if (quota.isExceededBy(
                 files.values().stream().mapToLong(SimulatedFile::size).sum())) {
-            throw NodeEnded.runaway(quota.failure());
+            throw new NodeEnded(quota.failure(), NodeEnded.Reason.FULL_DISK);
         }
     }
 

@@ -13,6 +13,8 @@ public final class NodeEnded extends Error {
         MISCONDUCT,
         /** It would loop, block or send for ever. Detecting that takes seconds. */
         RUNAWAY,
+        /** Its files have outgrown the quota. */
+        FULL_DISK,
         /** An assertion failed, or it contradicted what a node had declared. */
         INVARIANT
     }

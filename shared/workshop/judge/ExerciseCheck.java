@@ -21,6 +21,7 @@ import bench.report.html.HtmlReport;
 import bench.report.html.ReportedRun;
 import bench.report.html.Reports;
 import bench.run.Failure;
+import bench.run.Outcome;
 import bench.run.Simulation;
 import bench.run.Stage;
 import bench.run.Symptom;
@@ -123,7 +124,7 @@ public final class ExerciseCheck {
     /** Returns the verdict if the seed fails again. */
     private Optional<Judgement> recheck(Plan plan, FailedSeed last, Optional<Failure> shrunk) {
         listener.accept(new JudgeEvent.Progressed(Step.LAST_FAILURE, 0, 1));
-        CheckResult again = run(plan.only(last.phase(), last.seed()), Monitor.silent());
+        CheckResult again = run(plan.only(last.phase(), last.seed(), last.inspectsNode()), Monitor.silent());
         if (again.firstFailure().isPresent()) {
             result = Optional.of(again);
             return Optional.of(Judgements.of(again));
@@ -155,11 +156,13 @@ public final class ExerciseCheck {
         return Judgements.of(checked);
     }
 
-    /** A broken invariant ends its run cleanly, so it costs no warm JVM. */
+    /** A broken invariant or a full disk ends its run cleanly, so it costs no warm JVM. */
     private CheckResult run(Plan plan, Monitor monitor) {
         CheckResult checked = Checks.run(plan, monitor);
         mayHaveDamagedJvm |= checked.outcomes()
-                .anyMatch(outcome -> outcome.hasNodeFailure() && !Symptom.isBrokenInvariant(outcome.gravest()));
+                .filter(Outcome::hasNodeFailure)
+                .map(Outcome::gravest)
+                .anyMatch(failure -> !Symptom.isBrokenInvariant(failure) && !Symptom.isFullDisk(failure));
         return checked;
     }
 

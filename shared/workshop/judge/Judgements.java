@@ -8,6 +8,7 @@ import bench.report.Cost;
 import bench.report.Excerpt;
 import bench.report.RunDescription;
 import bench.run.Outcome;
+import bench.run.Simulation;
 import bench.run.Verdict;
 import java.util.List;
 import java.util.Locale;
@@ -32,8 +33,9 @@ final class Judgements {
                 .map(anomaly -> new Judgement.Problem(anomaly.type(), anomaly.count(), Excerpt.shown(anomaly.text())))
                 .toList();
         String description = RunDescription.of(run.trial()) + ", seed " + run.seed();
-        return new Judgement.Failed(
-                new FailedSeed(run.phase(), run.seed()), description, problems, result.replay(run), log(run.outcome()));
+        boolean hasFlawedSource = run.outcome().anomalies().stream().anyMatch(Simulation::isOfTheSource);
+        var seed = new FailedSeed(run.phase(), run.seed(), hasFlawedSource);
+        return new Judgement.Failed(seed, description, problems, result.replay(run), log(run.outcome()));
     }
 
     private static Judgement passed(CheckResult result) {

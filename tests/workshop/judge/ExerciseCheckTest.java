@@ -1,6 +1,7 @@
 package workshop.judge;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -9,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -77,8 +79,12 @@ class ExerciseCheckTest {
 
     private final List<Step> steps = new CopyOnWriteArrayList<>();
 
+    private ExerciseCheck newCheck() {
+        return new ExerciseCheck(event -> steps.add(((JudgeEvent.Progressed) event).step()));
+    }
+
     private Judgement judge(Submission submission) {
-        return new ExerciseCheck(event -> steps.add(((JudgeEvent.Progressed) event).step())).judge(submission);
+        return newCheck().judge(submission);
     }
 
     private Judgement judge(String stage, String text, String... options) {
@@ -107,6 +113,34 @@ class ExerciseCheckTest {
 
         String log = String.join("\n", judge.explain().log().orElseThrow());
         assertTrue(log.matches(" +0\\.\\d ms  n0: handling"), log);
+    }
+
+    @Test
+    void flawOfTheSourceIsFoundAgainByTheLastFailure() {
+        Submission node = EchoNodes.submission(
+                EchoNodes.CORRECT.replace("Stage1() {", "static int shared; Stage1() { shared++;"));
+        var first = assertInstanceOf(Judgement.Failed.class, judge(node));
+        steps.clear();
+
+        Judgement again = newCheck().judge(node, Optional.of(first.seed()), Optional.empty());
+
+        assertEquals("hazard", first.anomaly());
+        assertEquals(first, again);
+        assertEquals(List.of(Step.COMPILE, Step.LAST_FAILURE), steps);
+    }
+
+    @Test
+    void fullDiskLeavesTheJvmFitForTheNextSave() {
+        String node = EchoNodes.doing("new node.Disk(this).append(\"log\", new byte[2000]);");
+        var check = new ExerciseCheck(_ -> {});
+
+        Judgement judgement = check.judge(new Submission("1", List.of("--disk-quota", "1"), "Stage1.java", node));
+
+        assertTrue(judgement.summary().contains("filled its disk"), judgement::summary);
+        assertFalse(check.mayHaveDamagedJvm());
+        assertEquals(
+                List.of("No explanation: a short run would not fill the disk; see the line above."),
+                check.explain().lines());
     }
 
     @Test
