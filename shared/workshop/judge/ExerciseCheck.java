@@ -50,6 +50,8 @@ public final class ExerciseCheck {
     private Optional<OwnThreads> threads = Optional.empty();
     private boolean mayHaveDamagedJvm;
 
+    record ShrunkRun(FailedSeed origin, Failure failure) {}
+
     /** @param listener is called from any thread */
     public ExerciseCheck(Consumer<JudgeEvent> listener) {
         this.listener = listener;
@@ -73,9 +75,9 @@ public final class ExerciseCheck {
      * Begins with the run that an earlier version failed. That is one of the exercise's own runs, so the verdict is the
      * same, but a bug that is still there shows at once.
      *
-     * @param shrunk what remained of that run. It is not one of the exercise's runs, so it decides nothing.
+     * @param shrunk what remained of a failed run. It is not one of the exercise's runs, so it decides nothing.
      */
-    Judgement judge(Submission submission, Optional<FailedSeed> lastFailure, Optional<Failure> shrunk) {
+    Judgement judge(Submission submission, Optional<FailedSeed> lastFailure, Optional<ShrunkRun> shrunk) {
         NodeSource source = submission.source();
         var target =
                 new Target(String.valueOf(source.file().getFileName()), source.file(), Stage.find(submission.stage()));
@@ -122,14 +124,16 @@ public final class ExerciseCheck {
     }
 
     /** Returns the verdict if the seed fails again. */
-    private Optional<Judgement> recheck(Plan plan, FailedSeed last, Optional<Failure> shrunk) {
+    private Optional<Judgement> recheck(Plan plan, FailedSeed last, Optional<ShrunkRun> shrunk) {
         listener.accept(new JudgeEvent.Progressed(Step.LAST_FAILURE, 0, 1));
         CheckResult again = run(plan.only(last.phase(), last.seed(), last.inspectsNode()), Monitor.silent());
         if (again.firstFailure().isPresent()) {
             result = Optional.of(again);
             return Optional.of(Judgements.of(again));
         }
-        String ofShrunkRun = shrunk.filter(failure -> failsAgain(plan.request().subject(), failure))
+        String ofShrunkRun = shrunk.filter(run -> run.origin().equals(last))
+                .map(ShrunkRun::failure)
+                .filter(failure -> failsAgain(plan.request().subject(), failure))
                 .map(failure -> ", but its shrunk run still fails for "
                         + failure.outcome().gravest().type())
                 .orElse("");
@@ -167,10 +171,11 @@ public final class ExerciseCheck {
     }
 
     /** Returns what {@link #explain} has left of the failed run, if that is smaller. */
-    Optional<Failure> shrunkRun() {
+    Optional<ShrunkRun> shrunkRun(FailedSeed origin) {
         return result.flatMap(CheckResult::explanation)
                 .map(Found::failure)
-                .filter(failure -> failure.trial().script().isPresent());
+                .filter(failure -> failure.trial().script().isPresent())
+                .map(failure -> new ShrunkRun(origin, failure));
     }
 
     /** Whether the node may have left a thread running or the heap full. */

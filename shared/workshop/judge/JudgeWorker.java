@@ -2,7 +2,6 @@ package workshop.judge;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import bench.run.Failure;
 import bench.run.JvmDefaults;
 import bench.source.Watchdog;
 import java.io.BufferedReader;
@@ -38,7 +37,7 @@ public final class JudgeWorker {
     private Optional<Judged> latest = Optional.empty();
 
     /** By file, the shrunk run of the failure that was explained last. Used on the {@link #judging} thread only. */
-    private final Map<String, Failure> shrunkRuns = new HashMap<>();
+    private final Map<String, ExerciseCheck.ShrunkRun> shrunkRuns = new HashMap<>();
 
     private record Judged(Submission submission, ExerciseCheck judge) {}
 
@@ -122,9 +121,10 @@ public final class JudgeWorker {
                 Judgement judgement = judge.judge(
                         request.submission(), request.lastFailure(), Optional.ofNullable(shrunkRuns.get(file)));
                 report(new JudgeEvent.Judged(judgement));
-                if (request.explains() && judgement instanceof Judgement.Failed) {
+                if (request.explains() && judgement instanceof Judgement.Failed failed) {
                     report(judge.explain());
-                    shrunkRuns.compute(file, (_, _) -> judge.shrunkRun().orElse(null));
+                    shrunkRuns.compute(
+                            file, (_, _) -> judge.shrunkRun(failed.seed()).orElse(null));
                 }
                 latest = Optional.of(new Judged(request.submission(), judge));
             }

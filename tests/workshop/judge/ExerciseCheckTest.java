@@ -130,6 +130,28 @@ class ExerciseCheckTest {
     }
 
     @Test
+    void shrunkRunIsRepeatedOnlyWithTheFailureThatItCameFrom() {
+        Submission late = EchoNodes.submission(EchoNodes.doing("assert random().nextInt(300) > 0;"));
+        var check = new ExerciseCheck(_ -> {});
+        FailedSeed failing =
+                assertInstanceOf(Judgement.Failed.class, check.judge(late)).seed();
+        check.explain();
+        var passing = new FailedSeed(failing.phase(), 1, false);
+        var events = new CopyOnWriteArrayList<JudgeEvent>();
+
+        new ExerciseCheck(events::add).judge(late, Optional.of(passing), check.shrunkRun(failing));
+        new ExerciseCheck(events::add).judge(late, Optional.of(passing), check.shrunkRun(passing));
+
+        events.removeIf(JudgeEvent.Progressed.class::isInstance);
+        String passes = "The run that failed last time passes now";
+        assertEquals(
+                List.of(
+                        new JudgeEvent.Rechecked(passes + "."),
+                        new JudgeEvent.Rechecked(passes + ", but its shrunk run still fails for node failure.")),
+                events);
+    }
+
+    @Test
     void fullDiskLeavesTheJvmFitForTheNextSave() {
         String node = EchoNodes.doing("new node.Disk(this).append(\"log\", new byte[2000]);");
         var check = new ExerciseCheck(_ -> {});
