@@ -5,6 +5,7 @@
 //MAIN ElectionNode
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -239,7 +240,9 @@ class ElectionNode extends Node {
     }
 
     List<String> otherMembers() {
-        return members().stream().filter(member -> !member.equals(id())).toList();
+        var others = new ArrayList<>(members());
+        others.remove(id());
+        return others;
     }
     // end::later[]
 

@@ -5,6 +5,7 @@
 //MAIN Stage8a
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import node.Invariants;
@@ -196,7 +197,9 @@ class Stage8a extends Node {
     }
 
     List<String> otherMembers() {
-        return members().stream().filter(member -> !member.equals(id())).toList();
+        var others = new ArrayList<>(members());
+        others.remove(id());
+        return others;
     }
 
     void main() {

@@ -136,7 +136,7 @@ class Stage9c extends MigrationNode {
         var label = new StringJoiner(", ");
         shards.forEach((number, shard) -> {
             for (Transaction holder : shard.prepared.values()) {
-                holder.partIn(number).keys().forEach(key -> label.add(key.toString()));
+                holder.partIn(number).keys().forEach(key -> label.add(Json.toText(key)));
             }
         });
         hints.label("locked keys", label.toString());

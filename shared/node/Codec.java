@@ -287,6 +287,7 @@ interface Codec {
         public void print(Object value, JsonText text, int depth) {
             switch (value) {
                 case Record record -> Json.codecOf(record.getClass()).print(record, text, depth);
+                case JsonNode json -> text.add(json, depth);
                 case List<?> list -> LIST.print(list, text, depth);
                 case null, default -> Codec.super.print(value, text, depth);
             }

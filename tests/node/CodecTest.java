@@ -116,7 +116,7 @@ class CodecTest {
         ObjectNode written = Json.MAPPER.createObjectNode();
         Json.write(record, written);
         assertEquals(Json.MAPPER.valueToTree(record).toString(), written.toString());
-        assertEquals(Json.MAPPER.writeValueAsString(List.of(record)), Json.toText(List.of(record)));
+        assertEquals(Json.MAPPER.writeValueAsString(List.of(record, body)), Json.toText(List.of(record, body)));
     }
 
     /** {@link Json#toText} would hide a codec that gives up, by falling back on the mapper. */

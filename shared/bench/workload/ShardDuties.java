@@ -37,8 +37,7 @@ record ShardDuties(Options options, List<String> connected, List<Operation<Objec
                 .map(shard -> possibleOwners(shard, operation))
                 .allMatch(owners -> owners.size() == 1 && hasMajority(groups.get(owners.getFirst())));
         boolean hasOwnGroup = groups.stream().anyMatch(group -> group.contains(node) && hasMajority(group));
-        boolean mayBlock = isTransaction
-                && (!hasOwnGroup || begunBeforeEndOf(operation).anyMatch(other -> usesAnyOf(keys, other)));
+        boolean mayBlock = isTransaction && (!hasOwnGroup || wasAnyUsed(keys, operation));
         if (!areShardsAtHand || mayBlock) {
             return List.of();
         }
@@ -105,6 +104,11 @@ record ShardDuties(Options options, List<String> connected, List<Operation<Objec
                 .takeWhile(other ->
                         other.invocation().index() < operation.completion().index())
                 .filter(other -> other != operation);
+    }
+
+    /** Looks at the latest operations first, because the workload retires old keys. */
+    private boolean wasAnyUsed(List<Long> keys, Operation<Object> operation) {
+        return begunBeforeEndOf(operation).toList().reversed().stream().anyMatch(other -> usesAnyOf(keys, other));
     }
 
     private static boolean usesAnyOf(List<Long> keys, Operation<Object> operation) {
