@@ -41,7 +41,7 @@ abstract class GroupNode extends SnapshotNode {
 
     private final Map<String, Function<JsonNode, Record>> commandHandlers = new HashMap<>();
     private final Map<String, StatePart> stateParts = new TreeMap<>();
-    private final Map<Command, Loop.Await<Record>> awaitedReplies = // Hashing would parse a command's arguments.
+    private final Map<Command, Loop.Await<Record>> awaitedReplies = // A HashMap would parse each command's JSON.
             new TreeMap<>(Comparator.comparing(Command::session).thenComparing(Command::sequence));
 
     /** By group, the position among its members of the one that last replied as its leader. */

@@ -36,7 +36,7 @@
 //RUNTIME_OPTIONS -XX:FreqInlineSize=70 -XX:InlineSmallCode=1000 -XX:MaxInlineLevel=7 -XX:MaxRecursiveInlineLevel=0
 //RUNTIME_OPTIONS -XX:TypeProfileLevel=0
 //RUNTIME_OPTIONS -XX:Tier4InvocationThreshold=10000 -XX:Tier4MinInvocationThreshold=2000 -XX:Tier4CompileThreshold=30000
-// The same goes for the quick compiler, whose code is soon replaced, and for optimising a loop while it runs:
+// The first-tier compiler inlines less too, as its code is soon replaced, and only a long loop is optimised while it runs:
 //RUNTIME_OPTIONS -XX:C1MaxInlineSize=10 -XX:C1InlineStackLimit=2 -XX:C1MaxInlineLevel=3 -XX:Tier4BackEdgeThreshold=1000000
 // Compiling and rewriting a node is over before optimised code would pay. With this limit, the optimiser gives up at once:
 //RUNTIME_OPTIONS -XX:CompileCommand=quiet -XX:CompileCommand=MaxNodeLimit,com.sun.tools.javac.*::*,1

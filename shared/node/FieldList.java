@@ -16,7 +16,7 @@ final class FieldList extends AbstractMap<String, JsonNode> {
 
     private final List<Entry<String, JsonNode>> fields = new ArrayList<>(USUAL_SIZE);
 
-    /** The {@link #bitOf} every field's name. If a name's bit is not set here, no search is needed. */
+    /** Each field sets the bit that {@link #bitOf} gives its name. A name whose bit is not set needs no search. */
     private long nameBits;
 
     private FieldList() {}

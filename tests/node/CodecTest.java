@@ -116,15 +116,15 @@ class CodecTest {
         ObjectNode written = Json.MAPPER.createObjectNode();
         Json.write(record, written);
         assertEquals(Json.MAPPER.valueToTree(record).toString(), written.toString());
-        assertEquals(Json.MAPPER.writeValueAsString(List.of(record, body)), Json.toText(List.of(record, body)));
+        assertEquals(Json.MAPPER.writeValueAsString(List.of(record)), Json.toText(List.of(record)));
     }
 
     /** {@link Json#toText} would hide a codec that gives up, by falling back on the mapper. */
     @Test
-    void printsAPlainRecordWithoutTheMapper() {
+    void printsARecordAndATreeWithoutTheMapper() {
         var text = new JsonText();
-        Json.codecOf(Everything.class).print(Json.read(BODY, Everything.class), text, 0);
-        assertEquals(BODY.toString(), text.toString());
+        new Codec.Untyped().print(List.of(Json.read(BODY, Everything.class), BODY), text, 0);
+        assertEquals("[" + BODY + "," + BODY + "]", text.toString());
     }
 
     @Test

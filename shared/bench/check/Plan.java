@@ -42,7 +42,7 @@ public record Plan(CheckRequest request, List<Batch> batches) {
         return new Plan(request, batches);
     }
 
-    /** Returns a plan with only this seed's runs in one phase. */
+    /** Returns a plan with only this seed's runs in one phase. {@link Batch} explains {@code inspectsNode}. */
     public Plan only(Phase phase, long seed, boolean inspectsNode) {
         return new Plan(
                 request,

@@ -33,7 +33,7 @@ public final class Obstacles {
                 return Optional.of("shrinking would repeat this slow failure many times; see the line above");
             }
             if (Symptom.isFullDisk(gravest)) {
-                return Optional.of("a short run would not fill the disk; see the line above");
+                return Optional.of("the judge does not trace a full disk; see the line above");
             }
         }
         if (outcome.anomalies().stream().anyMatch(anomaly -> anomaly.type().equals(Simulation.NOT_DETERMINISTIC))) {

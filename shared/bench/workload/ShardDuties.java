@@ -37,7 +37,7 @@ record ShardDuties(Options options, List<String> connected, List<Operation<Objec
                 .map(shard -> possibleOwners(shard, operation))
                 .allMatch(owners -> owners.size() == 1 && hasMajority(groups.get(owners.getFirst())));
         boolean hasOwnGroup = groups.stream().anyMatch(group -> group.contains(node) && hasMajority(group));
-        boolean mayBlock = isTransaction && (!hasOwnGroup || wasAnyUsed(keys, operation));
+        boolean mayBlock = isTransaction && (!hasOwnGroup || wasAnyKeyUsed(keys, operation));
         if (!areShardsAtHand || mayBlock) {
             return List.of();
         }
@@ -107,7 +107,7 @@ record ShardDuties(Options options, List<String> connected, List<Operation<Objec
     }
 
     /** Looks at the latest operations first, because the workload retires old keys. */
-    private boolean wasAnyUsed(List<Long> keys, Operation<Object> operation) {
+    private boolean wasAnyKeyUsed(List<Long> keys, Operation<Object> operation) {
         return begunBeforeEndOf(operation).toList().reversed().stream().anyMatch(other -> usesAnyOf(keys, other));
     }
 

@@ -126,7 +126,7 @@ public final class ExerciseCheck {
     /** Returns the verdict if the seed fails again. */
     private Optional<Judgement> recheck(Plan plan, FailedSeed last, Optional<ShrunkRun> shrunk) {
         listener.accept(new JudgeEvent.Progressed(Step.LAST_FAILURE, 0, 1));
-        CheckResult again = run(plan.only(last.phase(), last.seed(), last.inspectsNode()), Monitor.silent());
+        CheckResult again = run(plan.only(last.phase(), last.seed(), last.hasFlawedSource()), Monitor.silent());
         if (again.firstFailure().isPresent()) {
             result = Optional.of(again);
             return Optional.of(Judgements.of(again));
@@ -160,7 +160,7 @@ public final class ExerciseCheck {
         return Judgements.of(checked);
     }
 
-    /** A broken invariant or a full disk ends its run cleanly, so it costs no warm JVM. */
+    /** A broken invariant or a full disk ends its run cleanly, so the JVM can be used again. */
     private CheckResult run(Plan plan, Monitor monitor) {
         CheckResult checked = Checks.run(plan, monitor);
         mayHaveDamagedJvm |= checked.outcomes()

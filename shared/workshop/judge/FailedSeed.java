@@ -5,6 +5,6 @@ import bench.check.Phase;
 /**
  * Identifies a failed run of an exercise, so that another JVM can make it again with newer code.
  *
- * @param inspectsNode whether the run showed a flaw of the source. Looking for one takes a second run.
+ * @param hasFlawedSource whether the node was unsafe or not deterministic. Only then is the costly check repeated.
  */
-public record FailedSeed(Phase phase, long seed, boolean inspectsNode) {}
+public record FailedSeed(Phase phase, long seed, boolean hasFlawedSource) {}

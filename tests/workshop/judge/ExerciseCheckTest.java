@@ -161,7 +161,7 @@ class ExerciseCheckTest {
         assertTrue(judgement.summary().contains("filled its disk"), judgement::summary);
         assertFalse(check.mayHaveDamagedJvm());
         assertEquals(
-                List.of("No explanation: a short run would not fill the disk; see the line above."),
+                List.of("No explanation: the judge does not trace a full disk; see the line above."),
                 check.explain().lines());
     }
 
