@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import picocli.CommandLine;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
@@ -50,6 +51,11 @@ public record Check(int exit, String out, String err) {
         return run(
                 List.of(words.split(" +")),
                 Stream.of(more).map(Object::toString).toArray(String[]::new));
+    }
+
+    /** Returns the parser of each verb. */
+    public static List<CommandLine> verbs() {
+        return List.copyOf(Bench.commandLine().getSubcommands().values());
     }
 
     /** Keeps the results folders of process runs out of the repository. */

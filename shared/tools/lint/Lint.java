@@ -84,8 +84,13 @@ public final class Lint implements Callable<Integer> {
     }
 
     public static void main(String[] arguments) {
+        System.exit(commandLine().execute(arguments));
+    }
+
+    /** Returns the verb, ready to execute. */
+    public static CommandLine commandLine() {
         var root = Path.of(System.getProperty("bench.root", ""));
-        System.exit(new CommandLine(new Lint(root)).execute(arguments));
+        return new CommandLine(new Lint(root));
     }
 
     @Override

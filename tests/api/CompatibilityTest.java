@@ -1,0 +1,50 @@
+package api;
+
+import static org.junit.jupiter.api.Assertions.fail;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Programs that were written against a release keep working: the code has all that {@code config/api} lists. */
+class CompatibilityTest {
+    private static final Path SIGNATURES = Path.of("config/api/signatures.txt");
+    private static final Path NAMES = Path.of("config/api/names.txt");
+    private static final boolean RECORDS_ADDITIONS = System.getenv("WRITE_API") != null;
+
+    @Test
+    void javaSignaturesSurvive() throws IOException {
+        ApiList current = JavaApi.of(PublicSources.all(), PublicSources.DEPENDENCIES);
+
+        List<String> addedToNode = current.missingFrom(ApiList.read(SIGNATURES)).stream()
+                .filter(entry -> entry.startsWith("shared/node/Node.java Node: "))
+                .toList();
+        assertNone(addedToNode, "A new member of Node can clash with a learner's own. Put these in another class:");
+        assertMatches(SIGNATURES, current);
+    }
+
+    @Test
+    void namesSurvive() throws IOException, ReflectiveOperationException {
+        assertMatches(NAMES, PublicNames.all());
+    }
+
+    private static void assertMatches(Path file, ApiList current) throws IOException {
+        ApiList promised = ApiList.read(file);
+        assertNone(
+                promised.missingFrom(current), file + " promises these, but they changed or are gone. Restore them:");
+        if (RECORDS_ADDITIONS) {
+            current.write(file);
+        } else {
+            assertNone(
+                    current.missingFrom(promised),
+                    "These are new. Make them internal, or list them with WRITE_API=1 ./jbang test CompatibilityTest:");
+        }
+    }
+
+    private static void assertNone(List<String> entries, String problem) {
+        if (!entries.isEmpty()) {
+            fail(problem + "\n" + String.join("\n", entries).indent(2));
+        }
+    }
+}

@@ -1,0 +1,53 @@
+package api;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The list of signatures loses a line for each kind of change that breaks a user's source. */
+class SignaturesTest {
+    @TempDir
+    private Path folder;
+
+    @ParameterizedTest(name = "{0} becomes {1}")
+    @CsvSource(delimiter = '|', textBlock = """
+        class A { void f() {} }                 | class A { private void f() {} }
+        class A { void f() {} }                 | class A { final void f() {} }
+        class A { void f() {} }                 | class A { void f() throws Exception {} }
+        class A { void f(int... x) {} }         | class A { void f(int[] x) {} }
+        class A { Iterable<Long> x; }           | class A { Iterable<Integer> x; }
+        class A<T> {}                           | class A<T extends Number> {}
+        class A {}                              | abstract class A {}
+        class A {}                              | class A { A(int x) {} }
+        class A implements Cloneable {}         | class A {}
+        interface A {}                          | interface A { void f(); }
+        record A(int x) {}                      | record A(int x, int y) { A(int x) { this(x, 0); } }
+        enum A { X, Y }                         | enum A { X }
+        sealed interface A { enum B implements A {} } | sealed interface A { enum B implements A {} enum C implements A {} }
+        """)
+    void aBreakingChangeLosesALine(String before, String after) throws IOException {
+        assertNotEquals(List.of(), apiOf(before).missingFrom(apiOf(after)));
+    }
+
+    @ParameterizedTest(name = "{0} becomes {1}")
+    @CsvSource(delimiter = '|', textBlock = """
+        class A { void f(int x) {} }            | class A { synchronized void f(int y) {} void g() {} }
+        interface A {}                          | interface A { default void f() {} }
+        enum A { X }                            | enum A { X, Y }
+        package p; public class A { int x; }    | package p; public class A {}
+        """)
+    void aCompatibleChangeLosesNone(String before, String after) throws IOException {
+        assertEquals(List.of(), apiOf(before).missingFrom(apiOf(after)));
+    }
+
+    private ApiList apiOf(String source) throws IOException {
+        return JavaApi.of(List.of(Files.writeString(folder.resolve("A.java"), source)), List.of());
+    }
+}
