@@ -3,17 +3,21 @@ package architecture;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.AccessTarget.CodeUnitCallTarget;
 import com.tngtech.archunit.core.domain.JavaCall;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.importer.ClassFileImporter;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Random;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
@@ -83,6 +87,34 @@ class DeterminismTest {
     @Test
     void whatIsSimulatedAsksNeitherClockNorChanceNorMachine() {
         noClasses().that(SIMULATED).should().callCodeUnitWhere(LEAVES_THE_WORLD).check(OURS);
+    }
+
+    @Test
+    void theRuleSeesWhatItForbids() {
+        class Asks {
+            final long time = System.nanoTime();
+            final int chance = new Random().nextInt();
+            final List<Integer> list = new ArrayList<>();
+
+            void shuffle() {
+                Collections.shuffle(list);
+            }
+        }
+        var calls = new ClassFileImporter()
+                .importClasses(Asks.class)
+                .get(Asks.class)
+                .getCodeUnitCallsFromSelf();
+        var forbidden = calls.stream()
+                .filter(LEAVES_THE_WORLD)
+                .map(call -> call.getTarget().getName())
+                .sorted()
+                .toList();
+        assertEquals(List.of("<init>", "nanoTime", "shuffle"), forbidden);
+    }
+
+    @Test
+    void theRealTimePartsExist() {
+        for (var name : REAL_TIME) assertTrue(OURS.contain(name), name);
     }
 
     /**

@@ -15,6 +15,7 @@ import bench.explain.flow.DataFlow;
 import bench.explain.graph.EventGraph;
 import bench.explain.graph.FailedRun;
 import bench.explain.graph.TracedMessage;
+import bench.explain.graph.TracedOperation;
 import bench.report.LogExcerpt;
 import bench.run.Arguments;
 import bench.run.Failure;
@@ -53,6 +54,8 @@ class PythonNodesTest {
 
     private static Future<FailedRun> noResend;
     private static Future<FailedRun> staleRead;
+    private static Future<FailedRun> countsTwice;
+    private static Future<FailedRun> notReplicated;
     private static Future<FailedRun> rejectsCopies;
     private static Future<Failure> forwards;
     private static Future<Failure> readsForAnother;
@@ -67,6 +70,8 @@ class PythonNodesTest {
                     "no_resend",
                     "-w broadcast --node-count 3 --rate 50 --time-limit 4 --nemesis partition --nemesis-interval 0.3"));
             staleRead = runs.submit(() -> run("stale_read", COUNTER + "--node-count 7"));
+            countsTwice = runs.submit(() -> run("counts_twice", COUNTER + "--node-count 3 --faults loss"));
+            notReplicated = runs.submit(() -> run("not_replicated", COUNTER + "--node-count 3"));
             rejectsCopies =
                     runs.submit(() -> run("rejects_copies", "-w broadcast --node-count 2 --rate 20 --time-limit 1"));
             forwards = runs.submit(() -> failure("forwards", REGISTERS + "--node-count 2"));
@@ -154,7 +159,37 @@ class PythonNodesTest {
                 run, Cause.STALE_READ, "(n.)'s read of seq-kv returned (\\d+) when key `total` held (\\d+), which .*");
         assertEquals(run.evidence().getLast().server(), facts.group(1));
         assertEquals(total(run), Long.parseLong(facts.group(2)));
-        assertEquals(added(run), Long.parseLong(facts.group(3)));
+        assertEquals(added(run, _ -> true), Long.parseLong(facts.group(3)));
+    }
+
+    @Test
+    void aRetryWasCountedTwice() throws Exception {
+        FailedRun run = countsTwice.get();
+        Matcher facts = explain(
+                run,
+                Cause.APPLIED_TWICE,
+                "(n.)'s total of (\\d+) is exactly the sum of its own clients' adds and of every `increment` that it"
+                        + " received\\. (n.) sent `increment \\d+` at .*, the reply was lost, and \\3 sent the same"
+                        + " again\\.");
+        assertEquals(total(run), Long.parseLong(facts.group(2)));
+        assertTrue(total(run) > added(run, _ -> true));
+        List<TracedMessage> lostReplies =
+                messages(run, message -> message.isReply() && message.drop().isPresent());
+        assertTrue(lostReplies.stream()
+                .anyMatch(reply ->
+                        reply.src().equals(facts.group(1)) && reply.dest().equals(facts.group(3))));
+    }
+
+    @Test
+    void nothingWasReplicated() throws Exception {
+        FailedRun run = notReplicated.get();
+        Matcher facts = explain(
+                run,
+                Cause.NOT_SENT,
+                "(n.)'s total of (\\d+) is exactly the sum of its own clients' adds\\. No node or store sent \\1 any"
+                        + " message\\.");
+        assertEquals(added(run, add -> add.server().equals(facts.group(1))), Long.parseLong(facts.group(2)));
+        assertEquals(List.of(), messages(run, TracedMessage::isBetweenServers));
     }
 
     private static Matcher explain(FailedRun run, Cause cause, String statement) {
@@ -173,8 +208,9 @@ class PythonNodesTest {
         return ((CounterAction.Read) run.evidence().getLast().operation().action()).value();
     }
 
-    private static long added(FailedRun run) {
+    private static long added(FailedRun run, Predicate<TracedOperation> filter) {
         return run.graph().operations().stream()
+                .filter(filter)
                 .mapToLong(each -> each.operation().action() instanceof CounterAction.Add(long amount) ? amount : 0)
                 .sum();
     }
