@@ -88,6 +88,8 @@ import sim.runtime.NodeOutput;
 import testing.ClassArchive;
 import testing.ForkedTests;
 import testing.ForkedTests.Counts;
+import testing.FullRun;
+import testing.Matrix;
 import testing.RealTime;
 
 /**
@@ -172,7 +174,9 @@ public final class Tests implements Callable<Integer> {
     @Parameters(
             arity = "0..1",
             paramLabel = "PATTERN",
-            description = "Run only the tests whose class or method name contains this text.")
+            description =
+                    "Run only the tests whose class or method name contains this text, including those of the full"
+                            + " run.")
     private String pattern = "";
 
     @Option(
@@ -207,6 +211,9 @@ public final class Tests implements Callable<Integer> {
         if (!Files.exists(Path.of("tests/Tests.java")))
             throw usageError("Run the tests from the repository's top folder. The current folder is "
                     + Path.of("").toAbsolutePath());
+        if (!pattern.isEmpty()) {
+            Matrix.beginFullRun();
+        }
         var report = new Report();
         try (var session = LauncherFactory.openSession()) {
             var plan = session.getLauncher().discover(request());
@@ -268,7 +275,8 @@ public final class Tests implements Callable<Integer> {
 
     private boolean isAskedFor(TestDescriptor test) {
         var name = test.getSource().map(Tests::name);
-        if (test.getTags().contains(FIXTURE)) {
+        boolean awaitsFullRun = test.getTags().contains(TestTag.create(FullRun.TAG)) && !Matrix.isFullRun();
+        if (test.getTags().contains(FIXTURE) || awaitsFullRun) {
             return false;
         }
         boolean isLong = test.getTags().contains(LONG);

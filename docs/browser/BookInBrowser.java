@@ -55,6 +55,9 @@ public final class BookInBrowser implements Callable<Integer> {
     /** Reports are all made alike, so those of stages 3c and 6c stand for the rest. */
     private static final String OTHER_REPORTS = "report-(?![36]c-).*";
 
+    /** The gate sees these in every view, and the other pages in one. */
+    private static final List<String> SAMPLE_PAGES = List.of("index.html", "3d.html");
+
     @Parameters(
             arity = "0..1",
             paramLabel = "PATTERN",
@@ -114,7 +117,10 @@ public final class BookInBrowser implements Callable<Integer> {
         jobs.add(visitor -> new ChapterTests(visitor, visitor.exhibition()).run());
         jobs.add(visitor -> new NavigationTests(visitor, visitor.exhibition()).run());
         jobs.add(Visitor::clickOnEverything);
-        pages(book).forEach(page -> jobs.add(visitor -> visitor.lookAt(page)));
+        boolean isFullRun = "1".equals(System.getenv("FULL_RUN")) || !pattern.isEmpty() || pictures != null;
+        for (String page : pages(book)) {
+            jobs.add(visitor -> visitor.lookAt(page, isFullRun || SAMPLE_PAGES.contains(page)));
+        }
         return jobs;
     }
 

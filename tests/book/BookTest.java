@@ -16,7 +16,6 @@ import java.util.List;
 import java.util.Map;
 import node.Json;
 import org.jsoup.Jsoup;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -26,11 +25,12 @@ import site.Numbers;
 import site.Site;
 import site.SiteFolder;
 import site.TerminalPage;
+import testing.FullRun;
 
 /** The book is whole, and says what is wrong where it is not. */
 class BookTest extends WithPress {
-    @Tag("long")
     @Test
+    @FullRun
     void everyPageOfTheCourseIsPrinted() throws IOException {
         var files = new Site(ROOT, press).build();
         var pages = Course.written(ROOT);

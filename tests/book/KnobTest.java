@@ -31,6 +31,7 @@ import site.RecordedRun;
 import site.RecordedRun.Fault;
 import site.RecordedRun.Message;
 import site.TunedNode;
+import testing.Matrix;
 import tools.jackson.databind.node.ObjectNode;
 
 /** A knob's table has the runs that its chapter declares, and its command repeats them. */
@@ -74,10 +75,14 @@ class KnobTest {
         assertTrue(table.contains("|*" + solutionMillis + "* "), refresh(knob));
     }
 
+    static List<Named<Knob>> knobsToRepeat() throws IOException {
+        return Matrix.named(knobs(), "3e");
+    }
+
     /** The longest interval sends the fewest messages, so it is the cheapest to repeat. */
     @Tag("long")
     @ParameterizedTest(name = "{0}")
-    @MethodSource("knobs")
+    @MethodSource("knobsToRepeat")
     void theCommandRepeatsTheLastRowOfEachDesign(Knob knob) throws IOException {
         List<List<String>> rows = rows(knob);
         for (int design = 1; design <= knob.designs().size(); design++) {

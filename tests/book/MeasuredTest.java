@@ -28,6 +28,7 @@ import site.Recipe;
 import site.RunPicture;
 import site.RunPictures;
 import site.SpaceTime;
+import testing.Matrix;
 
 /** The files in docs/measured are the ones that pages use, and their commands reproduce them. */
 class MeasuredTest {
@@ -156,9 +157,13 @@ class MeasuredTest {
         assertTrue(Files.readString(recipe.file(".svg")).contains(metadata), refresh(recipe));
     }
 
+    static List<Recipe> plotsToDraw() throws IOException {
+        return Matrix.named(plots().toList(), ".*page=3b", ".*page=5a");
+    }
+
     @Tag("long")
     @ParameterizedTest(name = "{0}")
-    @MethodSource("plots")
+    @MethodSource("plotsToDraw")
     void aPlotIsDrawnAgain(Recipe recipe) throws IOException {
         RunPicture again = new RunPictures(IN_THIS_JVM).picture(recipe);
         assertEquals(storedPicture(recipe).strip(), again.svg().strip(), refresh(recipe));

@@ -17,6 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import site.Course;
+import testing.Matrix;
 
 /** What the book says of a command is so, and what it says of a bound is short. */
 class WordsTest {
@@ -62,7 +63,7 @@ class WordsTest {
             for (var claim :
                     CLAIM.matcher(Files.readString(page.source())).results().toList())
                 claims.add(Arguments.of(claim.group(1), claim.group(2)));
-        return claims.stream();
+        return Matrix.covering(claims, claim -> List.of(String.valueOf(claim.get()[1]))).stream();
     }
 
     @Tag("long")

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import testing.CommandResult;
+import testing.FullRun;
 import testing.Jvm;
 import testing.RealTime;
 
@@ -67,6 +68,7 @@ final class BrokerCheckTest {
     /** Uses the launcher, whose judge does not have Kafka's library on its class path. */
     @Test
     @Tag(RealTime.ALONE)
+    @FullRun
     void theBrokerPassesWithKafkasJavaClient() throws IOException {
         var command = new ProcessBuilder(
                 "./jbang",
@@ -97,6 +99,7 @@ final class BrokerCheckTest {
 
     @Test
     @Tag(RealTime.ALONE)
+    @FullRun
     void aRunWithoutFaultsIsVacuous() {
         var program = BrokerProgram.of(Jvm.command(Broker.class));
         var outcome = judge(program, "--time-limit", "5", "--nemesis-interval", "1000");

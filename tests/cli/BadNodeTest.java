@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import testing.FullRun;
 
 /** A node that misbehaves fails by name and place, and the run after it is not touched. */
 final class BadNodeTest {
@@ -126,6 +127,13 @@ final class BadNodeTest {
                 + " return new EchoOk(m.echo());");
         check.omits("node failure");
         check.failsWith("unanswered (", "error 1000: not now");
+    }
+
+    @Test
+    void startsAProcess() throws IOException {
+        check("try { Runtime.getRuntime().exec(new String[] {\"sleep\", \"1000\"}); } catch (java.io.IOException e) { }"
+                        + " return null;")
+                .failsWith("node failure (1): n0 starts another process, which a simulated node may not do" + AT);
     }
 
     @Test
@@ -247,8 +255,8 @@ final class BadNodeTest {
                         "on(Echo.class, ...): type \"echo\" already has a handler");
     }
 
-    @Tag("long")
     @Test
+    @FullRun
     void loopsWhileItIsSearched() throws IOException {
         Check.run("check", Check.echoNode(folder, "while (true) {}").toString(), "--search", "--time", "30")
                 .failsWith("node failure: n0 seems to be in an infinite loop" + AT);

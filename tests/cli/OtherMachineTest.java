@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import testing.FullRun;
 import testing.Jvm;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -87,6 +88,7 @@ final class OtherMachineTest {
     }
 
     @Test
+    @FullRun
     void resultsAreTheSameAndStdoutIsForThemAlone() throws IOException, InterruptedException {
         var there = folder.resolve("there");
         var here = folder.resolve("here");
@@ -118,6 +120,7 @@ final class OtherMachineTest {
      */
     @ParameterizedTest
     @CsvSource({"250, 0", "10, 100"})
+    @FullRun
     void whoNearlyFillsTheMemoryFailsToo(String rate, String latency) throws IOException, InterruptedException {
         var node = "tests/gallery/nodes/broadcast-grows-for-ever.java";
         var small = List.of("-Xmx90m", "-XX:+UseParallelGC");

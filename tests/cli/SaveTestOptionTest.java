@@ -18,6 +18,8 @@ import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import testing.FullRun;
+import testing.Matrix;
 import testnode.TestNodeRun;
 import workshop.ExerciseSource;
 import workshop.Setup;
@@ -34,10 +36,13 @@ class SaveTestOptionTest {
     private Path folder;
 
     static List<String> findTheBugExercises() {
-        return CATALOG.exercises().stream()
-                .filter(Exercise::isFindTheBug)
-                .map(Exercise::id)
-                .toList();
+        return Matrix.named(
+                CATALOG.exercises().stream()
+                        .filter(Exercise::isFindTheBug)
+                        .map(Exercise::id)
+                        .toList(),
+                "3c-bug",
+                "5b-bug");
     }
 
     @Tag("long")
@@ -56,7 +61,7 @@ class SaveTestOptionTest {
     @CsvSource({
         "3c, --no-story, --nemesis partition",
         "3c, --search, Schedule.parse(",
-        "3d, --seed=1, .limits(",
+        "3e, --seed=1 --no-story, .limits(",
     })
     void aRunWithoutStepsIsSavedAsItsSeed(String id, String option, String expected) throws IOException {
         String source = assertSavedTestTellsStarterFromSolution(id, option.split(" "));
@@ -72,6 +77,12 @@ class SaveTestOptionTest {
 
         assertTrue(source.contains(".stress(") && source.contains(expected), source);
         assertFalse(source.contains("new Stress"), source);
+    }
+
+    @Test
+    @FullRun
+    void anExplainedFloodIsSavedAsItsSeed() throws IOException {
+        aRunWithoutStepsIsSavedAsItsSeed("3d", "--seed=1", ".limits(");
     }
 
     private String assertSavedTestTellsStarterFromSolution(String id, String... options) throws IOException {

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import testing.FullRun;
 
 /**
  * Textbook bugs that random seeds seldom meet; {@code FirstFailureTest} has the right nodes that look alike. Measured: of 1,000
@@ -32,7 +33,6 @@ final class SearchTest {
         return ("check " + NODES + node + ".java " + options + " " + more).split(" ");
     }
 
-    @Tag("long")
     @ParameterizedTest
     @CsvSource({
         "two-owners, --search, false error",
@@ -40,6 +40,7 @@ final class SearchTest {
         "late-answer, --search, malformed answer",
         "cas-tried-twice, --search, G1a"
     })
+    @FullRun
     void findsAndFindsAgain(String node, String options, String anomaly) {
         var found = Check.run(words(node, options));
         found.failsWith("    " + anomaly + ": ");

@@ -11,6 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import testing.FullRun;
 import testing.RealTime;
 
 /** {@code check} judges a Java node with threads of its own as processes, without being asked to. */
@@ -37,6 +38,7 @@ class ThreadedNodeTest {
     @RealTime
     @ParameterizedTest
     @CsvSource({"3b-completable-future, 22", "3c-scheduled-executor, 17"})
+    @FullRun
     void everydayBroadcastPasses(String name, int line) throws IOException {
         String file = broadcastNode(name, name + ".java");
 
@@ -48,6 +50,7 @@ class ThreadedNodeTest {
 
     @RealTime
     @Test
+    @FullRun
     void broadcastThatNeverRetriesFailsUnderPartitions() throws IOException {
         String file = broadcastNode("3b-completable-future", "3c-no-retry.java");
 

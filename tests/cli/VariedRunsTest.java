@@ -16,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import sim.fault.Fault;
+import testing.Matrix;
 
 /** The small runs of a plain check, and the runs of {@code --stress}. */
 class VariedRunsTest {
@@ -63,7 +64,7 @@ class VariedRunsTest {
     }
 
     static Stream<String> stages() {
-        return Stage.DEFAULT.stream().map(Stage::id);
+        return Matrix.named(Stage.DEFAULT.stream().map(Stage::id).toList(), "3c", "4", "6c").stream();
     }
 
     @ParameterizedTest

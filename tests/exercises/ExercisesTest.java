@@ -16,6 +16,8 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import testing.FullRun;
+import testing.Matrix;
 import workshop.ExerciseSource;
 import workshop.Setup;
 import workshop.exercise.Catalog;
@@ -33,12 +35,16 @@ final class ExercisesTest {
     @TempDir
     private Path folder;
 
-    static List<String> ids() {
-        return CATALOG.ids();
+    static List<String> starters() {
+        return Matrix.named(CATALOG.ids(), "1", "2-bug", "3c", "3e", "4", "5b", "6b", "8b", "9a");
+    }
+
+    static List<String> solutions() {
+        return Matrix.named(CATALOG.ids(), "1-bug", "3c", "5a", "8a");
     }
 
     @ParameterizedTest(name = "{0}")
-    @MethodSource("ids")
+    @MethodSource("starters")
     void starterFailsForItsStatedReason(String id) {
         Exercise exercise = exercise(id);
 
@@ -49,7 +55,7 @@ final class ExercisesTest {
     }
 
     @ParameterizedTest(name = "{0}")
-    @MethodSource("ids")
+    @MethodSource("solutions")
     void solutionPassesInTheStartersPlace(String id) throws IOException {
         assertPasses(exercise(id), exercise(id));
     }
@@ -57,6 +63,7 @@ final class ExercisesTest {
     /** The tasks of these exercises say that the previous stage's solution already passes. */
     @ParameterizedTest(name = "{0} passes {1}")
     @CsvSource({"3b, 3c", "3c, 3d", "3d, 3e", "6b, 6c"})
+    @FullRun
     void previousSolutionPassesWhereTheTaskSaysSo(String previous, String id) throws IOException {
         assertPasses(exercise(previous), exercise(id));
     }

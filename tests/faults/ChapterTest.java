@@ -21,6 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import sim.event.Event;
 import sim.event.Trace;
 import sim.fault.Fault;
+import testing.Matrix;
 import testing.Runs;
 
 /** What the answers survive, and that the faults they survive did strike. */
@@ -28,7 +29,7 @@ import testing.Runs;
 class ChapterTest {
     static Stream<String> stages() {
         var hardened = Stream.of("3c", "3d", "3e", "4", "5c", "6b", "6c").map(stage -> stage + "-hardened");
-        return Stream.concat(Stage.ALL.stream().map(Stage::id), hardened);
+        return Stream.concat(Stage.ALL.stream().map(Stage::id), Matrix.named(hardened.toList(), "6c").stream());
     }
 
     private static Stage stageOf(String solution) {

@@ -6,9 +6,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import node.Request;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import testing.FullRun;
 
 /** A log that is longer than the longest message which the network takes. */
 final class LongLogRestartTest extends ScriptedCluster {
@@ -34,9 +34,9 @@ final class LongLogRestartTest extends ScriptedCluster {
         }
     }
 
-    @Tag("long")
     @ParameterizedTest
     @ValueSource(strings = {"5c-hardened", "5c-majority"})
+    @FullRun
     void outlivesAllNodesOneAfterTheOther(String answer) {
         play(answer, 3, () -> {
             long offset = 0;

@@ -9,10 +9,10 @@ import bench.run.Verdict;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import testing.FullRun;
 
 /**
  * Nodes that get hostile lines besides what they are asked: they live on, are right, and hold no more than they would without.
@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class HostileTest {
     private static final String WHOLE_DOSE = System.getenv("HOSTILE_LINES");
     private static final int SMALL_DOSE = 1400;
-    private static final int LINES = WHOLE_DOSE == null ? SMALL_DOSE : Integer.parseInt(WHOLE_DOSE);
+    static final int LINES = WHOLE_DOSE == null ? SMALL_DOSE : Integer.parseInt(WHOLE_DOSE);
 
     static Stream<String> stagesInSimulation() {
         return WHOLE_DOSE == null
@@ -38,7 +38,7 @@ class HostileTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"3e", "4", "5c", "6c"})
-    @Tag("long")
+    @FullRun
     void hardenedInSimulation(String id) {
         var stage = Stage.find(id).orElseThrow();
         assertWithstandsInSimulation(stage, Path.of("challenges", "variants", id + "-hardened.java"));

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import testing.Matrix;
 
 /** What is seen in a node's source that could make the same seed give another run. */
 class LintTest {
@@ -232,12 +233,17 @@ class LintTest {
     }
 
     static Stream<Path> ours() throws IOException {
-        return Stream.of("challenges", "challenges/variants")
-                .flatMap(folder -> Stream.of(Path.of(folder).toFile().listFiles()))
-                .map(file -> file.toPath())
-                .filter(file -> file.toString().endsWith(".java"))
-                .filter(file -> !file.endsWith("7.java")) // a server, not a node
-                .sorted();
+        return Matrix.named(
+                Stream.of("challenges", "challenges/variants")
+                        .flatMap(folder -> Stream.of(Path.of(folder).toFile().listFiles()))
+                        .map(file -> file.toPath())
+                        .filter(file -> file.toString().endsWith(".java"))
+                        .filter(file -> !file.endsWith("7.java")) // a server, not a node
+                        .sorted()
+                        .toList(),
+                ".*3d-hardened",
+                ".*8b-read-index")
+                .stream();
     }
 
     @Tag("long") // each has to be compiled; check refuses an answer that has one anyway

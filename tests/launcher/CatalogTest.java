@@ -22,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import testing.CommandResult;
+import testing.FullRun;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -113,7 +114,7 @@ class CatalogTest {
     }
 
     @Test
-    @Tag("long")
+    @FullRun
     void theLauncherReadsEveryAliasAsJBangDoes() throws Exception {
         var clone = new Clone(folder).fetched();
         for (var alias : aliases().entrySet()) {

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import testing.Matrix;
 
 /** Real nodes, built by the real JBang, start all at once on an empty build cache, as they do under Maelstrom. */
 @DisabledOnOs(OS.WINDOWS)
@@ -110,7 +111,7 @@ class ColdStartTest {
     @Tag("long")
     @Test
     void nodesShareOneBuildWhenColdAfterDamageAndAfterAnEdit() throws Exception {
-        assertEquals(1, compilationsToStart(25));
+        assertEquals(1, compilationsToStart(Matrix.isFullRun() ? 25 : 3));
 
         truncate(fileOfOnlyBuild("5c.jar"));
         assertEquals(1, compilationsToStart(3));

@@ -32,6 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import testing.FullRun;
 
 /**
  * Builds the archive with {@code ./jbang dist}, and uses it as a learner would. The learner has a JDK, an empty home,
@@ -180,6 +181,7 @@ class OfflineArchiveTest {
     }
 
     @Test
+    @FullRun
     void playServesItsPageAndRunsACluster() throws Exception {
         Clone.Running play = learner.start(course, course.resolve("jbang"), "play", "8b", "--no-open");
         try (var http = HttpClient.newHttpClient()) {
@@ -225,6 +227,7 @@ class OfflineArchiveTest {
     }
 
     @Test
+    @FullRun
     void itStillWorksAfterAMove() throws Exception {
         succeeds("bin", "1");
         course = Files.move(course, course.resolveSibling("moved course"));

@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import testing.FullRun;
 
 /** The launcher with the JBang and the JDK that run these tests, on a script that needs nothing from anywhere. */
 @DisabledOnOs(OS.WINDOWS)
@@ -56,6 +57,7 @@ class RealJBangTest {
 
     /** Whoever names the kernel need not name what the kernel needs. */
     @Test
+    @FullRun
     void aNodeNeedsTheKernelOnly() throws Exception {
         try (var files = Files.list(Path.of("shared/node"))) {
             for (var file : files.toList()) clone.write("shared/node/" + file.getFileName(), Files.readString(file));

@@ -35,6 +35,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import testing.Matrix;
 import tools.jackson.databind.JsonNode;
 
 class SessionTest {
@@ -368,7 +369,7 @@ class SessionTest {
     }
 
     static Stream<String> stages() {
-        return Stage.ALL.stream().map(Stage::id);
+        return Matrix.named(Stage.ALL.stream().map(Stage::id).toList(), "3c", "5c", "6c", "8b", "9c").stream();
     }
 
     @Tag("long")

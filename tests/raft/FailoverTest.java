@@ -12,6 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import testing.EditedSolution;
+import testing.FullRun;
 
 /** From stage 8b on, a connected majority must serve, whichever nodes are missing. */
 class FailoverTest {
@@ -61,7 +62,7 @@ class FailoverTest {
     }
 
     @Test
-    @Tag("long")
+    @FullRun
     void aPlainRaftPassesWithAnElectionTimeoutOfTwoSeconds() throws IOException {
         Check check = slowRaft().check(workspace, "--strict", "--no-story");
 

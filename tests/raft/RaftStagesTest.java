@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import testing.EditedSolution;
+import testing.FullRun;
 import testing.RealTime;
 
 /** Each solution of stage 8 passes its stage, and fails what the next stage adds. */
@@ -70,14 +71,14 @@ class RaftStagesTest {
         assertFailsWith("nonlinearizable", check("challenges/variants/8b-lease.java --no-story"));
     }
 
-    @Tag("long")
     @Test
+    @FullRun
     void aNodeThatIsCutOffForMinutesStaysWithinItsQuota() {
         assertPasses(check("8d --nemesis partition --nemesis-interval 400 --time-limit 900 --rate 0.5 --seed 1"));
     }
 
     @Test
-    @Tag("long")
+    @FullRun
     void allPassWithAnElectionTimeoutOfOneSecond(@TempDir Path workspace) throws IOException {
         for (String stage : STAGES) {
             assertPasses(EditedSolution.of(stage).withElectionTimeout(1000).check(workspace, "--seeds", "20"));
@@ -85,7 +86,7 @@ class RaftStagesTest {
     }
 
     @Test
-    @Tag("long")
+    @FullRun
     void withoutInvariantsAVoteOfAnEarlierTermIsCaught(@TempDir Path workspace) throws IOException {
         var node = EditedSolution.of("8b")
                 .withoutInvariantsAndHints()
@@ -105,7 +106,7 @@ class RaftStagesTest {
     }
 
     @Test
-    @Tag("long")
+    @FullRun
     void aNodeNeedNotServeWhileItsRemovalIsUnconfirmed() {
         assertPasses(check("8e --strict --time-limit 2000 --nemesis-interval 97 --rate 1.2 --seed 6"));
     }
@@ -113,6 +114,7 @@ class RaftStagesTest {
     /** A power loss kills all processes at once, so no peer can make up for a write that the disks have lost. */
     @Test
     @RealTime
+    @FullRun
     void processesKeepAcknowledgedWritesAcrossSigkill() {
         assertPasses(check("8c --processes --seed 1 --nemesis kill,power-loss --nemesis-interval 4 --time-limit 30"));
     }

@@ -4,12 +4,12 @@ import bench.support.ExitCodes;
 import cli.Check;
 import java.io.IOException;
 import java.nio.file.Path;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import testing.EditedSolution;
+import testing.FullRun;
 
 /** What stage 9 does with other options than a plain check's, and how it explains a broken rule. */
 class ShardRulesTest {
@@ -21,7 +21,7 @@ class ShardRulesTest {
     }
 
     @Test
-    @Tag("long")
+    @FullRun
     void anAbandonedLockIsExplainedByTheStepThatTookIt(@TempDir Path workspace) throws IOException {
         EditedSolution.of("9c")
                 .replacing("preparedAtLastLook = prepared;", "")

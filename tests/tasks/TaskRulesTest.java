@@ -4,7 +4,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static testing.Texts.assertContains;
 
+import bench.check.CheckRequest;
+import bench.check.Phase;
+import bench.check.Plan;
+import bench.check.Subject;
 import bench.check.Target;
+import bench.run.Stage;
+import bench.source.NodeSource;
+import bench.source.SourceProblem;
 import bench.support.ExitCodes;
 import cli.Check;
 import java.io.IOException;
@@ -20,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import testing.EditedSolution;
+import testing.Matrix;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.dataformat.toml.TomlMapper;
 import workshop.Setup;
@@ -117,18 +125,63 @@ class TaskRulesTest {
         }
     }
 
+    static Stream<Bug> bugsWithASeed() throws IOException {
+        return bugs().stream().filter(bug -> bug.seed() != null);
+    }
+
+    /** Otherwise the seed would catch a node that a learner's check lets pass. */
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("bugsWithASeed")
+    void aPlainCheckMakesTheRunOfItsSeed(Bug bug) throws SourceProblem {
+        // A plan depends on the stage, and not on the node's code.
+        NodeSource anyNode = NodeSource.read(Path.of("challenges", "1.java"));
+        var target = new Target("Mine.java", anyNode.file(), Stage.find(bug.stage()));
+
+        Plan plan = Plan.of(CheckRequest.of(Subject.simulated(target, anyNode), List.of()));
+
+        List<Long> seeds = plan.batches().stream()
+                .filter(batch -> batch.phase() == Phase.OFFICIAL_RUNS || batch.phase() == Phase.STRESS_RUNS)
+                .flatMap(batch -> batch.seeds().stream())
+                .toList();
+        assertTrue(seeds.contains(bug.seed()), () -> "seed " + bug.seed() + " is not among " + seeds);
+    }
+
+    /** The gate has a bug of each stage, and one for each anomaly. */
+    static List<Bug> bugsToCatch() throws IOException {
+        return Matrix.covering(bugs(), bug -> List.of(bug.stage(), bug.anomaly()));
+    }
+
     @Tag("long")
     @ParameterizedTest(name = "{0}")
-    @MethodSource("bugs")
+    @MethodSource("bugsToCatch")
     void aPlainCheckCatches(Bug bug) throws IOException {
         Path file = bug.file() == null ? bug.editedSolution().writeTo(workspace.folder()) : Path.of(bug.file());
+        assertCaught(bug, file, bug.seed() == null ? List.of() : List.of("--seed=" + bug.seed()));
+    }
+
+    /** The stages from 8e on take longer to check, and their bugs are not about timing. */
+    static List<Bug> raftBugs() throws IOException {
+        List<Bug> edited = bugs().stream()
+                .filter(bug -> bug.stage().matches("8[a-d]") && bug.file() == null)
+                .toList();
+        return Matrix.named(edited, "8a voting: votes twice");
+    }
+
+    /** A bug's seed is for the solution's own timeout, so this makes all runs. */
+    @Tag("long")
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("raftBugs")
+    void aPlainCheckCatchesWithAnElectionTimeoutOfOneSecond(Bug bug) throws IOException {
+        Path file = bug.editedSolution().withElectionTimeout(1000).writeTo(workspace.folder());
+        Check.line("check --no-story", file).exitsWith(ExitCodes.FAIL, "replay: ");
+    }
+
+    private static void assertCaught(Bug bug, Path file, List<String> options) {
         var arguments = new ArrayList<>(List.of("check", "--no-story"));
         if (Target.named(file.toString()).stage().isEmpty()) {
             arguments.add(bug.stage());
         }
-        if (bug.seed() != null) {
-            arguments.add("--seed=" + bug.seed());
-        }
+        arguments.addAll(options);
 
         Check check = Check.run(arguments, file.toString());
 

@@ -24,6 +24,7 @@ import sim.event.Event;
 import sim.event.Trace;
 import sim.fault.Fault;
 import sim.service.Services;
+import testing.Matrix;
 import testing.Runs;
 import tools.gallery.Variant;
 
@@ -40,9 +41,13 @@ final class SurvivalTest {
     private static final int MAX_SEEDS = 5;
 
     static List<Variant> variants() throws SourceProblem {
-        return Variant.all(Path.of("")).stream()
-                .filter(variant -> !variant.survives().isEmpty())
-                .toList();
+        return Matrix.named(
+                Variant.all(Path.of("")).stream()
+                        .filter(variant -> !variant.survives().isEmpty())
+                        .toList(),
+                "3c-hardened",
+                "4-hardened",
+                "5c-hardened");
     }
 
     @ParameterizedTest(name = "{0}")

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import testing.Matrix;
 import testing.Runs;
 import tools.gallery.Exhibit;
 import tools.gallery.Gallery;
@@ -47,15 +48,20 @@ final class VariantsTest {
     }
 
     static List<LookAlike> cleanRuns() throws SourceProblem {
-        return variants().stream()
+        return Matrix.named(variants(), "2-uuid", "3d-hardened", "4-hardened", "5c-hardened", "6c-hardened").stream()
                 .flatMap(variant -> variant.passes().stream().map(run -> new LookAlike(variant.file(), run)))
                 .toList();
     }
 
     static List<Exhibit> exhibits() throws SourceProblem {
-        return variants().stream()
-                .flatMap(variant -> variant.exhibits().stream())
-                .toList();
+        return Matrix.named(
+                variants().stream()
+                        .flatMap(variant -> variant.exhibits().stream())
+                        .toList(),
+                "3c-deadline",
+                "4-one-key-plain",
+                "6c-first-hand",
+                "8b-any-candidate");
     }
 
     /** Ten seconds with a cut every two or so, and one seed that shows something, are enough here. */

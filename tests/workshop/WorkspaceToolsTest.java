@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import testing.CommandResult;
+import testing.FullRun;
 import testing.Jvm;
 
 /** A workspace as other programs see it: Maven, the shell, and the verbs in a process of their own. */
@@ -53,6 +54,7 @@ class WorkspaceToolsTest {
     }
 
     @Test
+    @FullRun
     void aStarterIsAProgram() throws Exception {
         var workspace = Setup.run(COURSE, temp.resolve("my workspace")).workspace();
         var starter = workspace.file(Workspaces.exercise("9c")).toString();

@@ -28,6 +28,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import testing.FullRun;
 
 /**
  * The checkers against Adya's definition, on small random histories: a model holds if in some order of installing the versions no
@@ -274,6 +275,7 @@ class TxnInstallationTest {
      * order has a cycle, and no cycle is there in all of them.
      */
     @Test
+    @FullRun
     void registersAreNotJudgedByWhatCannotBeKnown() {
         var random = new Random(15);
         var checker = new RegisterChecker(List.of("read-uncommitted"), 100, 1);

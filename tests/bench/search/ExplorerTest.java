@@ -39,6 +39,7 @@ import sim.explore.Mishap;
 import sim.explore.Scheduler;
 import sim.explore.Scheduler.Happened;
 import sim.explore.Step.Passing;
+import testing.FullRun;
 import tools.jackson.core.type.TypeReference;
 
 /**
@@ -312,6 +313,7 @@ class ExplorerTest {
         "storing, tell0 tell1 read0, cut-n1",
         "asking, tell0 tell1 read0, crash-n1"
     })
+    @FullRun
     void seesWhatChanceMeets(String node, String operations, String mishap) {
         var subject = Subject.of(node, operations, mishap);
         var met = atRandom(subject);

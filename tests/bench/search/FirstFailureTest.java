@@ -21,6 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import sim.fault.Fault;
+import testing.FullRun;
 import tools.gallery.Exhibit;
 
 /** Which failure a search finds, and that it finds none where a node only looks like a wrong one. */
@@ -65,6 +66,7 @@ final class FirstFailureTest {
 
     /** What those after it meet meanwhile ends no case before it, and is not told of. */
     @Test
+    @FullRun
     void isTheSameHoweverManyCasesAreGoneThroughAtOnce() throws SourceProblem {
         var subject = new Search.Subject(nodes("late-answer"), trial(TRANSACTIONS), Set.of(Fault.PARTITION), 1);
         assertEquals(told(subject, 1), told(subject, 8));

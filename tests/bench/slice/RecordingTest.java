@@ -23,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import sim.event.Trace;
+import testing.Matrix;
 import testing.Runs;
 import tools.gallery.Exhibit;
 import tools.gallery.Gallery;
@@ -114,10 +115,13 @@ class RecordingTest {
 
     /** Leaves out the nodes whose history differs from run to run anyway. */
     static List<Exhibit> exhibits() throws SourceProblem {
-        return Gallery.exhibits(Path.of("")).stream()
-                .filter(exhibit -> exhibit.claims().stream()
-                        .noneMatch(claim -> claim.anomaly().equals(Simulation.NOT_DETERMINISTIC)))
-                .toList();
+        return Matrix.covering(
+                Gallery.exhibits(Path.of("")).stream()
+                        .filter(exhibit -> exhibit.claims().stream()
+                                .noneMatch(claim -> claim.anomaly().equals(Simulation.NOT_DETERMINISTIC)))
+                        .toList(),
+                exhibit -> List.of(
+                        Exhibit.trials(exhibit.run()).getFirst().workload().name()));
     }
 
     @Tag("long")

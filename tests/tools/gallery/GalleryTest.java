@@ -24,6 +24,7 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import testing.Matrix;
 import tools.gallery.Gallery.LookAlike;
 
 /** Each wrong node is caught for what is wrong with it, and a right one beside it is not. */
@@ -42,14 +43,22 @@ final class GalleryTest {
     private static final Pattern LITERAL = Pattern.compile("\"([^\"]+)\"");
 
     static List<Exhibit> exhibits() throws SourceProblem {
-        return Gallery.exhibits(ROOT);
+        return Matrix.covering(Gallery.exhibits(ROOT), GalleryTest::checkersAndAnomalies);
+    }
+
+    private static List<String> checkersAndAnomalies(Exhibit exhibit) {
+        return exhibit.claims().stream()
+                .map(claim -> of(checker(exhibit.run()), claim.anomaly()))
+                .toList();
     }
 
     /** Leaves out a solution in its own stage's official runs, which ExercisesTest judges strictly. */
     static Collection<LookAlike> lookAlikes() throws SourceProblem {
-        return Gallery.lookAlikes(exhibits()).stream()
-                .filter(each -> !each.file().equals(Path.of("challenges", each.run() + ".java")))
-                .toList();
+        return Matrix.covering(
+                Gallery.lookAlikes(Gallery.exhibits(ROOT)).stream()
+                        .filter(each -> !each.file().equals(Path.of("challenges", each.run() + ".java")))
+                        .toList(),
+                each -> List.of(checker(each.run()).getClass().getName()));
     }
 
     @Tag("long")

@@ -12,13 +12,13 @@ import bench.source.SourceProblem;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.TreeSet;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import testing.FullRun;
 import testing.Runs;
 
 /** For each stage up to 6c, the official runs fail the laziest nodes that miss the stage's idea. */
-@Tag("long")
+@FullRun
 final class LazyNodesTest {
     private static final int MAX_SEEDS = 10;
 

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import testing.FullRun;
 
 /** The code that a starter gives to learners neither fails a correct solution nor hides a bug. */
 class CompletedStartersTest {
@@ -54,7 +55,7 @@ class CompletedStartersTest {
 
     /** In these runs, nodes crash between writing a vote and sending it. */
     @Test
-    @Tag("long")
+    @FullRun
     void aCorrectRaftOnTheStartersPasses() {
         Check check = Check.run("check", fileOf("8c").toString(), "--strict", "--test-count", "60", "--no-story");
 

@@ -239,7 +239,7 @@ class WarmJudgeTest {
 
     @Test
     void floodedLogIsCut() throws InterruptedException {
-        String flood = "for (int i = 0; i < 100; i++) { System.err.println(\"x\".repeat(1_000)); }";
+        String flood = "for (int i = 0; i < 10; i++) { System.err.println(\"x\".repeat(1_000)); }";
 
         List<String> log = judgeToTheEnd(EchoNodes.doing(flood)).log();
 

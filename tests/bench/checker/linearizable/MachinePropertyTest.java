@@ -16,9 +16,9 @@ import java.util.Random;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import testing.FullRun;
 
 /** Compares the checker with brute force, which tries every permutation and uses none of a machine's hints. */
 final class MachinePropertyTest {
@@ -32,9 +32,9 @@ final class MachinePropertyTest {
         compare(specimen, 7, 250);
     }
 
-    @Tag("long")
     @ParameterizedTest
     @MethodSource("specimens")
+    @FullRun
     void agreesOnLongerHistories(Specimen<?, ?> specimen) {
         compare(specimen, 10, 2_000);
     }

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import testing.Matrix;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -90,10 +91,12 @@ class BlameTest {
     private record Explanation(String cause, List<String> cited, List<String> printed) {}
 
     static List<Case> cases() throws IOException {
-        return Files.readAllLines(CASES).stream()
-                .filter(row -> !row.isBlank() && !row.startsWith("#"))
-                .map(Case::parse)
-                .toList();
+        return Matrix.covering(
+                Files.readAllLines(CASES).stream()
+                        .filter(row -> !row.isBlank() && !row.startsWith("#"))
+                        .map(Case::parse)
+                        .toList(),
+                each -> List.of(each.cause(), each.shown()));
     }
 
     @ParameterizedTest(name = "{0}")
