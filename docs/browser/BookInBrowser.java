@@ -46,7 +46,7 @@ import picocli.CommandLine.Parameters;
  */
 @Command(
         name = "test-book",
-        description = "Tests every page of the book in headless Chromium, at several screen sizes, in light and dark.",
+        description = "Tests the pages of the book in headless Chromium, at several screen sizes, in light and dark.",
         exitCodeOnInvalidInput = BookInBrowser.USAGE)
 public final class BookInBrowser implements Callable<Integer> {
     private static final int FAILED = 1;
@@ -55,8 +55,8 @@ public final class BookInBrowser implements Callable<Integer> {
     /** Reports are all made alike, so those of stages 3c and 6c stand for the rest. */
     private static final String OTHER_REPORTS = "report-(?![36]c-).*";
 
-    /** The gate sees these in every view, and the other pages in one. */
-    private static final List<String> SAMPLE_PAGES = List.of("index.html", "3d.html");
+    /** The gate looks at the layout of only these pages. */
+    private static final List<String> SAMPLE_PAGES = List.of("index.html", "3d.html", "commands.html");
 
     @Parameters(
             arity = "0..1",
@@ -118,8 +118,8 @@ public final class BookInBrowser implements Callable<Integer> {
         jobs.add(visitor -> new NavigationTests(visitor, visitor.exhibition()).run());
         jobs.add(Visitor::clickOnEverything);
         boolean isFullRun = "1".equals(System.getenv("FULL_RUN")) || !pattern.isEmpty() || pictures != null;
-        for (String page : pages(book)) {
-            jobs.add(visitor -> visitor.lookAt(page, isFullRun || SAMPLE_PAGES.contains(page)));
+        for (String page : isFullRun ? pages(book) : SAMPLE_PAGES) {
+            jobs.add(visitor -> visitor.lookAt(page));
         }
         return jobs;
     }

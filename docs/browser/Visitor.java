@@ -82,15 +82,15 @@ final class Visitor {
         void run(Page page) throws Wrong;
     }
 
-    /** Loads a page once, and tests it at each width in both colour schemes, or else only as a phone shows it. */
-    void lookAt(String name, boolean inEveryView) {
+    /** Loads a page once, and tests it at each width in both colour schemes. */
+    void lookAt(String name) {
         if (reader == null) {
             reader = context(WIDTHS.getFirst()).newPage();
             // Keeps the landing page still while it is inspected.
             reader.emulateMedia(new Page.EmulateMediaOptions().setReducedMotion(ReducedMotion.REDUCE));
         }
-        for (int width : inEveryView ? WIDTHS : List.of(WIDTHS.getLast())) {
-            for (ColorScheme scheme : inEveryView ? SCHEMES : List.of(ColorScheme.LIGHT)) {
+        for (int width : WIDTHS) {
+            for (ColorScheme scheme : SCHEMES) {
                 String view = name + " at " + width + " px, " + scheme.name().toLowerCase();
                 test(view, reader, page -> look(page, name, width, scheme));
             }

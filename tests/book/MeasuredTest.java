@@ -28,6 +28,7 @@ import site.Recipe;
 import site.RunPicture;
 import site.RunPictures;
 import site.SpaceTime;
+import testing.FullRun;
 import testing.Matrix;
 
 /** The files in docs/measured are the ones that pages use, and their commands reproduce them. */
@@ -103,9 +104,13 @@ class MeasuredTest {
         return recipes(Recipe.Kind.FAILURE);
     }
 
+    static List<Recipe> failuresToRepeat() throws IOException {
+        return Matrix.named(failures().toList(), ".*page=3c", ".*page=4", ".*page=5a", ".*page=6a");
+    }
+
     @Tag("long")
     @ParameterizedTest(name = "{0}")
-    @MethodSource("failures")
+    @MethodSource("failuresToRepeat")
     void aFailureHappensAgain(Recipe recipe) throws IOException {
         String output = Check.run(recipe.words()).out();
         assertContains(output, ": " + recipe.command());
@@ -122,9 +127,9 @@ class MeasuredTest {
         return recipes(Recipe.Kind.OUTPUT);
     }
 
-    @Tag("long")
     @ParameterizedTest(name = "{0}", allowZeroInvocations = true)
     @MethodSource("outputs")
+    @FullRun
     void anOutputIsPrintedAgain(Recipe recipe) throws IOException {
         Path again = folder.resolve("again.txt");
         Check.run(recipe.words(), "--text", again.toString());

@@ -26,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 import site.Book;
 import site.SiteFolder;
 import site.TerminalPage;
+import testing.FullRun;
 import testing.Jvm;
 
 /** What {@code book}, {@code read} and {@code list} say on a command line. */
@@ -121,9 +122,9 @@ class VerbsTest {
         assertEquals(1, list.waitFor());
     }
 
-    @Tag("long")
     @Test
     @DisabledOnOs(OS.WINDOWS) // which has its opener wherever the PATH leads
+    @FullRun
     void withoutABrowserTheBookIsBuiltAndItsAddressTold() throws IOException, InterruptedException {
         var site = folder.resolve("site");
         var builder = book(SmallBook.in(folder, "Echo."), "book", "--open", "--out", site.toString());

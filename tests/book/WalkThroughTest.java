@@ -19,11 +19,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import testing.FullRun;
 import testing.RealTime;
 
 /** Runs the commands of chapter 7's walk-through in one shell, and compares their output with the page's. */
 @RealTime
 @DisabledOnOs(OS.WINDOWS)
+@FullRun
 class WalkThroughTest {
     private static final Pattern LISTING = Pattern.compile(
             "^\\[source\\.walk-through,console]\n----\n(.*?)^----$", Pattern.MULTILINE | Pattern.DOTALL);

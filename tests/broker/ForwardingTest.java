@@ -12,10 +12,12 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import testing.FullRun;
 import testing.RealTime;
 
 /** Brokers find each other, and each of them serves every partition. */
 @RealTime
+@FullRun
 class ForwardingTest {
     @Test
     void anyBrokerServesAnyPartitionEvenAfterARestartWithoutSeeds(@TempDir Path folder) throws Exception {

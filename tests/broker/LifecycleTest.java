@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import testing.FullRun;
 import testing.RealTime;
 
 /** A broker starts, refuses to start, stops and recovers. */
@@ -46,6 +47,7 @@ class LifecycleTest {
     }
 
     @Test
+    @FullRun
     void whatWasAcknowledgedSurvivesSigkill() throws Exception {
         String append = """
             {"producer": "p1", "sequence": 0, "records": [{"key": "a", "value": "hello"}]}\

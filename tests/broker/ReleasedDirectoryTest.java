@@ -35,6 +35,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import testing.FullRun;
 import testing.RealTime;
 
 /**
@@ -126,6 +127,7 @@ class ReleasedDirectoryTest {
     /** The upgrade writes one file and renames it, so a crash leaves one of the three states that this test sets up. */
     @Test
     @RealTime
+    @FullRun
     void bothApisReadItAfterACrashAtAnyStepOfTheUpgrade() throws Exception {
         Files.writeString(root.resolve("n0/broker.json.tmp"), "{\"form");
         Files.writeString(root.resolve("n1/broker.json.tmp"), upgradedIdentity("n1"));

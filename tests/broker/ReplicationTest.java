@@ -27,6 +27,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import testing.FullRun;
 import testing.RealTime;
 
 /** Several broker cores together: failover, restarts, joining, moving replicas and catching up. */
@@ -176,6 +177,7 @@ class ReplicationTest {
     }
 
     @Test
+    @FullRun
     void aFollowerCatchesUpWhenItsLogEndsExactlyWhereTheLeadersNowStarts() throws Exception {
         try (var cluster = new CoreCluster(root)) {
             cluster.start("n0", "n1", "n2");
@@ -197,6 +199,7 @@ class ReplicationTest {
     }
 
     @Test
+    @FullRun
     void aJoiningBrokerReceivesTheMetadataAsASnapshot() throws Exception {
         try (var cluster = new CoreCluster(root)) {
             cluster.start("n0");

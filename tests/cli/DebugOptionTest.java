@@ -31,6 +31,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import testing.FullRun;
 import testing.Jvm;
 
 class DebugOptionTest {
@@ -73,7 +74,7 @@ class DebugOptionTest {
     }
 
     @Test
-    @Tag("long")
+    @FullRun
     void theWaitingJvmEndsWithItsParent() throws Exception {
         Process check = startCheck();
         try (BufferedReader output = check.inputReader()) {

@@ -15,6 +15,7 @@ import node.Json;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import testing.FullRun;
 import testing.Jvm;
 
 final class InterruptionTest {
@@ -37,7 +38,7 @@ final class InterruptionTest {
 
     /** What the nodes were about when they were killed is left out. */
     @Test
-    @Tag("long")
+    @FullRun
     void soIsWhatProcessesShowed() throws IOException, InterruptedException {
         var node = Script.node(
                 folder,

@@ -12,11 +12,11 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import testing.FullRun;
 import testing.Jvm;
 
 class OutputTest {
@@ -161,9 +161,9 @@ class OutputTest {
     }
 
     /** The shell may write there before and after us, and so do we. */
-    @Tag("long")
     @ParameterizedTest
     @ValueSource(strings = {"/dev/stdout", "/dev/fd/2"})
+    @FullRun
     void whatTheShellHasOpenedGetsOneDocumentBehindWhatIsThere(String opened) throws Exception {
         var file = Files.writeString(folder.resolve("log"), "before\n");
         var script = "exec 3>>\"$0\"; \"$@\" 1>&3 2>&3; echo after >&3";

@@ -78,6 +78,7 @@ final class SearchTest {
 
     /** That is ten seconds, and nobody awaits anything meanwhile. */
     @Test
+    @FullRun
     void letsACutOutlastADeadline() {
         Check.line("check challenges/variants/3c-deadline.java --search --no-story")
                 .failsWith("    lost: ", "--schedule 2x2/cut-n");

@@ -10,6 +10,7 @@ import node.Json;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import testing.FullRun;
 
 /** Nodes whose runs prove nothing: they refuse, never go quiet, or do not do the same twice. */
 final class UnfitNodesTest {
@@ -72,7 +73,7 @@ final class UnfitNodesTest {
 
     /** With a probe at each of its steps this handler is taken for endless. */
     @Test
-    @Tag("long")
+    @FullRun
     void aBusyHandlerIsNotTakenForChance() throws IOException {
         var busy = "var sum = new Object() { long it; }; for (int i = 0; i < 20_000_000; i++) sum.it += i;";
         check("broadcast", busy + " if (true) return new BroadcastOk();", "--rate 5 --seed 1")
@@ -90,7 +91,7 @@ final class UnfitNodesTest {
     }
 
     @Test
-    @Tag("long")
+    @FullRun
     void runsThatNeverGoQuietAreNoMatterOfTime() throws IOException {
         check("tell", "tell(m.message());", "--search --rate 0")
                 .exitsWith(ExitCodes.VACUOUS, "of the runs never went quiet")

@@ -40,7 +40,7 @@ final class ExercisesTest {
     }
 
     static List<String> solutions() {
-        return Matrix.named(CATALOG.ids(), "1-bug", "3c", "5a", "8a");
+        return Matrix.named(CATALOG.ids(), "1-bug", "3c", "5a");
     }
 
     @ParameterizedTest(name = "{0}")

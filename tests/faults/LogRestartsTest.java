@@ -15,7 +15,6 @@ import java.util.stream.Stream;
 import node.Node;
 import node.RpcError;
 import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -26,6 +25,7 @@ import sim.fault.Act;
 import sim.fault.Cut;
 import sim.fault.Effect;
 import sim.fault.Fault;
+import testing.FullRun;
 import testing.Runs;
 
 /**
@@ -113,9 +113,9 @@ final class LogRestartsTest {
                 .flatMap(answer -> Stream.of(1, 2, 3, 14, 16, 17, 24).map(seed -> Arguments.of(answer, seed)));
     }
 
-    @Tag("long")
     @ParameterizedTest
     @MethodSource("runs")
+    @FullRun
     void leaveOneLogInOneOrder(String answer, int seed) {
         simulator = new Simulator(seed);
         var run = new Run(simulator, answer);

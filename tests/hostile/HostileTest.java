@@ -13,6 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import testing.FullRun;
+import testing.Matrix;
 
 /**
  * Nodes that get hostile lines besides what they are asked: they live on, are right, and hold no more than they would without.
@@ -25,7 +26,7 @@ class HostileTest {
 
     static Stream<String> stagesInSimulation() {
         return WHOLE_DOSE == null
-                ? Stream.of("1", "2", "3e", "4", "5c", "6c")
+                ? Matrix.named(List.of("1", "2", "3e", "4", "5c", "6c"), "4").stream()
                 : Stage.ALL.stream().map(Stage::id);
     }
 

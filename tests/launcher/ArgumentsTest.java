@@ -16,6 +16,7 @@ import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import testing.FullRun;
 
 /** What the user types arrives, and what the program does comes back. */
 @DisabledOnOs(OS.WINDOWS)
@@ -176,6 +177,7 @@ class ArgumentsTest extends WithClone {
 
     @ParameterizedTest
     @ValueSource(strings = {"two  words", "it's", "a\"b", "ünï cödé 😀", "back\\slash", "$HOME*", "-dash", "#a;b&c"})
+    @FullRun
     void theCloneMayHaveAnyName(String name) throws Exception {
         var odd = new Clone(Files.createDirectory(folder.resolve("odd")), name).fetched();
         for (var attempt : List.of("built now", "built before"))

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import testing.FullRun;
 
 /** Where JBang comes from: an installed one, or Maven. For the release archive see {@link ArchiveTest}. */
 @DisabledOnOs(OS.WINDOWS)
@@ -73,6 +74,7 @@ class FetchTest extends Fetching {
 
         @ParameterizedTest
         @ValueSource(strings = {"0.127.9", "0.99.0", "0.126.30", "0.0.1", "''", "nonsense", "1.2.3.4"})
+        @FullRun
         void anOlderOrBrokenOneIsPassedOver(String version) throws Exception {
             clone.command("jbang", SCRIPT.formatted(version));
             clone.fetched();

@@ -11,6 +11,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import testing.FullRun;
 
 /** Any Java file uses the launcher's build cache, and is rebuilt exactly when one of its sources changes. */
 @DisabledOnOs(OS.WINDOWS)
@@ -96,6 +97,7 @@ class JavaFileTest extends WithClone {
 
     @ParameterizedTest
     @CsvSource({"5c.jar, truncate", "5c.jar, delete", "args, truncate", "args, delete", "manifest, delete"})
+    @FullRun
     void aDamagedBuildIsReplaced(String name, String damage) throws Exception {
         var expected = clone.jbang("5c").out();
         var launch = clone.root.resolve("build/launch");

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import testing.FullRun;
 
 /** Where the launcher looks for a JDK, and what it does with one that is too old. */
 @DisabledOnOs(OS.WINDOWS)
@@ -71,6 +72,7 @@ class JdkTest extends WithClone {
                 "home/linuxbrew/.linuxbrew/opt/openjdk/libexec",
                 "Library/Java/JavaVirtualMachines/temurin-25.jdk/Contents/Home"
             })
+    @FullRun
     void theSystemsPlacesAreSearched(String place) throws Exception {
         expect(FakeJdk.in(system.resolve(place), "25.0.1"));
     }

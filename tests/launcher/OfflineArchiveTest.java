@@ -164,6 +164,7 @@ class OfflineArchiveTest {
     }
 
     @Test
+    @FullRun
     void aLearnerSolvesTheFirstExercise() throws Exception {
         assertTrue(succeeds("task", "1").contains("echo"));
         assertFalse(succeeds("hint", "1").isBlank());
@@ -210,6 +211,7 @@ class OfflineArchiveTest {
     }
 
     @Test
+    @FullRun
     void aFileThatJBangRefusesRunsAsAProgram() throws Exception {
         String text = Files.readString(course.resolve("challenges/1.java"))
                 .replace("import node.Node;", "package mine;\n\nimport node.Node;")
@@ -240,6 +242,7 @@ class OfflineArchiveTest {
     }
 
     @Test
+    @FullRun
     void itSaysWhatItLacks() throws Exception {
         List<String> listed = succeeds("catalog", "list")
                 .lines()

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -15,7 +14,7 @@ import testing.FullRun;
 
 /** The launcher with the JBang and the JDK that run these tests, on a script that needs nothing from anywhere. */
 @DisabledOnOs(OS.WINDOWS)
-@Tag("long")
+@FullRun
 class RealJBangTest {
     private static final String STAGE = """
         //JAVA 25+

@@ -4,18 +4,18 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import testing.FullRun;
 
 /**
  * A script that a stock JBang starts from our catalog finds its clone, from any directory. The launcher hands these
  * command lines to the real JBang unchanged, so it does not say where the clone is.
  */
-@Tag("long")
 @DisabledOnOs(OS.WINDOWS)
+@FullRun
 class StockCatalogTest {
     private static final String LOCATION = "shared/bench/support/Location.java";
 

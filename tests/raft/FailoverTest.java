@@ -46,7 +46,7 @@ class FailoverTest {
 
     /** Only n0 and n1 ever stand, like a primary and its backup. */
     @Test
-    @Tag("long")
+    @FullRun
     void aClusterThatNeedsOneOfTwoNodesFails() throws IOException {
         var node = EditedSolution.of("8b")
                 .replacing("void startElection() {", "void startElection() { if (nodes().indexOf(id()) > 1) return;");
@@ -69,9 +69,9 @@ class FailoverTest {
         assertEquals(0, check.exit(), check::toString);
     }
 
-    @Tag("long")
     @ParameterizedTest
     @ValueSource(strings = {"4", "28"})
+    @FullRun
     void aFailoverLeavesTimeToGoBackByOneEntryPerHeartbeat(String seed) throws IOException {
         Check check = slowRaft()
                 .replacing("follower.nextIndex != previousNextIndex", "follower.nextIndex > previousNextIndex")

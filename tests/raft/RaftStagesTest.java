@@ -96,7 +96,7 @@ class RaftStagesTest {
     }
 
     @Test
-    @Tag("long")
+    @FullRun
     void withoutInvariantsAFollowerThatCommitsItsWholeLogIsCaught(@TempDir Path workspace) throws IOException {
         var node = EditedSolution.of("8b")
                 .withoutInvariantsAndHints()

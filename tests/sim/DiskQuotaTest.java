@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import cli.Check;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import testing.FullRun;
 
 /** {@code --disk-quota}, with a node that appends every value to a file. */
 class DiskQuotaTest {
@@ -37,7 +37,7 @@ class DiskQuotaTest {
     }
 
     @Test
-    @Tag("long")
+    @FullRun
     void aProcessHasAQuotaToo() {
         assertOneFailure(Check.run(
                 "check",

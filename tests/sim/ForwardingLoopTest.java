@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import sim.engine.Incidents;
 import sim.runtime.NodeEnded;
+import testing.FullRun;
 
 /** Nodes that forward a request in a loop are stopped early, and nodes that only look similar are not. */
 @Tag("long")
@@ -56,6 +57,7 @@ class ForwardingLoopTest {
     }
 
     @Test
+    @FullRun
     void briefLoopIsTolerated() {
         cluster.execute(() -> {
             n0.sleep(Duration.ofSeconds(10));

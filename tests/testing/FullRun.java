@@ -4,7 +4,7 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import org.junit.jupiter.api.Tag;
 
-/** Marks a long test that the gate leaves out, because another test there covers the same behaviour. */
+/** Marks a long test that the gate leaves out, because another test there covers the same feature. */
 @Retention(RetentionPolicy.RUNTIME)
 @Tag("long")
 @Tag(FullRun.TAG)

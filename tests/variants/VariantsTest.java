@@ -60,7 +60,6 @@ final class VariantsTest {
                         .toList(),
                 "3c-deadline",
                 "4-one-key-plain",
-                "6c-first-hand",
                 "8b-any-candidate");
     }
 

@@ -33,6 +33,7 @@ class WorkspaceToolsTest {
     Path temp;
 
     @Test
+    @FullRun
     void mavenCompilesItBeforeAndAfterCodeIsCarriedForward() throws Exception {
         var workspace = Setup.run(COURSE, temp.resolve("my workspace")).workspace();
         runIn(workspace.folder(), "mvn", "--batch-mode", "compile").assertSucceedsWith("BUILD SUCCESS");

@@ -31,6 +31,8 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import testing.FullRun;
+import testing.Matrix;
 import tools.measure.judge.Histories;
 
 class LinearizabilityTest {
@@ -277,7 +279,8 @@ class LinearizabilityTest {
 
     @ParameterizedTest
     @CsvSource({"3, 6, 20000", "4, 7, 10000", "5, 6, 5000"})
-    void agreesWithEveryPermutation(int processes, int count, int histories) {
+    void agreesWithEveryPermutation(int processes, int count, int inFullRun) {
+        int histories = Matrix.isFullRun() ? inFullRun : inFullRun / 10;
         var random = new Random(4);
         int wrong = 0;
         for (int i = 0; i < histories; i++) {
@@ -381,6 +384,7 @@ class LinearizabilityTest {
     }
 
     @Test
+    @FullRun
     void tenThousandOperationsAreDecidedThoughTensAreOfUnknownOutcome() {
         var history = Histories.ofOneRegister(10_000);
         long unknown = history.operations().stream()

@@ -24,6 +24,7 @@ import java.util.function.Function;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import testing.FullRun;
 
 /**
  * The checkers against the definitions, on small random histories: every dependency by comparing all pairs of transactions, every
@@ -48,6 +49,7 @@ class TxnBruteForceTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3})
+    @FullRun
     void listsAgreeWithTheDefinitions(int seed) {
         var random = new Random(seed);
         agree(

@@ -26,7 +26,6 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import testing.FullRun;
 
@@ -35,7 +34,7 @@ import testing.FullRun;
  * cycle that it forbids is there. All orders are tried. What the checkers cannot know they must not claim; and where they know
  * the order, from lists or because nodes declare it, they must come to the same.
  */
-@Tag("long")
+@FullRun
 class TxnInstallationTest {
     private static final int HISTORIES = 5_000;
 

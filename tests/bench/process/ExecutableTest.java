@@ -27,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import testing.FullRun;
 
 /** Programs made of node files. */
 @Tag("long")
@@ -197,6 +198,7 @@ class ExecutableTest {
     }
 
     @Test
+    @FullRun
     void itIsMadeAgainWhenItsSourceChangesAndOnlyThen() throws Exception {
         var training = folder.resolve("training");
         var companion = Files.writeString(folder.resolve("Step.java"), "//" + STEPS);

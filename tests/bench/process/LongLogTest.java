@@ -8,13 +8,13 @@ import bench.source.SourceProblem;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import testing.FullRun;
 import tools.measure.LongLog;
 
 /** Nodes whose log grows. */
-@Tag("long")
+@FullRun
 class LongLogTest {
     @Test
     void itIsMeasuredAtEachSize(@TempDir Path folder) throws IOException, SourceProblem {

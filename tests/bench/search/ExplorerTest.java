@@ -292,6 +292,7 @@ class ExplorerTest {
         "naming, tell0 tell1 read0, none, true",
         "naming, tell0 tell1, crash-n0, true"
     })
+    @FullRun
     void seesEachOrderOnce(String node, String operations, String mishap, boolean isWhole) {
         var subject = Subject.of(node, operations, mishap);
         var all = bruteForce(subject);

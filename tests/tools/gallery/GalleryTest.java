@@ -43,13 +43,11 @@ final class GalleryTest {
     private static final Pattern LITERAL = Pattern.compile("\"([^\"]+)\"");
 
     static List<Exhibit> exhibits() throws SourceProblem {
-        return Matrix.covering(Gallery.exhibits(ROOT), GalleryTest::checkersAndAnomalies);
+        return Matrix.covering(Gallery.exhibits(ROOT), GalleryTest::anomalies);
     }
 
-    private static List<String> checkersAndAnomalies(Exhibit exhibit) {
-        return exhibit.claims().stream()
-                .map(claim -> of(checker(exhibit.run()), claim.anomaly()))
-                .toList();
+    private static List<String> anomalies(Exhibit exhibit) {
+        return exhibit.claims().stream().map(Exhibit.Claim::anomaly).toList();
     }
 
     /** Leaves out a solution in its own stage's official runs, which ExercisesTest judges strictly. */

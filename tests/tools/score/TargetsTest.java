@@ -8,10 +8,10 @@ import bench.run.Stage;
 import bench.run.Trial;
 import bench.run.Verdict;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import testing.FullRun;
 import testing.Runs;
 
 /** What we ask of our answers, which is far more than the course does. */
@@ -22,7 +22,6 @@ final class TargetsTest {
                 .strict();
     }
 
-    @Tag("long")
     @ParameterizedTest(name = "{0} {1}")
     @CsvSource(delimiter = '|', textBlock = """
         # answer       | options                  | servers | median | max  | lag
@@ -43,6 +42,7 @@ final class TargetsTest {
         6c-hardened    | --rate 100               | 0.1     |        |      |
         6c-hardened    | --node-count 9           | 0.1     |        |      |
         """)
+    @FullRun
     void costsNoMoreThan(
             String answer, String options, double servers, Double medianMillis, Double maxMillis, Double lagMillis) {
         var trial = trial(answer, options);

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import testing.FullRun;
 
 /** All tests share one judge, so each also shows that it works after whatever the previous node did. */
 @Tag("long")
@@ -95,6 +96,7 @@ class WarmJudgeTest {
     }
 
     @Test
+    @FullRun
     void wrongThreadedNodeFailsAndCannotBeSavedAsATest(@TempDir Path folder) throws InterruptedException {
         String wrong = EchoNodes.THREADED.replace("request.echo()", "\"wrong\"");
         assertInstanceOf(Judgement.Failed.class, judgeToTheEnd(wrong));
@@ -107,6 +109,7 @@ class WarmJudgeTest {
     }
 
     @Test
+    @FullRun
     void newSubmissionEndsTheProcessesOfAThreadedNode() throws InterruptedException {
         var endless = new Submission("1", List.of("--time-limit", "3600"), "Stage1.java", EchoNodes.THREADED);
         BlockingQueue<JudgeEvent> cancelled = submit(endless);

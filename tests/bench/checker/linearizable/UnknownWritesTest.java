@@ -17,8 +17,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import testing.FullRun;
 
 /** What is settled before the search makes no difference to what it finds. */
 final class UnknownWritesTest {
@@ -53,8 +53,8 @@ final class UnknownWritesTest {
         return calls;
     }
 
-    @Tag("long")
     @Test
+    @FullRun
     void whatIsSettledChangesNoVerdict() {
         var random = new Random(1);
         int wrong = 0;

@@ -29,6 +29,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import sim.event.Trace;
 import sim.fault.Fault;
+import testing.FullRun;
 import testing.Runs;
 
 /** A failure becomes small, stays what it was, and always becomes the same. */
@@ -102,8 +103,8 @@ class ShrinkerTest {
     }
 
     /** The race shows once in thousands of operations, and never in a short run without delays. */
-    @Tag("long")
     @Test
+    @FullRun
     void aRareRaceShrinksWithDelayedMessages() throws SourceProblem {
         var subject = subject("tests/bench/explain/nodes/log-skips-hole.java", "5b");
         var original = subject.firstFailure();
