@@ -11,8 +11,13 @@ import bench.history.Operation;
 import bench.history.TimeOrder;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Queue;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * A history from outside the simulator, such as that of real threads or a real database. Any thread may add to it.
@@ -23,6 +28,11 @@ public final class RecordedHistory<Q> {
     static final String UNDECIDED_ADVICE =
             "Use fewer clients or a shorter run, or override key, isReadOnly, canIgnore or timeLimit in the state"
                     + " machine.";
+
+    /** A history that is written by hand often has one or two operations that time out on purpose. */
+    private static final int MIN_FAILED_ATTEMPTS = 3;
+
+    private static final Pattern WORD = Pattern.compile("\\b[A-Za-z_]+\\b");
 
     /** An operation that may throw a checked exception, as JDBC calls do. */
     @FunctionalInterface
@@ -48,6 +58,19 @@ public final class RecordedHistory<Q> {
         Entry(String client, Event request) {
             this.client = client;
             this.request = request;
+        }
+
+        /** Returns the request's class, or the first word without digits of a string or an enum constant. */
+        String kind() {
+            Object value = request.value();
+            if (value == null || value instanceof String || value instanceof Enum) {
+                return WORD.matcher(String.valueOf(value))
+                        .results()
+                        .map(MatchResult::group)
+                        .findFirst()
+                        .orElse("request");
+            }
+            return value.getClass().getSimpleName();
         }
     }
 
@@ -89,7 +112,10 @@ public final class RecordedHistory<Q> {
     public History<Exchange> history() {
         requireUnmodified(
                 "after it was recorded; record a copy, and do not reuse a buffer or return a live collection");
-        List<Entry> recorded = List.copyOf(entries);
+        return historyOf(List.copyOf(entries));
+    }
+
+    private static History<Exchange> historyOf(List<Entry> recorded) {
         long origin = recorded.stream()
                 .mapToLong(entry -> entry.request.nanos())
                 .min()
@@ -124,7 +150,8 @@ public final class RecordedHistory<Q> {
     }
 
     /**
-     * @throws AssertionError if the history is not linearizable, if that is undecided, or if nothing succeeded
+     * @throws AssertionError if the history is not linearizable, if that is undecided, or if some kind of request
+     *     neither succeeded nor had a visible effect in three or more attempts
      * @throws IllegalArgumentException if the machine, a request or a reply breaks a rule of {@link StateMachine}
      */
     public void assertLinearizable(StateMachine<?, Q> machine) {
@@ -139,5 +166,23 @@ public final class RecordedHistory<Q> {
         if (findings.vacuous() != null) {
             throw new AssertionError("this history proves nothing: " + findings.vacuous());
         }
+        requireEvidenceOfEachKind(machine);
+    }
+
+    /** Requests with an unknown outcome are evidence only if some reply cannot be explained without them. */
+    private void requireEvidenceOfEachKind(StateMachine<?, Q> machine) {
+        Map<String, List<Entry>> byKind =
+                entries.stream().collect(Collectors.groupingBy(Entry::kind, TreeMap::new, Collectors.toList()));
+        byKind.forEach((kind, attempts) -> {
+            if (attempts.size() < MIN_FAILED_ATTEMPTS || attempts.stream().anyMatch(entry -> entry.reply != null)) {
+                return;
+            }
+            History<Exchange> others = historyOf(
+                    entries.stream().filter(entry -> !entry.kind().equals(kind)).toList());
+            if (new MachineChecker<>(machine).verdict(others) == MachineChecker.Verdict.LINEARIZABLE) {
+                throw new AssertionError("this history proves nothing: no " + kind + " succeeded in " + attempts.size()
+                        + " attempts. Find out why they threw or timed out.");
+            }
+        });
     }
 }

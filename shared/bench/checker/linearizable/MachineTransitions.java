@@ -2,13 +2,28 @@ package bench.checker.linearizable;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.UnaryOperator;
 
 /** Presents a user's state machine to the search, and refuses one that would mislead it. */
 final class MachineTransitions<S, Q>
         implements Transitions<MachineTransitions.State<S>, MachineTransitions.Observed<Q>> {
     /** @param reply may be {@link Step#UNKNOWN} */
-    record Observed<Q>(Q request, Object reply) {}
+    record Observed<Q>(Q request, Object reply) {
+        /** The search takes equal operations for interchangeable, but a step can see the order of a request's set. */
+        @Override
+        public boolean equals(Object other) {
+            return other instanceof Observed<?> observed
+                    && Objects.equals(request, observed.request)
+                    && Objects.equals(reply, observed.reply)
+                    && Values.fingerprint(request) == Values.fingerprint(observed.request);
+        }
+
+        @Override
+        public int hashCode() {
+            return Objects.hash(request, reply);
+        }
+    }
 
     /** A user's state, compared by content. The fingerprint is the one that it had when the machine returned it. */
     record State<S>(S value, int fingerprint) {
@@ -70,7 +85,7 @@ final class MachineTransitions<S, Q>
             return before;
         }
         S merged = representative.apply(value);
-        boolean isUnchanged = merged == before.value() || (merged != value && Values.same(value, before.value()));
+        boolean isUnchanged = merged == before.value() || (merged != value && new State<>(value).equals(before));
         return isUnchanged ? before : new State<>(merged);
     }
 

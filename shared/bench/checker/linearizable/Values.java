@@ -5,6 +5,7 @@ import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -15,7 +16,7 @@ import java.util.SequencedSet;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
-import java.util.stream.Collectors;
+import java.util.Spliterator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import node.Json;
@@ -26,8 +27,8 @@ import tools.jackson.databind.JsonNode;
  * part, and whole numbers by value. Any other object is compared with its own {@code equals}.
  */
 public final class Values {
-    /** The content of a value that has parts. */
-    private record Composite(Class<?> type, Object parts) {
+    /** The content of a value that has parts. The size counts elements of a set that have the same content. */
+    private record Composite(Class<?> type, Object parts, int size) {
         @Override
         public String toString() {
             return (type.isRecord() ? type.getSimpleName() : "") + parts;
@@ -51,16 +52,25 @@ public final class Values {
     private static int hash(Object value) {
         Optional<? extends Collection<?>> parts = parts(value);
         if (parts.isEmpty()) {
-            return Objects.hashCode(value);
+            // A step can tell the Long 7 from the Integer 7.
+            return Objects.hashCode(value)
+                    + (value instanceof Number ? value.getClass().getName().hashCode() : 0);
         }
-        boolean isSequenced = value instanceof SequencedSet || value instanceof SequencedMap;
-        int factor = isUnordered(value) && !isSequenced ? 1 : 31;
+        int factor = isUnordered(value) && !hasIterationOrder(value) ? 1 : 31;
         int hash = 0;
         for (Object part : parts.get()) {
             int spread = (hash(part) + 1) * 0x9e3779b9;
             hash = factor * hash + (spread ^ spread >>> 15);
         }
         return hash;
+    }
+
+    /** The type does not tell, because a view such as {@code unmodifiableSet} hides it. The spliterator does. */
+    private static boolean hasIterationOrder(Object setOrMap) {
+        Collection<?> elements = setOrMap instanceof Map<?, ?> map ? map.keySet() : (Collection<?>) setOrMap;
+        return setOrMap instanceof SequencedSet
+                || setOrMap instanceof SequencedMap
+                || elements.spliterator().hasCharacteristics(Spliterator.ORDERED);
     }
 
     static boolean same(Object one, Object other) {
@@ -79,9 +89,21 @@ public final class Values {
         }
         List<Object> contents = parts.get().stream().map(Values::content).toList();
         if (isUnordered(value)) {
-            return new Composite(Set.class, contents.stream().collect(Collectors.toSet()));
+            return new Composite(kindOf(value), new HashSet<>(contents), contents.size());
         }
-        return new Composite(value instanceof Record ? value.getClass() : List.class, contents);
+        return new Composite(kindOf(value), contents, contents.size());
+    }
+
+    /** Values of different kinds differ even if their parts are the same, as an empty set and an empty map do. */
+    private static Class<?> kindOf(Object value) {
+        return switch (value) {
+            case Set<?> _ -> Set.class;
+            case Map<?, ?> _ -> Map.class;
+            case Optional<?> _ -> Optional.class;
+            case JsonNode _ -> JsonNode.class;
+            case Record _ -> value.getClass();
+            default -> List.class;
+        };
     }
 
     /** Returns the innermost parts of a value, except null. */
