@@ -158,11 +158,30 @@ record MissingValue(
         // In a register, replacing a value is what a write is for.
         boolean isRegister =
                 Set.of("write", "cas", "txn").contains(value.request().type());
+        // A transaction that only reads may still touch an outbox, by adding an empty batch to it.
+        boolean isSource = read.reads(gain.cell()) && !(isRegister && isChangedByReader(gain.cell()));
+        if (!gain.cell().isInStore() && !isSource) {
+            passedThrough(gain);
+            return;
+        }
         facts.say(stored + ". Then " + memory.describe(removal)).show(removal.event());
         if (isGoneFromNode && !isRegister) {
             facts.because(Cause.OVERWRITTEN);
         }
         why().changed(removal.event());
+    }
+
+    private boolean isChangedByReader(Cell cell) {
+        return read.inputs().stream()
+                .filter(write -> write.cell().equals(cell))
+                .flatMap(write -> memory.graph().taskOf(write.event()).stream())
+                .anyMatch(read.tasks()::contains);
+    }
+
+    /** A field that the reply was not made from, such as an outbox, may well be meant to lose the value. */
+    private void passedThrough(Write gain) {
+        facts.say(gain.node() + " had " + value + ", but later " + Words.reply(read.reply()));
+        memory.graph().taskOf(gain.event()).ifPresent(task -> whyNot().ifPresent(whyNot -> whyNot.stored(task)));
     }
 
     /** The value reached the node that composed the reply, but no cell is known to have held it in time. */

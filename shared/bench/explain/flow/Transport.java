@@ -82,13 +82,15 @@ record Transport(Memory memory, Value value, ForwardSlice trail, String target, 
                 .orElse("it never arrived");
     }
 
-    /** Returns a query of the target that a node answered without the value, although it had the value. */
+    /** Returns a query of the target that a node answered without the value, from a field that held it. */
     private Optional<TracedMessage> unansweredQuery() {
         return memory.graph().messages().stream()
                 .filter(query -> query.src().equals(target)
                         && trail.isQuery(query)
                         && !query.replies().isEmpty())
                 .filter(query -> trail.holdingsAt(query.dest()).stream()
+                        .filter(holding ->
+                                new BackwardSlice(memory, query.replies().getFirst()).reads(holding.cell()))
                         .anyMatch(holding -> holding.covers(
                                 query.sent(), query.replies().getFirst().sent())))
                 .filter(query -> !value.mayBeIn(query.replies().getFirst()))

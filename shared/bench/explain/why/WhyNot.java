@@ -141,7 +141,7 @@ public final class WhyNot {
 
         Stream<Omission> onArrival = arrival.stream()
                 .flatMap(task -> Stream.concat(
-                        omissions(task, Omission.SENDS),
+                        omissions(task, Omission.SENDS).filter(each -> !storedInstead(each)),
                         omissions(task, Omission.STORES).filter(this::testsValue)));
         Stream<Omission> later = background(sender).flatMap(task -> nearValue(task, Omission.SENDS));
         return report(Stream.concat(onArrival, later)
@@ -150,6 +150,14 @@ public final class WhyNot {
                         .filter(each -> !isAboutAnotherNode(each, target))
                         .filter(each -> testsValue(each) || !wasMadeUpFor(each)))
                 || new LateTimers(graph, this::hadValue, facts).report(sender, after, before);
+    }
+
+    /** Whether the branch chose to keep the value, as the owner of a key does. */
+    private static boolean storedInstead(Omission omission) {
+        return omission.step()
+                .fork()
+                .flatMap(fork -> fork.takenUse(Omission.STORES))
+                .isPresent();
     }
 
     private static String variableOf(Step write) {
@@ -267,11 +275,7 @@ public final class WhyNot {
                 why.explain(condition.map(Condition::operands).orElseGet(omission::arguments));
             }
             // The branch may well be right if it stored the value instead, or if its operands came from elsewhere.
-            boolean isChoice = omission.step()
-                    .fork()
-                    .flatMap(fork -> fork.takenUse(Omission.STORES))
-                    .isPresent();
-            if (!isChoice && facts.detailCount() == details) {
+            if (!storedInstead(omission) && facts.detailCount() == details) {
                 facts.blame(tests.stream().findFirst().orElse(omission.step()).place());
             }
         });
