@@ -36,7 +36,8 @@ record TestId(Class<?> type, String method) {
 
     /** Naming a seed would skip the small runs. They come first, so the whole test soon repeats such a failure. */
     String replayCommand(Run run) {
-        return run.phase() == Phase.SMALL_RUNS ? command() : replayCommand(run.seed());
+        boolean needsWholeCheck = run.phase() == Phase.SMALL_RUNS || run.phase() == Phase.EXTRA_RUNS;
+        return needsWholeCheck ? command() : replayCommand(run.seed());
     }
 
     private String command() {

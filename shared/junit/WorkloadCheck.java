@@ -158,6 +158,7 @@ public final class WorkloadCheck {
                     .equals(runs.target().trials(runs.options()).getFirst().limits());
             return runs.target().trials(Arguments.normalised(options)).stream()
                     .map(official -> firstTrial()
+                            .with(official.workload())
                             .with(official.options())
                             .with((hasOwnLimits ? firstTrial() : official).limits()))
                     .toList();
@@ -296,7 +297,7 @@ public final class WorkloadCheck {
     /**
      * Runs the seeds in order, until one fails.
      *
-     * @throws WorkloadFailure if a run fails
+     * @throws WorkloadFailure if a run fails. Outside a stage, an uncaught exception in a node fails it too.
      * @throws AssertionError if the node cannot be compiled or constructed, if every run is vacuous, or if a state
      *     machine leaves a run undecided
      */
@@ -317,7 +318,13 @@ public final class WorkloadCheck {
                 case FAIL ->
                     throw new FailedCheck(Explanations.of(result, Monitor.silent()), test, settings).explained();
                 case VACUOUS -> throw vacuous(result.firstOfVacuousSeries().orElseThrow());
-                case PASS -> printFirstWarnings(result);
+                case PASS -> {
+                    Optional<CheckResult> threw = UncaughtExceptions.asFailure(result);
+                    if (threw.isPresent()) {
+                        throw new FailedCheck(threw.get(), test, settings).unexplained();
+                    }
+                    printFirstWarnings(result);
+                }
             }
         } catch (SourceProblem e) {
             throw new AssertionError(e.getMessage());

@@ -35,6 +35,15 @@ class DependencyTest {
         CHECKER("bench.checker..", "bench.history", "node"),
         EDN("bench.edn", "bench.checker..", "bench.history", "node"),
         WORKLOAD("bench.workload", "bench.edn", "sim.fault", "bench.checker..", "bench.history", "node"),
+        AUDIT("bench.audit", "bench.workload", "bench.checker..", "bench.history"),
+        TASK(
+                "bench.task",
+                "bench.audit",
+                "bench.workload",
+                "bench.edn",
+                "sim.fault",
+                "bench.checker..",
+                "bench.history"),
         PROCESS("bench.process"),
         SOURCE("bench.source", "sim.runtime", "node"),
         LAUNCH("bench.launch", "bench.workload", "bench.source", "bench.process", "sim.service", "node", "kv"),
@@ -46,6 +55,7 @@ class DependencyTest {
         BACKEND("bench.backend", "sim.engine", "sim.event", "sim.runtime", "bench.process", "bench.history", "node"),
         RUN(
                 "bench.run",
+                "bench.task",
                 "sim..",
                 "bench.backend",
                 "bench.source",
@@ -198,6 +208,7 @@ class DependencyTest {
                 "bench.history"),
         CHECK(
                 "bench.check",
+                "bench.task",
                 "class sim.nemesis.Minorities",
                 "class sim.nemesis.GroupOutages",
                 "bench.backend",
@@ -216,6 +227,7 @@ class DependencyTest {
                 "bench.search"),
         DEBUG(
                 "bench.debug",
+                "bench.task",
                 "bench.run",
                 "bench.source",
                 "bench.process",
@@ -224,6 +236,7 @@ class DependencyTest {
                 "bench.checker"),
         REGRESSION(
                 "bench.regression",
+                "bench.task",
                 "bench.explain.limits",
                 "bench.report",
                 "bench.run",

@@ -42,6 +42,8 @@ class DeterminismTest {
                     "bench.history..",
                     "bench.checker..",
                     "bench.workload..",
+                    "bench.audit",
+                    "bench.task",
                     "bench.source..",
                     "sim..",
                     "bench.run..")

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static testing.Texts.assertContains;
 
 import bench.explain.Explanation;
 import bench.explain.ExplanationText;
@@ -73,6 +74,21 @@ class WorkloadCheckTest {
         }
     }
 
+    static final class ThrowsNowAndThen extends Node {
+        ThrowsNowAndThen() {
+            on(Generate.class, _ -> new GenerateOk("id" + random().nextLong() / random().nextInt(3)));
+        }
+    }
+
+    static final class LogsAnException extends Node {
+        LogsAnException() {
+            on(Generate.class, _ -> {
+                log("java.io.IOException: handled\n\tat Store.load(Store.java:7)");
+                return new GenerateOk("id" + random().nextLong());
+            });
+        }
+    }
+
     static final class NeedsAnArgument extends Node {
         NeedsAnArgument(int argument) {}
     }
@@ -85,6 +101,17 @@ class WorkloadCheckTest {
     @Test
     void theJudgeReplacesTheClockAndRandomnessOfAClass() {
         run(uniqueIds(RandomIds.class).seeds(2));
+    }
+
+    @Test
+    void onlyAnExceptionThatEscapesFailsTheTest() {
+        run(uniqueIds(LogsAnException.class).seeds(1));
+
+        var failure = assertThrows(
+                WorkloadFailure.class,
+                () -> run(uniqueIds(ThrowsNowAndThen.class).seeds(1)));
+
+        assertContains(failure.getMessage(), "ArithmeticException", "WorkloadCheckTest.java:");
     }
 
     @Test

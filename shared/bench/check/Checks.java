@@ -9,9 +9,11 @@ import bench.run.Seeds;
 import bench.run.Trial;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongConsumer;
@@ -57,17 +59,33 @@ public final class Checks {
             runPhase(phase);
             if (phase == Phase.SMALL_RUNS && !isOver()) {
                 overlapWarnings = finished.getOrDefault(new OverlappingRuns(request), List.of()).stream()
-                        .filter(Run::isSmallWithWarning)
+                        .filter(Run::isOwnRunWithWarning)
                         .toList();
                 finished.clear();
             }
         }
+        keepOnlyNewFindingOf(new ExtraRuns(request));
         var series = new ArrayList<>(finished.values());
         if (!overlapWarnings.isEmpty() && runsSoFar().noneMatch(Run::failed)) {
             series.add(overlapWarnings);
         }
         Duration elapsed = Duration.ofNanos(System.nanoTime() - startNanos);
         return new CheckResult(request, List.copyOf(series), elapsed, monitor.isStopped(), Optional.empty());
+    }
+
+    /** Reduces a series to its failure, or else to its first run with a warning that no other series has. */
+    private void keepOnlyNewFindingOf(RunSeries series) {
+        List<Run> runs = Objects.requireNonNullElse(finished.remove(series), List.of());
+        List<String> known =
+                runsSoFar().flatMap(run -> anomalyTypes(run).stream()).toList();
+        runs.stream()
+                .filter(run -> run.failed() || !known.containsAll(anomalyTypes(run)))
+                .max(Comparator.comparing(Run::failed))
+                .ifPresent(run -> finished.put(series, List.of(run)));
+    }
+
+    private static List<String> anomalyTypes(Run run) {
+        return run.outcome().anomalies().stream().map(Anomaly::type).toList();
     }
 
     private boolean isOver() {

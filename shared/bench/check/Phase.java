@@ -7,6 +7,8 @@ public enum Phase {
     OFFICIAL_RUNS,
     /** The further seeds of an exercise's official runs. */
     MORE_SEEDS,
+    /** The result keeps one of the {@link ExtraRuns} only if it found something new. */
+    EXTRA_RUNS,
     STRESS_RUNS,
     SEARCH,
     EXPLANATION

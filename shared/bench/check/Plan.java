@@ -69,9 +69,19 @@ public record Plan(CheckRequest request, List<Batch> batches) {
         var batches = new ArrayList<Batch>();
         if (isSimulated(request) && !target.isAnswer() && request.seeds() instanceof SeedChoice.Default) {
             batches.addAll(small(request));
+            batches.addAll(extra(request));
         }
         batches.addAll(isStressed(request) ? List.of(stress(request)) : official(request));
+        batches.sort(Comparator.comparing(Batch::phase));
         return batches;
+    }
+
+    /** Stress runs vary their length and rate anyway, and an exercise with options is about one known bug. */
+    private static List<Batch> extra(CheckRequest request) {
+        if (isStressed(request) || !request.options().isEmpty()) {
+            return List.of();
+        }
+        return List.of(new Batch(Phase.EXTRA_RUNS, new ExtraRuns(request), ExtraRuns.SEEDS, false));
     }
 
     /** Stress runs have several clients per node, so their stages need no overlapping runs. */
@@ -116,6 +126,7 @@ public record Plan(CheckRequest request, List<Batch> batches) {
         var batches = new ArrayList<Batch>();
         if (isSimulated(request)) {
             batches.addAll(small(request));
+            batches.addAll(extra(request));
         }
         int firstCount = isSimulated(request) ? 1 : request.subject().runner().parallelism();
         for (Trial trial : request.trials()) {

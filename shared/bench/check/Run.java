@@ -6,6 +6,7 @@ import bench.run.Trial;
 import bench.run.Verdict;
 import bench.support.Repository;
 import bench.support.Shell;
+import bench.task.TaskWorkload;
 import bench.workload.AdministeredWorkload;
 import bench.workload.MachineWorkload;
 import bench.workload.Workload;
@@ -27,15 +28,16 @@ public record Run(Phase phase, Trial trial, List<String> options, Outcome outcom
     }
 
     /** The official runs may not show such a warning, so it needs its own replay command. */
-    public boolean isSmallWithWarning() {
-        return phase == Phase.SMALL_RUNS && !failed() && !outcome.anomalies().isEmpty();
+    public boolean isOwnRunWithWarning() {
+        return (phase == Phase.SMALL_RUNS || phase == Phase.EXTRA_RUNS)
+                && !failed()
+                && !outcome.anomalies().isEmpty();
     }
 
     /** A state machine's violation is harder to decide than a correct run, so no other seed can vouch for this one. */
     public boolean isUndecided() {
-        Workload<?> judged = trial.workload() instanceof AdministeredWorkload<?> administered
-                ? administered.base()
-                : trial.workload();
+        Workload<?> workload = TaskWorkload.withoutTask(trial.workload());
+        Workload<?> judged = workload instanceof AdministeredWorkload<?> administered ? administered.base() : workload;
         return judged instanceof MachineWorkload
                 && !outcome.opinion().findings().undecided().isEmpty();
     }

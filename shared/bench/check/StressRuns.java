@@ -7,6 +7,7 @@ import bench.run.StageRuns;
 import bench.run.Stress;
 import bench.run.StressStyle;
 import bench.run.Trial;
+import bench.task.TaskWorkload;
 import bench.workload.Options;
 import bench.workload.Options.LatencyDist;
 import java.time.Duration;
@@ -78,7 +79,7 @@ public final class StressRuns implements RunSeries {
      * @param given Maelstrom's options from the command line
      */
     StressRuns(Target target, List<Trial> trials, List<String> given, Backend backend) {
-        this.base = trials.getLast();
+        this.base = trials.getLast().with(TaskWorkload.audited(trials.getLast().workload()));
         this.given = given;
         this.backend = backend;
         this.allowed = allowedFaults(target).stream()

@@ -7,13 +7,19 @@ import bench.support.Repository;
 import bench.support.Shell;
 import bench.support.Spelling;
 import bench.support.UserError;
+import bench.task.Task;
+import bench.task.TaskWorkload;
+import bench.workload.Options;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import sim.fault.Fault;
@@ -25,6 +31,9 @@ import sim.fault.Fault;
  * @param stage the stage whose runs are made; empty where the command line says all there is to say
  */
 public record Target(String name, Path file, Optional<Stage> stage) {
+    /** Parsing a command line takes about as long as a small run. */
+    private static final Map<Stage, List<Options>> OFFICIAL_OPTIONS = new ConcurrentHashMap<>();
+
     /** @throws UserError where {@code word} is neither a stage nor a file */
     public static Target named(String word) {
         var stage = Stage.find(word);
@@ -152,12 +161,29 @@ public record Target(String name, Path file, Optional<Stage> stage) {
             if (stage.isEmpty()) return List.of(judgeable(Arguments.trial("", requireWorkload(given))));
             var words = withChapter(given, stage.get());
             return stage.get().runs().stream()
-                    .map(run -> judgeable(run.with(words)))
+                    .map(run -> judgeable(withTask(run.with(words), stage.get())))
                     .distinct() // --faults may leave two runs nothing to differ in
                     .toList();
         } catch (IllegalArgumentException e) {
             throw new UserError(e.getMessage());
         }
+    }
+
+    /** Options that ask for other guarantees than the stage's leave the verdict to the workload's checker. */
+    private static Trial withTask(Trial trial, Stage stage) {
+        Options asked = trial.options();
+        List<Options> official = OFFICIAL_OPTIONS.computeIfAbsent(stage, Target::officialOptions);
+        boolean hasSameGuarantees = asked.workload().equals(official.getFirst().workload())
+                && asked.consistencyModels().equals(official.getFirst().consistencyModels())
+                && Objects.equals(asked.availability(), official.getFirst().availability());
+        return Task.of(stage.id())
+                .filter(_ -> hasSameGuarantees)
+                .map(task -> trial.with(new TaskWorkload<>(trial.workload(), task, !official.contains(asked))))
+                .orElse(trial);
+    }
+
+    private static List<Options> officialOptions(Stage stage) {
+        return stage.runs().stream().map(run -> run.with(List.of()).options()).toList();
     }
 
     /** @throws UserError where one of the options given says nothing to any of the trials */

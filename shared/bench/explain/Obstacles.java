@@ -14,6 +14,9 @@ public final class Obstacles {
     private static final Set<String> EARLY_CONFIRMATIONS =
             Set.of(AuditVerdict.FALSE_MOVE, MembershipWorkload.NO_CATCH_UP);
 
+    /** In lines of the history. Shrinking a failure that first shows after more takes minutes, and gains little. */
+    private static final int LATEST_FIRST_SIGN = 80_000;
+
     private Obstacles() {}
 
     /** Returns why a failed run cannot be explained, or nothing if it can. */
@@ -45,6 +48,13 @@ public final class Obstacles {
         }
         if (Simulation.isOfTheSource(gravest)) {
             return Optional.of("the problem is in the source file, not in a particular run");
+        }
+        if (gravest.evidence().lines().stream()
+                .anyMatch(line ->
+                        LATEST_FIRST_SIGN < line && line < outcome.history().finalPhase())) {
+            return Optional.of(
+                    "this failure took tens of thousands of operations to appear. Look for a value that overflows,"
+                            + " wraps around or collides");
         }
         return Optional.empty();
     }

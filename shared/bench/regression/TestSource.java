@@ -6,11 +6,13 @@ import bench.run.Limits;
 import bench.run.Outcome;
 import bench.run.Schedule;
 import bench.run.Script;
+import bench.run.Stage;
 import bench.run.Stress;
 import bench.run.StressStyle;
 import bench.run.Strictness;
 import bench.run.Trial;
 import bench.run.Verdict;
+import bench.task.TaskWorkload;
 import bench.workload.Workloads;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -87,8 +89,7 @@ final class TestSource {
         String annotation = java.type("org.junit.jupiter.api.Test");
         String check = java.type("junit.WorkloadCheck");
         String node = java.call(java.type(TestProject.class) + ".file", nodeFile);
-        String workload = java.call(
-                java.type(Workloads.class) + ".named", trial.workload().name());
+        String workload = workload();
         addSettings();
         calls.add(".scenario(" + JavaExpressions.wholeNumber(seed) + ")");
         trial.script().ifPresent(script -> script.cues().forEach(this::addOperation));
@@ -111,6 +112,14 @@ final class TestSource {
                 node,
                 workload,
                 calls.stream().map(call -> CALL_INDENT + call).collect(Collectors.joining("\n")));
+    }
+
+    private String workload() {
+        if (trial.workload() instanceof TaskWorkload<?> posed) {
+            String factory = posed.audits() ? ".auditedWorkloadOf" : ".workloadOf";
+            return java.call(java.type(Stage.class) + factory, posed.task().stage());
+        }
+        return java.call(java.type(Workloads.class) + ".named", trial.workload().name());
     }
 
     private void addSettings() {

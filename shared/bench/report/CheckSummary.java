@@ -20,6 +20,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -52,6 +53,9 @@ public record CheckSummary(
         Double worstLagMs)
         implements Result {
     private static final int LOG_ENTRIES = 3;
+
+    /** What differs between the seeds: numbers, and the example after a colon. */
+    private static final Pattern DETAILS_OF_REMARK = Pattern.compile("(?s):.*|[\\d.,]+");
 
     public record Messages(double all, double servers) {}
 
@@ -86,7 +90,7 @@ public record CheckSummary(
                 result.explanation().map(Found::explanation).orElse(null),
                 result.elapsed().toNanos() / 1e9,
                 result.runs()
-                        .filter(run -> run.isSmallWithWarning() && result.verdict() != Verdict.FAIL)
+                        .filter(run -> run.isOwnRunWithWarning() && result.verdict() != Verdict.FAIL)
                         .findFirst()
                         .or(result::decisiveRun)
                         .filter(run -> run.phase() != Phase.OFFICIAL_RUNS)
@@ -139,17 +143,18 @@ public record CheckSummary(
                 .toList();
     }
 
-    /** Returns the remarks of the first run that has some and did not fail. */
+    /** Returns the first remark of each kind, from the runs that did not fail. */
     private static List<String> remarks(List<Outcome> outcomes) {
+        var byKind = new LinkedHashMap<String, String>();
         for (Outcome outcome : outcomes) {
-            List<String> remarks = outcome.opinion().remarks();
-            if (outcome.verdict() != Verdict.FAIL && !remarks.isEmpty()) {
-                return remarks.stream()
-                        .map(remark -> "in seed " + outcome.seed() + ", " + remark)
-                        .toList();
+            if (outcome.verdict() != Verdict.FAIL) {
+                for (String remark : outcome.opinion().remarks()) {
+                    String kind = DETAILS_OF_REMARK.matcher(remark).replaceAll("");
+                    byKind.putIfAbsent(kind, "in seed " + outcome.seed() + ", " + Excerpt.kept(remark));
+                }
             }
         }
-        return List.of();
+        return List.copyOf(byKind.values());
     }
 
     private static List<String> log(CheckResult result) {

@@ -116,7 +116,7 @@ public final class Table {
                     .anyMatch(next -> next.fails() == anomaly.fails() && next.seed() == anomaly.seed());
             if (!isToldBelow)
                 check.runs()
-                        .filter(run -> run.seed() == anomaly.seed() && (anomaly.fails() || run.isSmallWithWarning()))
+                        .filter(run -> run.seed() == anomaly.seed() && (anomaly.fails() || run.isOwnRunWithWarning()))
                         .findFirst()
                         .filter(run -> explained.orElse(null) != run)
                         .ifPresent(run -> out.println("        replay: " + check.replay(run)));

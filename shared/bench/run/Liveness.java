@@ -152,6 +152,16 @@ public final class Liveness {
                 : failover.anomaly(workload, options, history, faults);
     }
 
+    /** Returns the first node that stopped replying to some type of request for good, with no fault to blame. */
+    Optional<String> silentNode() {
+        return tallies.entrySet().stream()
+                .filter(entry ->
+                        !entry.getValue().timeouts.isEmpty() && entry.getValue().hasStopped())
+                .min(Comparator.comparingInt(
+                        entry -> entry.getValue().firstTimeout().index()))
+                .map(entry -> entry.getKey().node());
+    }
+
     void beginFinalPhase() {
         keptNodesUntilFinalPhase = !haveNodesChanged();
     }

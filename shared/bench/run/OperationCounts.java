@@ -19,6 +19,8 @@ public final class OperationCounts {
     /** Kafka's clients crash on purpose. No node can reply to that operation. */
     public static final String CLIENT_CRASH = "crash";
 
+    static final String UNANSWERED = "unanswered";
+
     private final Map<String, Counts> byType = new TreeMap<>();
     private long waitedNanos;
 
@@ -116,6 +118,21 @@ public final class OperationCounts {
                 .filter(type ->
                         byType.get(type).succeeded == 0 && firstError(type).isPresent())
                 .toList();
+    }
+
+    /** Returns a warning for each type that did not always succeed, in a run whose only faults were partitions. */
+    List<Anomaly> unansweredInPartitions() {
+        var warnings = new ArrayList<Anomaly>();
+        byType.forEach((type, counts) -> {
+            if (!counts.errors.isEmpty()) {
+                String text = counts.errors.size() + " of " + counts.completed + " " + type
+                        + " requests went unanswered or failed in a run with partitions, although clients can always"
+                        + " reach their node";
+                Evidence first = Evidence.of(counts.errors.getFirst());
+                warnings.add(new Anomaly(UNANSWERED, counts.errors.size(), text, Anomaly.Severity.WARNS, first));
+            }
+        });
+        return warnings;
     }
 
     /** Returns a warning for each type that succeeded at least once, but timed out more often than not. */

@@ -2,9 +2,14 @@ package bench.run;
 
 import bench.checker.Anomaly;
 import bench.checker.Checker;
+import bench.checker.Evidence;
 import bench.checker.Findings;
+import bench.checker.Tally;
 import bench.history.History;
+import bench.history.Op;
 import bench.run.Judge.Opinion;
+import bench.task.Task;
+import bench.task.TaskWorkload;
 import bench.workload.JepsenModel;
 import bench.workload.Options;
 import bench.workload.Workload;
@@ -15,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import sim.engine.Traffic;
+import sim.fault.Fault;
 import sim.fault.FaultSchedule;
 
 /** Judges one run: combines the checker's findings with what the engine and the clients observed. */
@@ -25,8 +31,11 @@ public final class Opinions {
     /** A thousand hops of this length fit into a client's timeout, so they do not excuse one. */
     private static final double SHORT_HOP_MILLIS = 5;
 
+    private static final String NEVER_READ = "never-read";
+
     private final WorkloadRun<?> run;
     private final Trial trial;
+    private final Optional<Task> task;
     private final Traffic traffic;
     private final Findings findings;
     private final OperationCounts counts;
@@ -36,6 +45,7 @@ public final class Opinions {
     private Opinions(WorkloadRun<?> run, Findings findings, OperationCounts counts) {
         this.run = run;
         this.trial = run.trial();
+        this.task = TaskWorkload.taskOf(run.workload());
         this.traffic = run.engine().network().traffic();
         this.findings = findings;
         this.counts = counts;
@@ -118,11 +128,32 @@ public final class Opinions {
         } else if (nodesWorked && trial.schedule().isEmpty()) { // A search's few operations may all fail.
             checkProgress();
         }
+        task.ifPresent(this::applyRules);
         anomalies.replaceAll(trial.strictness()::apply);
         if (nodesWorked) {
             anomalies.removeIf(this::onlyFollowsFromAnEmptyRun);
         }
         return new Opinion(findings, List.copyOf(anomalies), whyVacuous(), List.copyOf(remarks));
+    }
+
+    private void applyRules(Task rules) {
+        List<Anomaly> found = List.copyOf(anomalies);
+        anomalies.clear();
+        for (Anomaly anomaly : found) {
+            rules.judge(anomaly)
+                    .ifPresentOrElse(
+                            anomalies::add,
+                            () -> remarks.add(anomaly.type() + ", which the task allows: " + anomaly.text()));
+        }
+    }
+
+    /** Partitions never come between a client and its node, so a task can ask for replies during them. */
+    private boolean mustReplyDespitePartitions() {
+        List<FaultSchedule.Entry> faults = run.appliedFaults().entries();
+        return task.filter(rules -> rules.forbids(OperationCounts.UNANSWERED)).isPresent()
+                && trial.options().latencyMillis() <= SHORT_HOP_MILLIS
+                && !faults.isEmpty()
+                && faults.stream().allMatch(entry -> entry.fault() == Fault.PARTITION);
     }
 
     private void addNodeFailures() {
@@ -156,7 +187,9 @@ public final class Opinions {
         double messagesPerOperation = (double) traffic.servers() / Math.max(1, counts.invocations());
         anomalies.addAll(trial.limits().check(messagesPerOperation, findings.stableLatencyMillis()));
         Set<String> reportedTypes = new HashSet<>(counts.typesThatOnlyFailed());
-        if (run.engine().faults().log().hasHeldUp() || trial.options().latencyMillis() > SHORT_HOP_MILLIS) {
+        if (mustReplyDespitePartitions()) {
+            anomalies.addAll(counts.unansweredInPartitions());
+        } else if (run.engine().faults().log().hasHeldUp() || trial.options().latencyMillis() > SHORT_HOP_MILLIS) {
             remarks.addAll(counts.timeoutRemarks());
         } else {
             anomalies.addAll(counts.mostlyUnanswered().values());
@@ -164,6 +197,23 @@ public final class Opinions {
         }
         anomalies.addAll(run.livenessAnomalies(reportedTypes));
         remarks.addAll(run.remarks());
+        task.filter(rules -> rules.forbids(NEVER_READ)).ifPresent(this::checkFinalReads);
+    }
+
+    /** A checker judges only the final reads that succeeded, so a node could hide its state by refusing its own. */
+    private void checkFinalReads(Task rules) {
+        if (anomalies.stream().map(Anomaly::type).anyMatch(rules::forbids)) {
+            return;
+        }
+        History<?> history = run.history();
+        history.ops().stream()
+                .skip(history.finalPhase())
+                .filter(Op::isRefused)
+                .findFirst()
+                .ifPresent(read -> {
+                    String text = "the final read of " + Tally.at(read) + " got " + read.error();
+                    anomalies.add(new Anomaly(NEVER_READ, 1, text, Anomaly.Severity.WARNS, Evidence.of(read)));
+                });
     }
 
     /** The checker's own warnings stay, because they say why the history is trivial. */

@@ -134,6 +134,10 @@ public record Outcome(
         return new Outcome(seed, history, opinion.with(anomaly), stats, log, trace, faults);
     }
 
+    Outcome remarking(String remark) {
+        return new Outcome(seed, history, opinion.remarking(remark), stats, log, trace, faults);
+    }
+
     /** Returns this run with {@code recorded} as its trace. */
     Outcome with(Trace recorded) {
         return new Outcome(seed, history, opinion, stats, log, Optional.of(recorded), faults);

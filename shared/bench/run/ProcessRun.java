@@ -4,7 +4,6 @@ import bench.backend.DataDirectories;
 import bench.backend.ProcessNode;
 import bench.backend.WireListener;
 import bench.checker.Anomaly;
-import bench.history.Op;
 import bench.process.Children;
 import bench.workload.Workload;
 import java.util.ArrayList;
@@ -102,7 +101,10 @@ public final class ProcessRun<A> {
         if (Children.areEnding()) {
             return Optional.empty();
         }
-        var outcome = explainSilence(run.excuse(Opinions.outcome(seed, run.workloadRun)));
+        var outcome = ProcessNotes.addedTo(
+                run.excuse(Opinions.outcome(seed, run.workloadRun)),
+                run.workloadRun.silentNode(),
+                run.workloadRun::lastLogLines);
         return Optional.of(lateInit.map(outcome::with).orElse(outcome));
     }
 
@@ -157,22 +159,6 @@ public final class ProcessRun<A> {
                 return;
             }
         }
-    }
-
-    /** Two mistakes look alike from outside, and are so common that they are named. */
-    private static Outcome explainSilence(Outcome outcome) {
-        var ops = outcome.history().ops();
-        boolean isSilent = !outcome.hasNodeFailure()
-                && outcome.stats().invocations() > 0
-                && outcome.stats().oks() == 0
-                && ops.stream().noneMatch(Op::isRefused);
-        return isSilent
-                ? outcome.with(Anomaly.warns(
-                        "silent nodes",
-                        1,
-                        "no client got a reply after init. Check that the node flushes each line that it"
-                                + " writes, and does not wait for a reply on the thread that reads stdin"))
-                : outcome;
     }
 
     /** What is too slow may be so because the machine is. */

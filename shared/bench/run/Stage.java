@@ -1,5 +1,8 @@
 package bench.run;
 
+import bench.task.Task;
+import bench.task.TaskWorkload;
+import bench.workload.Workload;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
@@ -204,6 +207,27 @@ public record Stage(
     /** What its clients do, by Maelstrom's name for it. */
     String workload() {
         return runs.getFirst().with(List.of()).options().workload();
+    }
+
+    /**
+     * Returns the workload of a stage's official runs. A run of it is judged by the rules of the stage's task.
+     *
+     * @throws IllegalArgumentException if there is no such stage
+     */
+    public static Workload<?> workloadOf(String id) {
+        return posed(id, false);
+    }
+
+    /** As {@link #workloadOf}, but a run ends with the audit that reads everything back. */
+    public static Workload<?> auditedWorkloadOf(String id) {
+        return posed(id, true);
+    }
+
+    private static Workload<?> posed(String id, boolean audits) {
+        Stage stage = find(id).orElseThrow(() ->
+                new IllegalArgumentException("there is no simulated stage \"" + id + "\"; name one such as 3c"));
+        return new TaskWorkload<>(
+                stage.runs.getFirst().with(List.of()).workload(), Task.of(id).orElseThrow(), audits);
     }
 
     /** Returns the lettered stages of a number, such as 8a to 8e for 8. */

@@ -1,5 +1,6 @@
 package bench.run;
 
+import bench.task.TaskWorkload;
 import bench.workload.Options;
 import bench.workload.Workload;
 import bench.workload.Workloads;
@@ -38,6 +39,9 @@ public record Trial(
         Optional<Stress> stress) {
     /** @throws IllegalArgumentException where an operation of the script has no place in the schedule, and would never begin */
     public Trial {
+        if (strictness == Strictness.OFFICIAL) {
+            workload = TaskWorkload.withoutTask(workload); // Maelstrom knows neither our rules nor our audits.
+        }
         options = options.withWorkload(workload.name());
         if (script.isPresent() && schedule.isPresent())
             for (var cue : script.get().cues())

@@ -251,6 +251,15 @@ final class WorkloadRun<A> {
         return log.lines();
     }
 
+    List<String> lastLogLines(String node) {
+        return log.lastLines(node);
+    }
+
+    /** See {@link Liveness#silentNode}. */
+    Optional<String> silentNode() {
+        return clients == null ? Optional.empty() : clients.liveness().silentNode();
+    }
+
     /** Returns the faults that had an effect, with times that count from the start of the main phase. */
     FaultSchedule appliedFaults() {
         return engine.faults().log().schedule(mainPhaseStartNanos);

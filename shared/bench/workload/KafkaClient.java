@@ -60,6 +60,7 @@ final class KafkaClient extends Client<KafkaAction> {
                 long offset = ask(server, new Send(sent.key(), sent.message())).offset();
                 yield new KafkaAction.Send(new Sent(sent.key(), offset, sent.message()));
             }
+            case KafkaAction.Poll(var starts) when starts != null && starts.entries() != null -> peek(server, starts);
             case KafkaAction.Poll poll -> poll(server);
             case KafkaAction.Assign assign -> assign(server, assign);
             case KafkaAction.Crash crash ->
@@ -77,6 +78,14 @@ final class KafkaClient extends Client<KafkaAction> {
         });
         if (!reached.isEmpty()) ask(server, new CommitOffsets(reached));
         return new KafkaAction.Poll(new Polled(entries));
+    }
+
+    /** Polls from the offsets of these messages. That neither commits anything nor moves this client's positions. */
+    private KafkaAction peek(String server, Polled starts) {
+        var offsets = new TreeMap<String, Long>();
+        starts.entries()
+                .forEach((key, entries) -> offsets.put(key, entries.getFirst().offset()));
+        return new KafkaAction.Poll(new Polled(ask(server, new Poll(offsets)).msgs()));
     }
 
     private KafkaAction assign(String server, KafkaAction.Assign assign) {

@@ -36,7 +36,7 @@ final class TxnGenerator implements Generator<Txn> {
 
     /** @param write how values are written: {@link Kind#WRITE} or {@link Kind#APPEND} */
     TxnGenerator(Options options, RandomGenerator random, Kind write) {
-        int keyCount = options.keyCount() == null ? DEFAULT_KEY_COUNT : options.keyCount();
+        int keyCount = keyCount(options);
         this.random = random;
         this.write = write;
         this.maxTxnLength = options.maxTxnLength();
@@ -44,6 +44,10 @@ final class TxnGenerator implements Generator<Txn> {
         this.pool = new long[keyCount];
         this.readInTheEnd = new int[options.concurrency()];
         Arrays.setAll(pool, i -> nextKey++);
+    }
+
+    static int keyCount(Options options) {
+        return options.keyCount() == null ? DEFAULT_KEY_COUNT : options.keyCount();
     }
 
     @Override

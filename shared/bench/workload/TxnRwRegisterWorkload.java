@@ -13,6 +13,11 @@ import java.util.random.RandomGenerator;
 
 /** Transactions that read and write registers; judged as Elle's {@code rw-register}. */
 public final class TxnRwRegisterWorkload extends TxnWorkload {
+    /** Returns how many of the most recently written keys the final reads cover. */
+    public static int keysInFinalReads(Options options) {
+        return TxnGenerator.keyCount(options);
+    }
+
     @Override
     public String name() {
         return "txn-rw-register";

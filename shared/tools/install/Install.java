@@ -28,6 +28,8 @@
 //SOURCES ../../bench/source/*.java
 //SOURCES ../../bench/store/*.java
 //SOURCES ../../bench/support/*.java
+//SOURCES ../../bench/task/*.java
+//SOURCES ../../bench/audit/*.java
 //SOURCES ../../bench/backend/*.java
 //SOURCES ../../bench/workload/*.java
 //SOURCES ../../sim/*.java

@@ -71,7 +71,7 @@ public record Scores(
                     number("%.2f", row.cost().allMsgsPerOp().mean()),
                     time(row.cost()),
                     number("%.0f", row.cost().waitMs()),
-                    number("%.0f", row.cost().okOps()),
+                    successes(row.cost()),
                     failsUnder(row),
                     row.durability() == null ? "" : row.durability().words(),
                     String.valueOf(row.codeLines()),
@@ -91,6 +91,11 @@ public record Scores(
             return "all but " + String.join(", ", harmless);
         }
         return row.failedUnder().isEmpty() ? "none seen" : String.join(", ", row.failedUnder());
+    }
+
+    /** A node that does not reply sends few messages, so a cost means little without this. */
+    static String successes(Cost cost) {
+        return number("%.0f (%.0f%%)", cost.okOps(), 100 * cost.okFraction());
     }
 
     static String overBound(Spread serverMsgsPerOp, double boundPerOp) {
@@ -121,7 +126,7 @@ public record Scores(
             Each official run uses %d seeds. Each fault is added to the stage's last run, with up to %d seeds.
             Server msgs/op, All msgs/op: messages per operation in the first run, without and with clients' messages.
             Range: the lowest and highest server msgs/op among the seeds.
-            Wait: the mean time that a client waits for a reply. Ops OK: successful operations per run.
+            Wait: the mean time that a client waits for a reply. Ops OK: successful operations, and their share.
             Fails under: the faults that broke the solution in these seeds; empty if none were injected.
             Durable: whether an acknowledged write survives a crash of its node (one crash) or of all nodes (all crash).
             Lines: lines of code, without imports and comments.

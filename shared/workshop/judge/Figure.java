@@ -5,8 +5,9 @@ import java.util.EnumMap;
 import java.util.Locale;
 import java.util.Map;
 
-/** A measure of a passing solution, computed as in the book's score tables. Less is better. */
+/** A measure of a passing solution, computed as in the book's score tables. */
 public enum Figure {
+    SUCCEEDED("ok_percent", "Successful operations (%)", "%.1f"),
     SERVER_MESSAGES("server_msgs_per_op", "Server messages per operation", "%.2f"),
     MEDIAN_LATENCY("median_latency_ms", "Median latency (ms)", "%.0f"),
     MAX_LATENCY("max_latency_ms", "Max latency (ms)", "%.0f"),
@@ -26,6 +27,7 @@ public enum Figure {
     /** Returns the figures that apply to the workload that {@code cost} was measured on. */
     public static Map<Figure, Double> of(Cost cost) {
         var figures = new EnumMap<Figure, Double>(Figure.class);
+        figures.put(SUCCEEDED, 100 * cost.okFraction());
         figures.put(SERVER_MESSAGES, cost.serverMsgsPerOp().mean());
         if (cost.stableLatencyMs() != null) {
             figures.put(MEDIAN_LATENCY, cost.stableLatencyMs().p50());

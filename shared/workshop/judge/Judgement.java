@@ -11,7 +11,7 @@ public sealed interface Judgement {
     /**
      * No run failed, and the runs exercised what the stage is about.
      *
-     * @param runs a sentence for each of the stage's runs that says what was run
+     * @param runs a sentence for each of the stage's runs that says what was run, and then any remarks
      * @param log the log of the first official run
      */
     record Passed(List<String> runs, Map<Figure, Double> figures, List<String> log) implements Judgement {

@@ -4,6 +4,7 @@ import bench.check.CheckResult;
 import bench.check.Phase;
 import bench.check.Plan;
 import bench.check.Run;
+import bench.report.CheckSummary;
 import bench.report.Cost;
 import bench.report.Excerpt;
 import bench.report.RunDescription;
@@ -12,6 +13,7 @@ import bench.run.Simulation;
 import bench.run.Verdict;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 
 /** Puts the result of an exercise's check into the words and figures that {@code watch} shows. */
 final class Judgements {
@@ -44,7 +46,12 @@ final class Judgements {
                 .map(Judgements::describe)
                 .toList();
         List<Outcome> measured = result.measured().subList(0, Plan.MEASURED_SEEDS);
-        return new Judgement.Passed(descriptions, Figure.of(Cost.of(measured)), log(measured.getFirst()));
+        Stream<String> remarks =
+                CheckSummary.of(result).remarks().stream().map(remark -> "Remark: " + Excerpt.line(remark));
+        return new Judgement.Passed(
+                Stream.concat(descriptions.stream(), remarks).toList(),
+                Figure.of(Cost.of(measured)),
+                log(measured.getFirst()));
     }
 
     private static String describe(List<Run> runs) {

@@ -60,6 +60,19 @@ class ProcessRunTest {
     }
 
     @Test
+    @RealTime
+    void aNodeThatStopsReplyingIsShownWithItsLastErrorOutput() throws IOException {
+        var node = Script.onEcho(
+                folder, "if [ -z \"$done\" ]; then done=1; " + Script.ECHO + "; else echo 'KeyError: 7' >&2; fi");
+
+        var outcome = run(node, "--node-count 1 --concurrency 4 --time-limit 3");
+
+        assertEquals(Verdict.PASS, outcome.verdict());
+        assertContains(Runs.anomalies(outcome, "silent nodes").toString(), "n0 stopped replying", "KeyError: 7");
+        assertContains(outcome.opinion().remarks().toString(), "mostly unavailable: only 1 of ");
+    }
+
+    @Test
     void whoDiesInTheMiddleOfALineIsNotBlamedForTheLine() throws IOException {
         var node = Script.onEcho(folder, "printf '{\"src\":\"n0\",\"dest'; printf 'dying' >&2; kill -9 $$");
         assertTells(

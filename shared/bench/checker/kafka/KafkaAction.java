@@ -13,7 +13,10 @@ public sealed interface KafkaAction {
     /** Appends a message to a log. */
     record Send(Sent value) implements KafkaAction {}
 
-    /** Reads on in the logs that this client is assigned to. */
+    /**
+     * Reads on in the logs that this client is assigned to. An invocation that lists messages polls from their offsets
+     * instead.
+     */
     record Poll(Polled value) implements KafkaAction {}
 
     /**

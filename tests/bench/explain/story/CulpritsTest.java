@@ -27,7 +27,7 @@ class CulpritsTest {
         challenges/variants/4-one-key-plain.java --seed 2 | n0 -> seq-kv read counter, \
                                                             seq-kv -> n0 error 20: key does not exist, n0 -> c2 read_ok 0
         tests/gallery/nodes/4-adds-twice.java --seed 3    | n1 value: 10 → 20, n1 -> c4 read_ok 20
-        tests/gallery/nodes/5a-after-the-offset.java --time-limit 5 --rate 200 --seed 1 | n0 -> c3 poll_ok {9: [1 702]}
+        tests/gallery/nodes/5a-after-the-offset.java --time-limit 5 --rate 200 --seed 1 | n0 -> c5 poll_ok {9: [1 702]}
         """)
     void areWhatWasWrong(String run, String culprits) throws IOException {
         var out = folder.resolve("out.json");

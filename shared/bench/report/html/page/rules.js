@@ -10,7 +10,7 @@ const RULES = {
 
   // Echo, broadcast and counters
   "mismatch": "An echo must carry the payload of its request.",
-  "unanswered": "Every echo request must get its echo.",
+  "unanswered": "Every request must get its reply in time.",
   "lost": "Every acknowledged value must reach every node, and stay there.",
   "never-read": "After a value is acknowledged, a read must succeed, to show that the value survived.",
   "too many messages": "The nodes must stay within the limit on messages per operation.",
@@ -37,6 +37,7 @@ const RULES = {
   "only-empty-polls": "A poll must leave out a key for which it has no messages.",
   "committed-offset-backwards": "A committed offset must not disappear or move backwards.",
   "committed-offset-beyond-end": "A committed offset must not lie beyond the end of its log.",
+  "committed-offset-phantom": "A node may list only offsets that a client has committed.",
   "committed-offset-unseen": "Every node must list an acknowledged commit in the end.",
 
   // Registers
@@ -50,6 +51,7 @@ const RULES = {
   "own-future": "A read must not return what its own transaction writes only later.",
   "future-read": "A read must not return what its own transaction writes only later.",
   "nonmonotonic-read": "A client must not read an older value of a key than it has already read or written.",
+  "forgotten-write": "A final read must not miss an acknowledged write that nothing has replaced.",
   "nothing-read": "Reads must return the values that were written.",
   "nothing-shared": "A write through one node must become readable on the others.",
   "incompatible-order": "All reads of a list must agree on the order of its elements.",

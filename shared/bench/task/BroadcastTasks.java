@@ -1,0 +1,57 @@
+package bench.task;
+
+import static bench.task.Rule.allows;
+import static bench.task.Rule.fails;
+import static bench.task.Rule.notChecked;
+import static bench.task.Rule.warns;
+
+import java.util.List;
+
+/** The rules of stages 3a to 3e. */
+final class BroadcastTasks {
+    static final Rule FINAL_READS = warns("Every node still serves reads at the end of the run.", "never-read");
+
+    private static final Task ONE_NODE = new Task(
+            "3a",
+            fails(
+                    "No value is lost: the last read of the run contains every value that was acknowledged, or that an"
+                            + " earlier read returned.",
+                    "lost"),
+            fails("A read lists only values that a client broadcast.", "phantom"),
+            warns("A read lists no value twice.", "duplicated"),
+            FINAL_READS,
+            allows(
+                    "A read before the final ones may miss values, even those that its own client has sent or read.",
+                    "stale"),
+            allows("A read may list its values in any order, and `null` counts as an empty list."),
+            notChecked("Values other than integers."));
+
+    private static final Task MANY_NODES = ONE_NODE.extendedTo(
+            "3b",
+            warns("The final reads of all nodes list the same values.", "diverged"),
+            allows("The nodes may ignore the suggested topology."));
+
+    private static final Task PARTITIONS = MANY_NODES.extendedTo(
+            "3c",
+            warns(
+                    "Every request succeeds within five seconds, even during a partition, because clients can always"
+                            + " reach their node.",
+                    "unanswered"),
+            notChecked("That the nodes stop sending once every node has every value. Take that as an extra goal."));
+
+    private static final Task FAST = MANY_NODES.extendedTo(
+            "3d",
+            fails("The nodes send fewer than 30 server messages per operation.", "too many messages"),
+            fails("The median stable latency is below 400 ms.", "too slow"),
+            fails("The maximum stable latency is below 600 ms.", "too slow"));
+
+    private static final Task FRUGAL = MANY_NODES.extendedTo(
+            "3e",
+            fails("The nodes send fewer than 20 server messages per operation.", "too many messages"),
+            fails("The median stable latency is below 1 s.", "too slow"),
+            fails("The maximum stable latency is below 2 s.", "too slow"));
+
+    static final List<Task> ALL = List.of(ONE_NODE, MANY_NODES, PARTITIONS, FAST, FRUGAL);
+
+    private BroadcastTasks() {}
+}

@@ -1,0 +1,26 @@
+package bench.task;
+
+import static bench.task.Rule.allows;
+import static bench.task.Rule.fails;
+import static bench.task.Rule.notChecked;
+
+import java.util.List;
+
+/** The rules of stage 4. */
+final class CounterTasks {
+    private static final Task COUNTER = new Task(
+            "4",
+            fails(
+                    "Each final read equals the sum of all acknowledged adds, plus any that timed out and count.",
+                    "wrong final read"),
+            fails("No final read includes a rejected add, one that got a definite error.", "aborted add"),
+            fails("Every read returns the sum of some subset of the adds so far.", "impossible read"),
+            BroadcastTasks.FINAL_READS,
+            allows("Reads during the run may be out of date, and may even miss their own client's adds.", "stale"),
+            allows("An add that timed out may count or not, on each node.", "diverged"),
+            notChecked("That the count is in `seq-kv` and not just in memory."));
+
+    static final List<Task> ALL = List.of(COUNTER);
+
+    private CounterTasks() {}
+}

@@ -1,0 +1,59 @@
+package bench.task;
+
+import static bench.task.Rule.allows;
+import static bench.task.Rule.fails;
+import static bench.task.Rule.notChecked;
+import static bench.task.Rule.warns;
+
+import java.util.List;
+
+/** The rules of stages 5a to 5c. */
+final class LogTasks {
+    private static final Task ONE_NODE = new Task(
+            "5a",
+            fails(
+                    "No two messages of a log have the same offset, and no message appears at two offsets.",
+                    "inconsistent-offsets",
+                    "duplicate"),
+            fails("The offsets that a client gets from its sends to a log increase.", "nonmonotonic-send"),
+            fails(
+                    "A poll begins with the first message from the given offset on, and a client that polls on from"
+                            + " where it stopped never skips a message or goes backwards.",
+                    "poll-skip",
+                    "int-poll-skip",
+                    "nonmonotonic-poll",
+                    "int-nonmonotonic-poll"),
+            fails(
+                    "A poll returns only messages that a client has sent, and whose send was not rejected.",
+                    "phantom",
+                    "G1a",
+                    "G1c-realtime"),
+            fails("No acknowledged message is lost: the final polls find them all.", "lost-write", "unseen"),
+            warns("The final polls of every client reach the end of every log.", "diverged"),
+            warns(
+                    "A poll leaves out a log that has no messages, because Maelstrom cannot check an empty list for"
+                            + " it.",
+                    "only-empty-polls"),
+            warns(
+                    "A node keeps the highest commit of each key. So a client never lists a lower committed offset"
+                            + " than it has committed or listed before, and never finds it missing.",
+                    "committed-offset-backwards"),
+            warns(
+                    "A node lists no offset that no client has committed.",
+                    "committed-offset-phantom",
+                    "committed-offset-beyond-end"),
+            warns(
+                    "After the quiet seconds, every node lists the highest acknowledged commit of each key.",
+                    "committed-offset-unseen"),
+            allows("Offsets may have gaps."),
+            allows("A poll may stop early, even after one message in all. The judge's final polls go on while they"
+                    + " receive messages, but Maelstrom's stop after ten seconds."),
+            allows("A message may take until the final polls to appear, and a commit may take as long to reach other"
+                    + " clients."),
+            notChecked("A deliberate commit of an old offset. Clients commit only what they have just polled."),
+            notChecked("Messages other than integers, and keys that a poll returns unasked."));
+
+    static final List<Task> ALL = List.of(ONE_NODE, ONE_NODE.extendedTo("5b"), ONE_NODE.extendedTo("5c"));
+
+    private LogTasks() {}
+}

@@ -1,0 +1,59 @@
+package bench.task;
+
+import static bench.task.Rule.allows;
+import static bench.task.Rule.fails;
+import static bench.task.Rule.notChecked;
+import static bench.task.Rule.warns;
+
+import java.util.List;
+
+/** The rules of stages 6a to 6c. */
+final class TransactionTasks {
+    private static final Task ONE_NODE = new Task(
+            "6a",
+            fails(
+                    "*Total availability.* Every transaction gets a `txn_ok` within five seconds, even during a"
+                            + " partition.",
+                    "unavailable"),
+            fails(
+                    "*No dirty write.* If two transactions write the same keys, their writes take effect in the same"
+                            + " order on all of those keys.",
+                    "G0",
+                    "cyclic-versions"),
+            fails("A read returns `null`, or a value that a transaction wrote to that key.", "phantom"),
+            warns("A transaction sees its own earlier writes, and not its later ones.", "internal", "own-future"),
+            warns(
+                    "No acknowledged write is forgotten: a final read of its key returns neither `null` nor a value"
+                            + " from one of the same client's earlier writes. Each client stays with one node.",
+                    "forgotten-write",
+                    "nothing-read"),
+            allows(
+                    "Reads before the final ones may be stale, and may even miss their own client's earlier"
+                            + " transactions.",
+                    "nonmonotonic-read"),
+            allows("Two reads of a key in one transaction may differ.", "non-repeatable-read", "internal-nil"),
+            notChecked("A dirty write that no read reveals."));
+
+    private static final Task READ_UNCOMMITTED = ONE_NODE.extendedTo(
+            "6b", warns("The nodes share their writes, and their final reads agree.", "nothing-shared", "diverged"));
+
+    private static final Task READ_COMMITTED = READ_UNCOMMITTED.extendedTo(
+            "6c",
+            fails(
+                    "*No aborted read.* No transaction reads or builds on a value that an aborted transaction wrote.",
+                    "G1a",
+                    "dirty-update"),
+            fails(
+                    "*No intermediate read.* No transaction reads a value from another transaction that went on to"
+                            + " overwrite that value itself.",
+                    "G1b"),
+            fails(
+                    "*No circular information flow.* Transactions form no cycle in which each one reads or overwrites"
+                            + " a write of the one before.",
+                    "G1c",
+                    "own-future"));
+
+    static final List<Task> ALL = List.of(ONE_NODE, READ_UNCOMMITTED, READ_COMMITTED);
+
+    private TransactionTasks() {}
+}

@@ -1,0 +1,34 @@
+package bench.explain;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import testing.EditedSolution;
+
+/** An explanation does not blame a step merely because the missing value was near it. */
+@Tag("long")
+class RestraintTest {
+    @TempDir
+    private Path workspace;
+
+    @Test
+    void anOutboxThatEmptiesIsNotBlamed() throws IOException {
+        EditedSolution.of("6b")
+                .replacing("current == null || write.isNewerThan(current)", "current == null")
+                .replacing("clock++;", "clock++; outbox.add(new Write(NullNode.instance, NullNode.instance, 0, id()));")
+                .check(workspace, "--strict --node-count 1 --nemesis= --time-limit 0.1 --seed 1".split(" "))
+                .failsWith("forgotten-write", "n0 had 702, but later")
+                .omits("changed `outbox`");
+    }
+
+    @Test
+    void aReplyThatCouldNotCarryTheValueIsNotBlamed() throws IOException {
+        EditedSolution.of("5b")
+                .replacing("pages.putAll(rpc(owner, poll, OWNER_TIMEOUT).msgs());", "")
+                .check(workspace, "--strict --time-limit 0.1 --seed 1".split(" "))
+                .failsWith("Why: ")
+                .omits("left it out of its reply");
+    }
+}

@@ -1,0 +1,103 @@
+package tasks;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import bench.check.CheckRequest;
+import bench.check.Plan;
+import bench.check.Subject;
+import bench.check.Target;
+import bench.checker.Anomaly;
+import bench.checker.txn.ConsistencyModels;
+import bench.run.Stage;
+import bench.run.Trial;
+import bench.source.NodeSource;
+import bench.source.SourceProblem;
+import bench.task.Rule;
+import bench.task.Task;
+import bench.task.TaskWorkload;
+import cli.Check;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** A stage's list of rules is complete, and nothing else can fail the stage. */
+class RuleListTest {
+    private static final String STAGES = "tasks.TaskTextTest#stages";
+
+    @Test
+    void everyObligationAndPermissionHasANode() throws IOException {
+        List<Rule> tested =
+                TaskNode.all().stream().flatMap(node -> node.rules().stream()).toList();
+
+        List<String> untested = Stage.ALL.stream()
+                .flatMap(stage -> Task.of(stage.id()).orElseThrow().rules().stream())
+                .filter(rule -> rule.kind() != Rule.Kind.NOT_CHECKED && !tested.contains(rule))
+                .map(Rule::sentence)
+                .distinct()
+                .toList();
+
+        assertEquals("", String.join("\n", untested), "give each of these a node in tests/tasks");
+    }
+
+    @ParameterizedTest
+    @MethodSource(STAGES)
+    void everyRunOfCheckAndWatchIsJudgedByTheTask(String stage) throws SourceProblem {
+        NodeSource anyNode = NodeSource.read(Path.of("challenges", "1.java"));
+        var target = new Target("Mine.java", anyNode.file(), Stage.find(stage));
+        CheckRequest request =
+                CheckRequest.of(Subject.simulated(target, anyNode), List.of()).strict();
+
+        for (CheckRequest.Mode mode : List.of(CheckRequest.Mode.DEFAULT, CheckRequest.Mode.EXERCISE)) {
+            for (Plan.Batch batch : Plan.of(request.with(mode)).batches()) {
+                for (long seed : batch.seeds()) {
+                    Trial trial = batch.series().trial(seed);
+                    assertEquals(Task.of(stage), TaskWorkload.taskOf(trial.workload()), batch.phase() + " " + seed);
+                }
+            }
+        }
+    }
+
+    /** Otherwise a new anomaly of a checker would become a remark unnoticed. */
+    @ParameterizedTest
+    @MethodSource(STAGES)
+    void theTaskForbidsOrAllowsAllThatItsCheckerReports(String stage) {
+        Trial trial = Target.named(stage).trials(List.of()).getFirst();
+        var reported = new TreeSet<>(trial.workload().checker(trial.options()).anomalies());
+        if (reported.contains("G0")) { // Such a checker knows the anomalies of every isolation level.
+            reported.retainAll(ConsistencyModels.forbiddenBy(trial.options().consistencyModels()));
+        }
+        if (stage.equals("3a")) {
+            reported.remove("diverged"); // It has only one final read.
+        }
+
+        reported.removeIf(
+                anomaly -> Task.of(stage).orElseThrow().ruleFor(anomaly).isPresent());
+
+        assertEquals(Set.of(), reported);
+    }
+
+    @Test
+    void theListDecidesTheSeverity() {
+        Anomaly unanswered = Anomaly.fails("unanswered", 1, "no reply");
+
+        assertEquals(Optional.of(unanswered), Task.of("1").orElseThrow().judge(unanswered));
+        assertEquals(Optional.empty(), Task.of("3b").orElseThrow().judge(unanswered));
+        assertEquals(
+                Optional.of(Anomaly.warns("unanswered", 1, "no reply")),
+                Task.of("3c").orElseThrow().judge(unanswered));
+    }
+
+    @Test
+    void aRemarkOfAStageIsAWarningWithoutOne() {
+        String check = "check tests/tasks/nodes/counter-writes-behind.java --strict --seed 1 --no-story";
+
+        Check.line(check.replace("check", "check 4")).passesWith("stale, which the task allows: ");
+        Check.line(check + " -w g-counter").failsWith("stale (");
+    }
+}

@@ -1,0 +1,90 @@
+package tasks;
+
+import static java.util.stream.Collectors.joining;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static testing.Texts.assertContains;
+
+import bench.run.Stage;
+import bench.task.Rule;
+import bench.task.Task;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Each chapter shows exactly the rules that decide its verdict. They are copied, because GitHub ignores includes. */
+class TaskTextTest {
+    private static final boolean REWRITES = System.getenv("WRITE_TASKS") != null;
+
+    /** A rule with more anomalies says where to find their names. */
+    private static final int MAX_NAMES = 10;
+
+    static List<String> stages() {
+        return Stage.ALL.stream().map(Stage::id).toList();
+    }
+
+    @ParameterizedTest
+    @MethodSource("stages")
+    void theChapterListsItsRules(String stage) throws IOException {
+        String link = stage.equals("1") ? "" : "\nThe xref:1.adoc#common-rules[rules of every stage] apply too.\n";
+        assertRegion(stage, "rules", text(Task.of(stage).orElseThrow().ownRules()) + link);
+    }
+
+    @Test
+    void chapter1ListsTheCommonRules() throws IOException {
+        assertRegion("1", "common-rules", text(Task.COMMON_RULES));
+    }
+
+    private static void assertRegion(String stage, String tag, String expected) throws IOException {
+        Path file = Path.of("challenges", stage + ".adoc");
+        String chapter = Files.readString(file);
+        String opening = "// tag::" + tag + "[]\n";
+        String closing = "// end::" + tag + "[]";
+        assertContains(chapter, opening, closing);
+        int start = chapter.indexOf(opening) + opening.length();
+        int end = chapter.indexOf(closing);
+        if (REWRITES) {
+            Files.writeString(file, chapter.substring(0, start) + expected + chapter.substring(end));
+        } else {
+            assertEquals(
+                    expected,
+                    chapter.substring(start, end),
+                    "edit shared/bench/task, and run WRITE_TASKS=1 ./jbang test TaskTextTest");
+        }
+    }
+
+    private static String text(List<Rule> rules) {
+        var sections = new ArrayList<String>();
+        for (Rule.Kind kind : Rule.Kind.values()) {
+            String items = rules.stream()
+                    .filter(rule -> rule.kind() == kind)
+                    .map(TaskTextTest::item)
+                    .collect(joining());
+            if (!items.isEmpty()) {
+                sections.add(heading(kind) + "\n\n" + items);
+            }
+        }
+        return String.join("\n", sections);
+    }
+
+    private static String heading(Rule.Kind kind) {
+        return switch (kind) {
+            case FAILS -> "Required:";
+            case WARNS -> "Required by `watch` and `--strict`, and otherwise a warning:";
+            case ALLOWS -> "Allowed:";
+            case NOT_CHECKED -> "Not checked:";
+        };
+    }
+
+    private static String item(Rule rule) {
+        if (!rule.isEnforced() || rule.anomalies().size() > MAX_NAMES) {
+            return "* " + rule.sentence() + "\n";
+        }
+        return "* " + rule.sentence().replaceFirst("\\.$", "") + " (`" + String.join("`, `", rule.anomalies())
+                + "`).\n";
+    }
+}
