@@ -22,6 +22,7 @@ import bench.source.CompiledNode;
 import bench.source.NodeSource;
 import bench.source.SourceProblem;
 import bench.support.UserError;
+import bench.task.TaskWorkload;
 import bench.workload.MachineWorkload;
 import bench.workload.Turn;
 import bench.workload.Workload;
@@ -153,12 +154,14 @@ public final class WorkloadCheck {
             return List.of(firstTrial().with(Arguments.parse("", options)));
         }
         try {
+            boolean hasOwnWorkload =
+                    TaskWorkload.taskOf(firstTrial().workload()).isEmpty();
             boolean hasOwnLimits = !firstTrial()
                     .limits()
                     .equals(runs.target().trials(runs.options()).getFirst().limits());
             return runs.target().trials(Arguments.normalised(options)).stream()
                     .map(official -> firstTrial()
-                            .with(official.workload())
+                            .with((hasOwnWorkload ? firstTrial() : official).workload())
                             .with(official.options())
                             .with((hasOwnLimits ? firstTrial() : official).limits()))
                     .toList();

@@ -75,12 +75,13 @@ class VariedRunsTest {
         Check.run("check", stage, "--stress", "--strict", "--seeds", "15").passes();
     }
 
-    /** This warning is the only reason for the stage's excuse: a crash loses no acknowledged add. */
+    /** This remark is the only reason for the stage's excuse: a crash loses no acknowledged add. */
     @Test
     @Tag("long")
     void aCrashOnlyMakesTheReadsOfStage4Stale() {
         String faults = Fault.STANDARD.stream().map(Fault::word).collect(Collectors.joining(","));
         Check stressed = Check.run("check", "4", "--stress", "--faults", faults, "--seeds", "15");
-        assertEquals(List.of("stale"), stressed.passes().warnings());
+        assertEquals(
+                List.of(), stressed.passesWith("stale, which the task allows").warnings());
     }
 }

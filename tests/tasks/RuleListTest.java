@@ -8,6 +8,7 @@ import bench.check.Subject;
 import bench.check.Target;
 import bench.checker.Anomaly;
 import bench.checker.txn.ConsistencyModels;
+import bench.run.Limits;
 import bench.run.Stage;
 import bench.run.Trial;
 import bench.source.NodeSource;
@@ -71,6 +72,12 @@ class RuleListTest {
         var reported = new TreeSet<>(trial.workload().checker(trial.options()).anomalies());
         if (reported.contains("G0")) { // Such a checker knows the anomalies of every isolation level.
             reported.retainAll(ConsistencyModels.forbiddenBy(trial.options().consistencyModels()));
+        }
+        if (!trial.limits().equals(Limits.NONE)) {
+            reported.addAll(List.of(Limits.TOO_MANY_MESSAGES, Limits.TOO_SLOW));
+        }
+        if (trial.options().availability() != null) {
+            reported.add("unavailable");
         }
         if (stage.equals("3a")) {
             reported.remove("diverged"); // It has only one final read.

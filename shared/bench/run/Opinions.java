@@ -33,6 +33,15 @@ public final class Opinions {
 
     private static final String NEVER_READ = "never-read";
 
+    /** These fail a run only if its own settings ask for that, and a test may ask for more than its stage's task. */
+    private static final Set<String> FAIL_ON_REQUEST = Set.of(
+            Limits.TOO_MANY_MESSAGES,
+            Limits.TOO_SLOW,
+            "unavailable",
+            Liveness.UNRESPONSIVE,
+            Refusals.OUT_OF_SERVICE,
+            Failover.NO_FAILOVER);
+
     private final WorkloadRun<?> run;
     private final Trial trial;
     private final Optional<Task> task;
@@ -140,10 +149,11 @@ public final class Opinions {
         List<Anomaly> found = List.copyOf(anomalies);
         anomalies.clear();
         for (Anomaly anomaly : found) {
-            rules.judge(anomaly)
-                    .ifPresentOrElse(
-                            anomalies::add,
-                            () -> remarks.add(anomaly.type() + ", which the task allows: " + anomaly.text()));
+            boolean isRequested =
+                    anomaly.severity() == Anomaly.Severity.FAILS && FAIL_ON_REQUEST.contains(anomaly.type());
+            Optional<Anomaly> judged = isRequested ? Optional.of(anomaly) : rules.judge(anomaly);
+            judged.ifPresentOrElse(
+                    anomalies::add, () -> remarks.add(anomaly.type() + ", which the task allows: " + anomaly.text()));
         }
     }
 

@@ -180,7 +180,9 @@ class ExerciseCheckTest {
         Judgement judgement = judge(new Submission("5a", List.of(), file.toString(), LOG_WITHOUT_COMMITS));
 
         var failed = assertInstanceOf(Judgement.Failed.class, judgement);
-        assertEquals("committed-offset-unseen", failed.anomaly());
+        assertEquals(
+                List.of("committed-offset-backwards", "committed-offset-unseen"),
+                failed.problems().stream().map(Judgement.Problem::anomaly).toList());
         assertEquals(Step.SMALL_RUN, failed.step());
         assertEquals(Step.SMALL_RUN, steps.getLast());
         String arguments = failed.replay().substring(failed.replay().indexOf(" check ") + 1) + " --no-story";

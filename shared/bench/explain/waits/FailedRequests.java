@@ -85,7 +85,7 @@ public final class FailedRequests {
         switch (run.anomaly().type()) {
             case "unavailable", "late answer", "unknown request" -> failedOperation(_ -> true);
             case "never ok" -> failedOperation(this::isOfTheKindThatNeverSucceeds);
-            case "never-read" -> failedOperation(this::isReadAfterTheEvidence);
+            case "never-read" -> failedOperation(read -> run.evidence().contains(read) || isReadAfterTheEvidence(read));
             case "unanswered",
                     "mostly unanswered",
                     Liveness.UNRESPONSIVE,
