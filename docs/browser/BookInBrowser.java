@@ -56,7 +56,7 @@ public final class BookInBrowser implements Callable<Integer> {
     private static final String OTHER_REPORTS = "report-(?![36]c-).*";
 
     /** The gate looks at the layout of only these pages. */
-    private static final List<String> SAMPLE_PAGES = List.of("index.html", "3d.html", "commands.html");
+    private static final List<String> SAMPLE_PAGES = List.of("index.html", "3c.html");
 
     @Parameters(
             arity = "0..1",
@@ -88,7 +88,7 @@ public final class BookInBrowser implements Callable<Integer> {
         var slowest = new ArrayList<Visitor.Ready>();
         try (var threads = Executors.newFixedThreadPool(2)) {
             Exhibition.requireChromium();
-            var samples = threads.submit(() -> ReportTests.Samples.make(root));
+            var samples = threads.submit(() -> ReportTests.Samples.make(root, isFullRun()));
             var book = Exhibition.build(root);
             var jobs = jobs(book, samples.get());
             var visits = threads.invokeAll(Collections.<Callable<Visitor>>nCopies(2, () -> visit(book, jobs)));
@@ -108,17 +108,20 @@ public final class BookInBrowser implements Callable<Integer> {
         return failed == 0 && passed > 0 ? 0 : FAILED;
     }
 
+    private boolean isFullRun() {
+        return "1".equals(System.getenv("FULL_RUN")) || !pattern.isEmpty() || pictures != null;
+    }
+
     /** The longest come first, so that both browsers finish together. */
     private Queue<Consumer<Visitor>> jobs(Path book, ReportTests.Samples samples) throws IOException {
         var jobs = new ConcurrentLinkedQueue<Consumer<Visitor>>();
-        jobs.add(visitor -> new PlayTests(visitor, root).run());
-        jobs.add(visitor -> new ScenarioTests(visitor, visitor.exhibition()).run());
+        jobs.add(visitor -> new PlayTests(visitor, root).run(isFullRun()));
+        jobs.add(visitor -> new ScenarioTests(visitor, visitor.exhibition()).run(isFullRun()));
         jobs.add(visitor -> new ReportTests(visitor, visitor.exhibition(), samples).run());
         jobs.add(visitor -> new ChapterTests(visitor, visitor.exhibition()).run());
         jobs.add(visitor -> new NavigationTests(visitor, visitor.exhibition()).run());
         jobs.add(Visitor::clickOnEverything);
-        boolean isFullRun = "1".equals(System.getenv("FULL_RUN")) || !pattern.isEmpty() || pictures != null;
-        for (String page : isFullRun ? pages(book) : SAMPLE_PAGES) {
+        for (String page : isFullRun() ? pages(book) : SAMPLE_PAGES) {
             jobs.add(visitor -> visitor.lookAt(page));
         }
         return jobs;

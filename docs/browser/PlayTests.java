@@ -29,9 +29,12 @@ final class PlayTests {
         this.root = root;
     }
 
-    void run() {
+    void run(boolean isFullRun) {
         test("play: a cut link loses a value, and the saved test shows it", 1300, this::loseValue);
         test("play: a crashed leader is replaced", 400, this::crashLeader);
+        if (!isFullRun) {
+            return;
+        }
         test("play: figure 8 of the Raft paper takes 20 presses", 1300, this::buildFigure8);
         test("play: a phone shows the whole name of a nested list", 400, this::readLongName);
         test("play: a shard stays frozen while its new group is cut off", 400, this::interruptMove);

@@ -11,6 +11,7 @@ import com.microsoft.playwright.options.SelectOption;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
@@ -41,16 +42,18 @@ final class ReportTests {
     private final Exhibition exhibition;
     private final Samples samples;
 
-    /** The reports that the book lacks: a passing run, and a long one. */
-    record Samples(Path markup, Path large) {
-        static Samples make(Path root) throws IOException, InterruptedException {
+    /** The reports that the book lacks: a passing run, and in the full run a long one. */
+    record Samples(Path markup, Optional<Path> large) {
+        static Samples make(Path root, boolean isFullRun) throws IOException, InterruptedException {
             List<String> markup = List.of(
                     "tests/bench/report/nodes/3b-markup.java",
                     "--node-count=3",
                     "--time-limit=5",
                     "--latency=300",
                     "--seed=1");
-            return new Samples(Reports.make(root, "markup", markup), Reports.make(root, "large", Reports.LARGE_RUN));
+            Optional<Path> large =
+                    isFullRun ? Optional.of(Reports.make(root, "large", Reports.LARGE_RUN)) : Optional.empty();
+            return new Samples(Reports.make(root, "markup", markup), large);
         }
     }
 
@@ -75,7 +78,9 @@ final class ReportTests {
             visitor.test(name + "markup and large integers stay text", page, this::keepText);
             visitor.test(name + "the state is what the node sent", page, this::compareState);
             visitor.test(name + "the causal past has the values that a read returns", page, this::comparePast);
-            visitor.test(name + "a long run has every message", page, this::exploreLongRun);
+            if (samples.large().isPresent()) {
+                visitor.test(name + "a long run has every message", page, this::exploreLongRun);
+            }
         }
     }
 
@@ -322,7 +327,7 @@ final class ReportTests {
     }
 
     private void exploreLongRun(Page page) throws Wrong {
-        page.navigate(samples.large().toUri().toString(), new Page.NavigateOptions().setTimeout(120_000));
+        page.navigate(samples.large().orElseThrow().toUri().toString(), new Page.NavigateOptions().setTimeout(120_000));
         int messages = page.locator(".counts td:first-of-type").allTextContents().stream()
                 .mapToInt(count -> Integer.parseInt(count.replace(",", "")))
                 .sum();

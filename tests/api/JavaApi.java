@@ -32,12 +32,17 @@ final class JavaApi {
      * @param dependencies other sources that {@code files} need, and that are not on the class path
      */
     static ApiList of(List<Path> files, List<Path> dependencies) throws IOException {
+        return of(files, dependencies, System.getProperty("java.class.path"));
+    }
+
+    static ApiList of(List<Path> files, List<Path> dependencies, String classPath) throws IOException {
         var sources = new ArrayList<>(files);
         sources.addAll(dependencies);
         JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
         try (var fileManager = compiler.getStandardFileManager(null, null, StandardCharsets.UTF_8)) {
             var units = fileManager.getJavaFileObjectsFromPaths(sources);
-            var task = (JavacTask) compiler.getTask(null, fileManager, null, List.of("-proc:none"), null, units);
+            var task = (JavacTask)
+                    compiler.getTask(null, fileManager, null, List.of("-proc:none", "-cp", classPath), null, units);
             Iterable<? extends CompilationUnitTree> parsed = task.parse();
             var api = new JavaApi(task.getElements());
             for (CompilationUnitTree unit : parsed) {

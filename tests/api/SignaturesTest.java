@@ -48,6 +48,6 @@ class SignaturesTest {
     }
 
     private ApiList apiOf(String source) throws IOException {
-        return JavaApi.of(List.of(Files.writeString(folder.resolve("A.java"), source)), List.of());
+        return JavaApi.of(List.of(Files.writeString(folder.resolve("A.java"), source)), List.of(), folder.toString());
     }
 }

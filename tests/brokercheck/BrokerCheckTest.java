@@ -85,6 +85,7 @@ final class BrokerCheckTest {
 
     @Test
     @Tag(RealTime.ALONE)
+    @FullRun
     void aBrokerThatAcknowledgesBeforeReplicatingFails() throws IOException {
         var command = Jvm.command(EarlyAcknowledgement.class);
         var outcome = judge(BrokerProgram.of(command), "--time-limit", "12", "--nemesis-interval", "2");

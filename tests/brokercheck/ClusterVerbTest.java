@@ -24,6 +24,7 @@ import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import testing.CommandResult;
+import testing.FullRun;
 import testing.Jvm;
 import testing.RealTime;
 
@@ -49,6 +50,17 @@ final class ClusterVerbTest {
     }
 
     @Test
+    @Timeout(value = 10, unit = TimeUnit.MINUTES, threadMode = ThreadMode.SEPARATE_THREAD)
+    void thePrintedCommandsWorkAndNoBrokerOutlivesTheCluster() throws IOException {
+        Session cluster = start(sixFreePorts());
+        assertTrue(shell(cluster.commands().getFirst()).contains("\"offset\":0"));
+        assertTrue(shell(cluster.commands().getLast()).contains("hello"));
+        cluster.process().toHandle().destroyForcibly();
+        cluster.brokers().forEach(broker -> broker.onExit().join());
+    }
+
+    @Test
+    @FullRun
     @Timeout(value = 10, unit = TimeUnit.MINUTES, threadMode = ThreadMode.SEPARATE_THREAD)
     void theDataOutlivesTheClusterAndNoBrokerDoes() throws IOException, InterruptedException {
         int port = sixFreePorts();

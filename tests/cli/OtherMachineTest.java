@@ -78,6 +78,7 @@ final class OtherMachineTest {
 
     /** A node may well format a number, or a time. */
     @Test
+    @FullRun
     void aNodeSeesTheSameLanguageAndTimeZone() throws IOException, InterruptedException {
         var node = Check.echoNode(folder, """
             return new EchoOk("TITLE".toLowerCase() + "%,d".formatted(1_000) + java.time.ZoneId.systemDefault());
@@ -132,6 +133,7 @@ final class OtherMachineTest {
 
     /** And no node is to blame. */
     @Test
+    @FullRun
     void aHistoryMayFillTheMemoryToo() throws IOException, InterruptedException {
         var history = Files.writeString(folder.resolve("history.edn"), '"' + "x".repeat(30_000_000) + '"');
         var small = List.of("-Xmx24m", "-XX:+UseSerialGC");

@@ -61,7 +61,6 @@ class SaveTestOptionTest {
     @CsvSource({
         "3c, --no-story, --nemesis partition",
         "3c, --search, Schedule.parse(",
-        "3e, --seed=1 --no-story, .limits(",
     })
     void aRunWithoutStepsIsSavedAsItsSeed(String id, String option, String expected) throws IOException {
         String source = assertSavedTestTellsStarterFromSolution(id, option.split(" "));
@@ -83,6 +82,12 @@ class SaveTestOptionTest {
     @FullRun
     void anExplainedFloodIsSavedAsItsSeed() throws IOException {
         aRunWithoutStepsIsSavedAsItsSeed("3d", "--seed=1", ".limits(");
+    }
+
+    @Test
+    @FullRun
+    void aMissedLimitIsSavedAsItsSeed() throws IOException {
+        aRunWithoutStepsIsSavedAsItsSeed("3e", "--seed=1 --no-story", ".limits(");
     }
 
     private String assertSavedTestTellsStarterFromSolution(String id, String... options) throws IOException {

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
-import testing.Matrix;
+import testing.FullRun;
 
 /** Real nodes, built by the real JBang, start all at once on an empty build cache, as they do under Maelstrom. */
 @DisabledOnOs(OS.WINDOWS)
@@ -110,8 +110,14 @@ class ColdStartTest {
 
     @Tag("long")
     @Test
+    void nodesShareOneBuildWhenCold() throws Exception {
+        assertEquals(1, compilationsToStart(3));
+    }
+
+    @Test
+    @FullRun
     void nodesShareOneBuildWhenColdAfterDamageAndAfterAnEdit() throws Exception {
-        assertEquals(1, compilationsToStart(Matrix.isFullRun() ? 25 : 3));
+        assertEquals(1, compilationsToStart(25));
 
         truncate(fileOfOnlyBuild("5c.jar"));
         assertEquals(1, compilationsToStart(3));

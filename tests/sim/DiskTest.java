@@ -15,9 +15,9 @@ import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import node.Disk;
 import node.Node;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import testing.FullRun;
 
 /** What a crash leaves of a node's files. */
 class DiskTest {
@@ -135,7 +135,7 @@ class DiskTest {
     }
 
     @Test
-    @Tag("long")
+    @FullRun
     void aProcessKeepsItsDataAcrossSigkill() {
         Check check = Check.run(
                 "check", DURABLE_NODE, "--processes", "--nemesis", "kill", "--rate", "50", "--time-limit", "5");

@@ -3,6 +3,7 @@ package tasks;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import bench.check.CheckRequest;
+import bench.check.Phase;
 import bench.check.Plan;
 import bench.check.Subject;
 import bench.check.Target;
@@ -26,6 +27,7 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import testing.Matrix;
 
 /** A stage's list of rules is complete, and nothing else can fail the stage. */
 class RuleListTest {
@@ -56,7 +58,8 @@ class RuleListTest {
 
         for (CheckRequest.Mode mode : List.of(CheckRequest.Mode.DEFAULT, CheckRequest.Mode.EXERCISE)) {
             for (Plan.Batch batch : Plan.of(request.with(mode)).batches()) {
-                for (long seed : batch.seeds()) {
+                boolean hasOneKindOfRun = batch.phase() == Phase.SMALL_RUNS;
+                for (long seed : hasOneKindOfRun ? Matrix.named(batch.seeds(), ".") : batch.seeds()) {
                     Trial trial = batch.series().trial(seed);
                     assertEquals(Task.of(stage), TaskWorkload.taskOf(trial.workload()), batch.phase() + " " + seed);
                 }

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import testing.FullRun;
 import tools.jackson.databind.JsonNode;
 import workshop.judge.EchoNodes;
 
@@ -220,7 +221,7 @@ class WorkshopVerbsTest {
     }
 
     @Test
-    @Tag("long")
+    @FullRun
     void verifyJudgesTheFilesAndSurvivesNodesThatLoopOrExit() throws IOException {
         Workspaces.solve(ada, "1");
         var folders = List.of(
@@ -250,6 +251,14 @@ class WorkshopVerbsTest {
         assertEquals("mismatch", echoes.get(2).get("anomaly").asString());
         assertContains(echoes.get(3).get("reason").asString(), "Stage1.java:");
         assertEquals(before, Workspaces.snapshot(temp));
+    }
+
+    @Test
+    @Tag("long")
+    void verifyDoesNotBelieveARecordedPass() throws IOException {
+        String workspace = claimingAPass("wrong", "return new EchoOk(\"hello\");");
+
+        Check.run("progress", "--verify", "--json", workspace).exitsWith(ExitCodes.PASS, "\"mismatch\"");
     }
 
     private String claimingAPass(String name, String handler) throws IOException {

@@ -74,6 +74,7 @@ final class FirstFailureTest {
 
     /** Nor does it where the limit is in the middle of it all, which is how most searches end. */
     @Test
+    @FullRun
     void seesTheSameHoweverManyCasesAreGoneThroughAtOnce() throws SourceProblem {
         var subject = new Search.Subject(nodes("told-once"), trial("-w broadcast --node-count 3"), Set.of(), 1);
         var one = new Search(subject, Limit.ofRuns(1_500), runs -> {}, 1).run();
@@ -105,6 +106,7 @@ final class FirstFailureTest {
 
     /** However slow the machine is: the runs are the same on each. */
     @Test
+    @FullRun
     void comesSoonWhereThreeOperationsAreNeeded() throws SourceProblem {
         var trial = trial("-w broadcast --node-count 3");
         var subject = new Search.Subject(nodes("adds-while-it-tells"), trial, Set.of(Fault.PARTITION), 1);

@@ -83,6 +83,7 @@ class WarmJudgeTest {
     }
 
     @Test
+    @FullRun
     void threadedNodePassesAsProcessesWithOneNote() throws InterruptedException {
         var submission = new Submission("1", List.of("--time-limit", "2"), "Stage1.java", EchoNodes.THREADED);
         BlockingQueue<JudgeEvent> events = submit(submission);
@@ -188,6 +189,7 @@ class WarmJudgeTest {
     }
 
     @Test
+    @FullRun
     void newSubmissionEndsAWorkerThatCannotBeCancelled() throws InterruptedException {
         judgeToTheEnd(EchoNodes.CORRECT);
         BlockingQueue<JudgeEvent> stuck = submit(EchoNodes.submission(UNSTOPPABLE));
@@ -241,6 +243,7 @@ class WarmJudgeTest {
     }
 
     @Test
+    @FullRun
     void floodedLogIsCut() throws InterruptedException {
         String flood = "for (int i = 0; i < 10; i++) { System.err.println(\"x\".repeat(1_000)); }";
 

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import testing.FullRun;
 import workshop.ExerciseSource;
 import workshop.Setup;
 import workshop.Status;
@@ -143,6 +144,7 @@ class WatchTest {
     }
 
     @Test
+    @FullRun
     void logFollowsTheJudgeAndSavingAnotherExerciseIsReported() throws IOException, InterruptedException {
         Workspace workspace = newWorkspace();
         Files.writeString(workspace.file(exercise(workspace, "1")), EchoNodes.WRONG_AND_LOGGING);

@@ -96,7 +96,7 @@ class BlameTest {
                         .filter(row -> !row.isBlank() && !row.startsWith("#"))
                         .map(Case::parse)
                         .toList(),
-                each -> List.of(each.cause(), each.shown()));
+                each -> List.of(each.shown()));
     }
 
     @ParameterizedTest(name = "{0}")

@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import testing.Matrix;
 
 /**
  * Pins the layout of explanations: the replay command at the end of each file in {@code texts} prints that file again,
@@ -24,7 +25,7 @@ class StoriesTest {
     private static final boolean REWRITE = System.getenv("WRITE_STORIES") != null;
 
     static Stream<Path> texts() throws IOException {
-        return Files.list(TEXTS).sorted();
+        return Matrix.named(Files.list(TEXTS).sorted().toList(), ".*cas-", ".*two-").stream();
     }
 
     @ParameterizedTest
