@@ -85,7 +85,6 @@ final class Stage8aBug extends Node {
     }
 
     void setTermAndVote(long term, String candidate) {
-        assert term >= currentTerm : "the term went back from " + currentTerm + " to " + term;
         currentTerm = term;
         votedFor = candidate;
     }

@@ -89,7 +89,6 @@ class Stage8a extends Node {
     }
 
     void setTermAndVote(long term, String candidate) {
-        assert term >= currentTerm : "the term went back from " + currentTerm + " to " + term;
         currentTerm = term;
         votedFor = candidate;
     }

@@ -231,10 +231,7 @@ class Stage8b extends ElectionNode {
 
     /** Stores an entry, in place of the one at its index and all that follow it. */
     void putEntry(long index, RaftLog.Entry entry) {
-        assert role != Role.LEADER || index > log.lastIndex() : "Leader Append-Only: overwrote its entry " + index;
         assert index > commitIndex : "Leader Completeness: " + leader + " lacks the committed entry " + index;
-        String name = "entry " + index + " of term " + entry.term();
-        invariants.agree(name, List.of(log.termAt(index - 1), entry)); // Log Matching
         log.put(index, entry);
     }
 

@@ -87,10 +87,7 @@ class Stage8e extends SnapshotNode {
         // the change is committed.
     }
 
-    /** Breaking one of these rules seldom loses data, so the assertions do not wait for that. */
     void appendConfiguration(Configuration next) {
-        assert latest().equals(committed) : "One Change at a Time: " + members() + " is not committed yet";
-        assert log.termAt(commitIndex) == currentTerm : "Commit Before Changing: no entry of this term is committed";
         hints.mark("began a change");
         append(next.toEntry(currentTerm));
     }

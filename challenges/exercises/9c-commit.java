@@ -73,7 +73,7 @@ class Stage9c extends MigrationNode {
     }
 
     private Vote prepare(Prepare request) {
-        // TODO: Decide this shard's vote. Call declareLockedValues() before a yes.
+        // TODO: Decide this shard's vote. To lock its keys, put the whole transaction into `prepared`.
         return Vote.no();
     }
 
@@ -82,15 +82,8 @@ class Stage9c extends MigrationNode {
     }
 
     private DecideOk decide(Decide request) {
-        // TODO: Handle the proposal. Call declareLockedValues() before you apply a transaction. With
-        // clusterInvariants.agree("decision on " + request.id(), ...) the judge sees two shards disagree at once.
+        // TODO: Handle the proposal. The shard keeps what it has decided in `decisions`.
         return new DecideOk(request.proposal());
-    }
-
-    /** The keys must have the same values at the commit as they had at the vote. */
-    private void declareLockedValues(int shard, Transaction part) {
-        String name = "values that transaction " + part.id() + " has locked in shard " + shard;
-        clusterInvariants.agree(name, part.valuesIn(ownedShard(shard).store));
     }
 
     private void recoverStalledTransactions() {

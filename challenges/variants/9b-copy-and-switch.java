@@ -46,10 +46,6 @@ final class CopyAndSwitchNode extends MigrationNode {
     }
     // end::move[]
 
-    /** Without this invariant, a run goes on until a client sees the damage. */
-    @Override
-    void declareContents(Configuration next, Shard shard) {}
-
     @Override
     void main() {
         serve();

@@ -82,7 +82,10 @@ final class FailureExcerpt {
                 firstAttempt(message).ifPresent(pending::add);
             }
         }
-        return run.messages().stream().filter(included::contains).toList();
+        return run.messages().stream()
+                .filter(included::contains)
+                .filter(message -> !message.from().equals(message.to())) // An arrow needs two lines.
+                .toList();
     }
 
     private List<Message> explained() {

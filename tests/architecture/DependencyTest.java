@@ -36,8 +36,10 @@ class DependencyTest {
         EDN("bench.edn", "bench.checker..", "bench.history", "node"),
         WORKLOAD("bench.workload", "bench.edn", "sim.fault", "bench.checker..", "bench.history", "node"),
         AUDIT("bench.audit", "bench.workload", "bench.checker..", "bench.history"),
+        STEPS("bench.steps", "bench.source", "sim.engine", "sim.event", "sim.runtime", "node"),
         TASK(
                 "bench.task",
+                "bench.steps",
                 "bench.audit",
                 "bench.workload",
                 "bench.edn",
@@ -55,6 +57,7 @@ class DependencyTest {
         BACKEND("bench.backend", "sim.engine", "sim.event", "sim.runtime", "bench.process", "bench.history", "node"),
         RUN(
                 "bench.run",
+                "bench.steps",
                 "bench.task",
                 "sim..",
                 "bench.backend",
@@ -81,6 +84,7 @@ class DependencyTest {
                 "node"),
         SHRINK(
                 "bench.shrink",
+                "bench.steps",
                 "bench.run",
                 "sim.event",
                 "sim.explore",
@@ -156,6 +160,8 @@ class DependencyTest {
                 "bench.history"),
         EXPLAIN(
                 "bench.explain",
+                "bench.steps",
+                "class sim.engine.Envelope",
                 "class bench.support.WordWrap",
                 "bench.slice",
                 "bench.explain..",

@@ -51,8 +51,8 @@ class SaveTestOptionTest {
     void theStepsFailOnTheStarterAndPassOnTheSolution(String id) throws IOException {
         String source = assertSavedTestTellsStarterFromSolution(id);
 
-        // Faults alone can break an invariant, and then the shrunk run has no client operation.
-        boolean needsNoClient = source.contains("broke the invariant") && source.contains("new Script(List.of())");
+        // Faults alone can break a step rule, and then the shrunk run has no client operation.
+        boolean needsNoClient = source.contains("broken rule") && source.contains("new Script(List.of())");
         assertContains(source, needsNoClient ? ".faults(FaultSchedule" : ".operation(");
     }
 

@@ -77,6 +77,16 @@ class RaftStagesTest {
         assertPasses(check("8d --nemesis partition --nemesis-interval 400 --time-limit 900 --rate 0.5 --seed 1"));
     }
 
+    /** With a longer election timeout, the same node would stay within its quota. */
+    @Test
+    @FullRun
+    void aCandidateThatNeverRewritesItsFileFillsItWithTerms(@TempDir Path workspace) throws IOException {
+        EditedSolution.of("8d")
+                .replacing("if (isRewriteDue) {", "if (false) {")
+                .check(workspace, "--seed", "52", "--no-story")
+                .failsWith("filled its disk");
+    }
+
     @Test
     @FullRun
     void allPassWithAnElectionTimeoutOfOneSecond(@TempDir Path workspace) throws IOException {

@@ -27,6 +27,6 @@ class ShardRulesTest {
                 .replacing("preparedAtLastLook = prepared;", "")
                 .replacing("announce(transaction, participants.subList(1, participants.size()), decision);", "")
                 .check(workspace, "--node-count 6 --nemesis= --rate 2 --time-limit 1 --seed 1".split(" "))
-                .failsWith("locked key", "ended with `locked keys: ", "| clusterInvariants.agree(name, ");
+                .failsWith("locked key", "ended with `locked keys: ", "shards[5].prepared[");
     }
 }

@@ -13,6 +13,7 @@ import bench.run.Stage;
 import bench.run.Trial;
 import bench.source.NodeSource;
 import bench.source.SourceProblem;
+import bench.steps.StepRule;
 import bench.support.ExitCodes;
 import bench.task.Task;
 import cli.Check;
@@ -100,6 +101,14 @@ class TaskRulesTest {
     @ParameterizedTest(name = "{0}")
     @MethodSource("bugsToCatch")
     void aPlainCheckCatches(TaskNode bug) throws IOException {
+        if (bug.anomaly().equals(StepRule.ANOMALY)) {
+            Check strict = check(bug, "--strict").failsWith(StepRule.ANOMALY + " (");
+            bug.rules()
+                    .forEach(rule -> assertContains(
+                            strict.out(),
+                            rule.sentence().substring(1, rule.sentence().length() - 1)));
+            return;
+        }
         Check check = check(bug);
 
         if (bug.warning()) {
@@ -147,7 +156,8 @@ class TaskRulesTest {
     @MethodSource("raftBugs")
     void aPlainCheckCatchesWithAnElectionTimeoutOfOneSecond(TaskNode bug) throws IOException {
         Path file = bug.editedSolution().withElectionTimeout(1000).writeTo(workspace.folder());
-        Check.line("check --no-story", file).exitsWith(ExitCodes.FAIL, "replay: ");
+        Check.line("check --no-story" + (bug.anomaly().equals(StepRule.ANOMALY) ? " --strict" : ""), file)
+                .exitsWith(ExitCodes.FAIL, "replay: ");
     }
 
     private static Check check(TaskNode node, String... options) throws IOException {

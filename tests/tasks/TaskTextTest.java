@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static testing.Texts.assertContains;
 
 import bench.run.Stage;
+import bench.steps.StepRule;
 import bench.task.Rule;
 import bench.task.Task;
 import java.io.IOException;
@@ -31,7 +32,7 @@ class TaskTextTest {
     @MethodSource("stages")
     void theChapterListsItsRules(String stage) throws IOException {
         String link = stage.equals("1") ? "" : "\nThe xref:1.adoc#common-rules[rules of every stage] apply too.\n";
-        assertRegion(stage, "rules", text(Task.of(stage).orElseThrow().ownRules()) + link);
+        assertRegion(stage, "rules", text(Task.of(stage).orElseThrow().ownRules()) + stepRules(stage) + link);
     }
 
     @Test
@@ -69,6 +70,31 @@ class TaskTextTest {
             }
         }
         return String.join("\n", sections);
+    }
+
+    private static String stepRules(String stage) {
+        List<StepRule> rules = StepRule.upTo(stage);
+        if (rules.isEmpty()) {
+            return "";
+        }
+        String items = rules.stream()
+                .filter(rule -> rule.stage().equals(stage))
+                .map(rule -> "* " + rule.sentence() + "\n")
+                .collect(joining());
+        String earlier = rules.stream()
+                .map(StepRule::stage)
+                .filter(other -> !other.equals(stage))
+                .distinct()
+                .map(other -> "xref:%s.adoc#the-task[%s]".formatted(other, other))
+                .collect(joining(", "));
+        return """
+
+            If you keep the starter's messages and fields, the judge also watches each step of each node.
+            Adding messages of your own turns some of that off, and the judge says so.
+            Breaking one of these xref:../docs/how-the-judge-works.adoc#step-rules[step rules] is a warning \
+            (`broken rule`), which stops `watch` and `--strict`:
+
+            """ + items + (earlier.isEmpty() ? "" : "* The step rules of " + earlier + " still hold.\n");
     }
 
     private static String heading(Rule.Kind kind) {

@@ -59,7 +59,8 @@ public record EditedSolution(Path main, Map<Path, String> texts) {
     /** Leaves the judge only what clients see. */
     public EditedSolution withoutInvariantsAndHints() {
         return changedBy(text -> text.replaceAll("(?m)^ *(invariants\\.agree|assert |hints\\.mark).*$", "")
-                .replaceAll("hints\\.vary\\(\"[^\"]*\", (\\w+), \\d+\\)", "$1"));
+                .replaceAll("hints\\.vary\\(\"[^\"]*\", (\\w+), \\d+\\)", "$1")
+                .replace("votedFor", "myVote")); // The step rules need the starter's names.
     }
 
     private EditedSolution changedBy(UnaryOperator<String> change) {

@@ -5,6 +5,7 @@ import bench.explain.Explanation.Shrunk;
 import bench.explain.QuotedLines.Quote;
 import bench.explain.finding.Cost;
 import bench.explain.graph.Phrases;
+import bench.steps.StepRule;
 import bench.support.WordWrap;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -41,17 +42,34 @@ public final class ExplanationText {
     }
 
     private static List<String> endingWith(String command, Explanation explanation) {
-        var lines = new ArrayList<>(timeline(explanation));
-        lines.addAll(diagnosis(explanation, (label, text) -> wrapped("  " + label, text)));
+        var lines = new ArrayList<String>();
+        if (explanation.anomaly().equals(StepRule.ANOMALY)) {
+            lines.addAll(ruleFirst(explanation, text -> wrapped("  ", text)));
+        } else {
+            lines.addAll(timeline(explanation));
+            lines.addAll(diagnosis(explanation, (label, text) -> wrapped("  " + label, text)));
+        }
         lines.add(command);
         return lines;
     }
 
     /** Returns the explanation without its replay command, for a screen that wraps paragraphs itself. */
     public static List<String> unwrapped(Explanation explanation) {
+        if (explanation.anomaly().equals(StepRule.ANOMALY)) {
+            return ruleFirst(explanation, List::of);
+        }
         var lines = new ArrayList<>(timeline(explanation));
         lines.add("");
         lines.addAll(diagnosis(explanation, (label, text) -> List.of(label + text)));
+        return lines;
+    }
+
+    private static List<String> ruleFirst(Explanation explanation, Function<String, List<String>> paragraph) {
+        var lines = new ArrayList<>(List.of(verdict(explanation)));
+        explanation.why().lines().map(paragraph).forEach(lines::addAll);
+        lines.addAll(source(explanation.quotes(), explanation.subject()));
+        lines.addAll(paragraph.apply("The steps that led there (" + summary(explanation) + "):"));
+        lines.addAll(inColumns(explanation.events()));
         return lines;
     }
 
@@ -136,9 +154,13 @@ public final class ExplanationText {
         return what + " ".repeat(width - what.length() + 2) + Phrases.abbreviate(line.note(), room - width);
     }
 
+    private static String verdict(Explanation explanation) {
+        return explanation.subject() + "  ✗ " + explanation.anomaly() + ", seed " + explanation.seed();
+    }
+
     /** If the summary does not fit beside the verdict, it gives only the number of operations, or gets its own lines. */
     private static List<String> heading(Explanation explanation) {
-        var start = explanation.subject() + "  ✗ " + explanation.anomaly() + ", seed " + explanation.seed();
+        var start = verdict(explanation);
         var summary = "(" + summary(explanation) + ")";
         var candidates = new ArrayList<>(List.of(start + " " + summary));
         Shrunk shrunk = explanation.shrunk();

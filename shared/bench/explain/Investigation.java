@@ -37,6 +37,9 @@ public final class Investigation {
     /** Given code makes most of a node's state changes. In a longer run, finding their lines is too slow. */
     private static final long MAX_DETAILED_MESSAGES = 2_000;
 
+    /** The story of a broken rule needs no states. Only the report shows them. */
+    private static final long MAX_STATE_VALUES_FOR_RULE = 2_000_000;
+
     /**
      * An explanation, and the run that it is about.
      *
@@ -104,7 +107,7 @@ public final class Investigation {
         if (MissedLimit.isLimit(failure.outcome().gravest().type())) {
             return Optional.of(explainLimit(subject, failure, replay));
         }
-        var original = withHistory(failure);
+        var original = failure.outcome().violation().isPresent() ? upToBrokenRule(failure) : withHistory(failure);
         var shrunk = shrink(original);
         if (replays.isStopped() && shrunk.failure() == original) {
             return Optional.empty();
@@ -128,6 +131,26 @@ public final class Investigation {
         return new Found(diagnosis.explanation(heading), outcome, trace, failure, Optional.empty());
     }
 
+    /** Whatever harm came later, the first broken rule is the place to look. A strict run ends there. */
+    private Failure upToBrokenRule(Failure failure) {
+        var strict = failure.trial().strict();
+        Outcome outcome = replays.run(strict, failure.seed(), null);
+        if (outcome.violation().isEmpty()) {
+            throw new Unrepeatable();
+        }
+        return new Failure(strict, outcome);
+    }
+
+    private Found explainRule(String subject, long seed, ShrunkFailure shrunk, String replay) throws SourceProblem {
+        var trace = new Trace(MAX_STATE_VALUES_FOR_RULE);
+        Outcome outcome = replays.run(shrunk.failure().trial(), shrunk.failure().seed(), trace);
+        var graph = EventGraph.of(outcome.history(), trace);
+        var story = new RuleStory(
+                outcome.violation().orElseThrow(Unrepeatable::new), graph, QuotedLines.of(replays.source()));
+        var heading = new Heading(subject, seed, replay, shrunk.summary(graph), null);
+        return new Found(story.explanation(heading), outcome, trace, shrunk.failure(), Optional.empty());
+    }
+
     private Failure withHistory(Failure failure) {
         if (!failure.outcome().history().ops().isEmpty()) {
             return failure;
@@ -148,6 +171,9 @@ public final class Investigation {
     }
 
     Found explain(String subject, Failure original, ShrunkFailure shrunk, String replay) throws SourceProblem {
+        if (original.outcome().violation().isPresent()) {
+            return explainRule(subject, original.seed(), shrunk, replay);
+        }
         var type = original.outcome().gravest().type();
         var traced = trace(shrunk.failure(), type);
         var graph = EventGraph.of(traced.outcome().history(), traced.trace(), traced.recording());

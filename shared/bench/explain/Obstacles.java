@@ -21,6 +21,10 @@ public final class Obstacles {
 
     /** Returns why a failed run cannot be explained, or nothing if it can. */
     public static Optional<String> of(Outcome outcome) {
+        boolean isRepeatable = !outcome.failsFor(Simulation.NOT_DETERMINISTIC);
+        if (isRepeatable && outcome.violation().isPresent()) {
+            return Optional.empty();
+        }
         var gravest = outcome.gravest();
         if (outcome.trace().filter(trace -> !trace.isComplete()).isPresent()) {
             return Optional.of("the run had more messages than the judge records; lower --time-limit or --rate");

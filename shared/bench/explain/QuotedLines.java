@@ -42,6 +42,14 @@ public final class QuotedLines {
         return new QuotedLines(source.fileName(), texts);
     }
 
+    Optional<Quote> quote(Place place) {
+        return Optional.ofNullable(texts.get(place)).map(text -> new Quote(place, text, false));
+    }
+
+    boolean mentions(String method) {
+        return texts.values().stream().anyMatch(text -> text.contains(method + "("));
+    }
+
     /** Returns the suspect if there is one, and otherwise the first lines that {@code text} mentions, in source order. */
     List<Quote> mentionedIn(String text, Optional<Place> suspect) {
         if (suspect.filter(texts::containsKey).isPresent()) {

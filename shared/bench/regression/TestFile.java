@@ -71,9 +71,10 @@ public final class TestFile {
         if (obstacle.isPresent()) {
             return obstacle;
         }
-        String anomaly = original.outcome().gravest().type();
+        // The explanation may be about a rule that broke before the harm.
         Optional<Reproduction> run = failed.explanation()
-                .flatMap(found -> Reproduction.ofSteps(nodes, found.failure(), anomaly))
+                .flatMap(found -> Reproduction.ofSteps(
+                        nodes, found.failure(), found.explanation().anomaly()))
                 .or(() -> Reproduction.ofSeed(nodes, original));
         if (run.isEmpty()) {
             return Optional.of("the run did not fail when it was repeated");

@@ -38,8 +38,10 @@ public final class RunDescription {
             case PACED, RECOVERY -> "at a pace of " + stress.pace().toMillis() + " ms";
             case CHASE -> "hitting each new leader or busy node";
             case CONGESTED_CHASE -> "hitting each new leader or busy node while messages are late";
+            case OLD_MESSAGES -> "delivering old messages again";
+            case LONG_OUTAGES -> "cutting off a node for minutes as it confirms a request";
             case DIVERGENCE -> "hitting each new leader while messages are late, on many keys";
-            case AMBUSH -> "hitting nodes in the middle of a request";
+            case AMBUSH, STALLS -> "hitting nodes in the middle of a request";
             case FAILOVER -> "hitting one minority after another";
         };
     }

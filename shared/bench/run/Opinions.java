@@ -117,8 +117,10 @@ public final class Opinions {
     }
 
     private Opinion opinion() {
-        addNodeFailures();
-        boolean nodesWorked = anomalies.isEmpty(); // Otherwise a lack of progress is only a consequence.
+        if (run.violation().isEmpty() || trial.strictness() != Strictness.STRICT) {
+            addNodeFailures(); // Otherwise the run ended at a broken rule, and any failure follows from that.
+        }
+        boolean nodesWorked = anomalies.isEmpty() && !run.wasCutShort(); // Otherwise no progress is to be expected.
         if (!run.wasCutShort()) {
             anomalies.addAll(findings.anomalies());
         }
@@ -137,6 +139,8 @@ public final class Opinions {
         } else if (nodesWorked && trial.schedule().isEmpty()) { // A search's few operations may all fail.
             checkProgress();
         }
+        run.violation().map(Symptom::brokenRule).ifPresent(anomalies::addFirst);
+        run.unjudgedSteps().ifPresent(remarks::add);
         task.ifPresent(this::applyRules);
         anomalies.replaceAll(trial.strictness()::apply);
         if (nodesWorked) {
@@ -229,6 +233,7 @@ public final class Opinions {
     /** The checker's own warnings stay, because they say why the history is trivial. */
     private boolean onlyFollowsFromAnEmptyRun(Anomaly anomaly) {
         return anomaly.severity() == Anomaly.Severity.WARNS
+                && Symptom.violationIn(anomaly).isEmpty()
                 && (traffic.neverArrived()
                         || (isTrivial(findings) && !findings.anomalies().contains(anomaly)));
     }

@@ -3,6 +3,7 @@ package bench.run;
 import bench.checker.Anomaly;
 import bench.checker.Findings;
 import bench.history.History;
+import bench.steps.Violation;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -92,6 +93,13 @@ public record Outcome(
                 .filter(anomaly -> anomaly.severity() == Anomaly.Severity.FAILS)
                 .findFirst()
                 .orElseThrow();
+    }
+
+    /** Returns the step that broke a rule, whether that failed the run or is only a warning. */
+    public Optional<Violation> violation() {
+        return anomalies().stream()
+                .flatMap(anomaly -> Symptom.violationIn(anomaly).stream())
+                .findFirst();
     }
 
     /** Whether an anomaly of this type fails it. */

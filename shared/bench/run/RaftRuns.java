@@ -9,19 +9,24 @@ import java.util.Optional;
 import java.util.Set;
 import sim.fault.Chance;
 import sim.fault.Fault;
+import sim.nemesis.LongOutages;
 import sim.nemesis.Minorities;
 
-/** The stress runs of stage 8. They include official runs, failover runs and divergence runs. */
+/** The stress runs of stage 8. They include official runs, and runs in styles that other stages lack. */
 record RaftRuns() implements StageRuns {
     /** The official run has longer partitions and more operations than any other. */
     static final int RUNS_PER_OFFICIAL_RUN = 25;
 
-    /** The two other kinds take the place of half of the paced runs, once in so many seeds each. */
+    /** Failover and divergence runs take the place of half of the paced runs, once in so many seeds each. */
     static final int CYCLE = 24;
 
     static final int FIRST_FAILOVER = 4;
     static final int FIRST_DIVERGENCE = 16;
 
+    /** These take the place of a chase and of a recovery run. */
+    static final int FIRST_OLD_MESSAGES = 8;
+
+    static final int SEED_OF_LONG_OUTAGES = 9;
     static final Duration LONG_OUTAGE = Failover.DEADLINE.plusSeconds(1);
 
     /** Enough for an election and some reads. */
@@ -38,11 +43,14 @@ record RaftRuns() implements StageRuns {
     private static final long SEED_OF_LONG_ISOLATION = FIRST_FAILOVER + 2 * CYCLE;
 
     /** Long enough to fill a small disk with entries that are never committed, or with terms. */
-    private static final Duration LONG_ISOLATION = Duration.ofSeconds(450);
+    private static final Duration LONG_ISOLATION = Duration.ofSeconds(750);
 
     private static final double ISOLATION_RATE = 3;
 
     private static final Duration CHASE = Duration.ofSeconds(60);
+    private static final Duration OLD_MESSAGES_LENGTH = Duration.ofSeconds(25);
+    private static final Duration BEYOND_PATIENCE = Duration.ofSeconds(150);
+    private static final int OUTAGES = 3;
     private static final int DIVERGENCE_NODES = 3;
     private static final double DIVERGENCE_RATE = 20;
 
@@ -64,9 +72,15 @@ record RaftRuns() implements StageRuns {
         if (draw.seed() == SEED_OF_LONG_ISOLATION && draw.official().options().diskQuotaKib() != null) {
             return Optional.of(longIsolation(draw));
         }
+        if (draw.seed() == SEED_OF_LONG_OUTAGES) {
+            return Optional.of(longOutages(draw, 3));
+        }
         return switch (Math.floorMod(draw.seed(), CYCLE)) {
             case FIRST_FAILOVER -> Optional.of(failover(draw));
             case FIRST_DIVERGENCE -> Optional.of(divergence(draw));
+            case FIRST_OLD_MESSAGES ->
+                Optional.of(oldMessages(
+                        draw, Chance.oneOf(List.of(3, 5), draw.random()), StressStyle.OLD_MESSAGES.essentialFaults()));
             default -> Optional.empty();
         };
     }
@@ -93,6 +107,27 @@ record RaftRuns() implements StageRuns {
         return draw.official()
                 .with(size.struckBy(false, faults))
                 .with(new Stress(draw.seed(), LONG_OUTAGE, size.timeLimit(), true, StressStyle.FAILOVER));
+    }
+
+    static Trial oldMessages(Draw draw, int nodes, Set<Fault> faults) {
+        Options options = draw.official()
+                .options()
+                .scaledTo(nodes, 4 * nodes, DIVERGENCE_RATE, OLD_MESSAGES_LENGTH)
+                .struckBy(false, faults);
+        return draw.official()
+                .with(options)
+                .with(new Stress(draw.seed(), SHORT_OUTAGE, OLD_MESSAGES_LENGTH, true, StressStyle.OLD_MESSAGES));
+    }
+
+    static Trial longOutages(Draw draw, int nodes) {
+        Duration timeLimit = LongOutages.timeFor(OUTAGES, BEYOND_PATIENCE);
+        Options options = draw.official()
+                .options()
+                .scaledTo(nodes, 4 * nodes, ISOLATION_RATE, timeLimit)
+                .struckBy(false, StressStyle.LONG_OUTAGES.essentialFaults());
+        return draw.official()
+                .with(options)
+                .with(new Stress(draw.seed(), BEYOND_PATIENCE, timeLimit, true, StressStyle.LONG_OUTAGES));
     }
 
     private static Trial longIsolation(Draw draw) {

@@ -30,6 +30,12 @@ record ShardRuns() implements StageRuns {
     /** Each of three groups loses its majority once. */
     private static final int ALL_TURNS = 7;
 
+    /** Leaves a node just enough time to reply before its client gives up. */
+    private static final Duration STALL = Duration.ofMillis(4_600);
+
+    private static final long SEED_OF_STALLS = 11;
+    private static final Duration STALLS_LENGTH = Duration.ofSeconds(150);
+    private static final double STALLS_RATE = 3;
     private static final Duration LATE_MESSAGES_LENGTH = Duration.ofSeconds(25);
     private static final double LATE_MESSAGES_RATE = 20;
 
@@ -57,6 +63,15 @@ record ShardRuns() implements StageRuns {
         if (turn == RaftRuns.FIRST_FAILOVER) {
             return Optional.of(failover(draw));
         }
+        if (seed == RaftRuns.SEED_OF_LONG_OUTAGES) {
+            return Optional.of(RaftRuns.longOutages(draw, TWO_GROUPS));
+        }
+        if (seed == SEED_OF_STALLS) {
+            return Optional.of(stalls(draw));
+        }
+        if (turn == RaftRuns.FIRST_OLD_MESSAGES) { // Without partitions, more moves and commits finish.
+            return Optional.of(RaftRuns.oldMessages(draw, TWO_GROUPS, Set.of(Fault.DUPLICATION)));
+        }
         boolean wouldBeCongested =
                 turn == RaftRuns.FIRST_DIVERGENCE || StressStyle.of(seed).isCongested();
         return wouldBeCongested ? Optional.of(lateMessages(draw)) : Optional.empty();
@@ -67,6 +82,16 @@ record ShardRuns() implements StageRuns {
         Options options = official.options();
         return official.with(options.scaledTo(TWO_GROUPS, 2 * TWO_GROUPS, FAULTLESS_RATE, options.timeLimit())
                 .struckBy(false, Set.of()));
+    }
+
+    private static Trial stalls(Draw draw) {
+        Options options = draw.official()
+                .options()
+                .scaledTo(TWO_GROUPS, 4 * TWO_GROUPS, STALLS_RATE, STALLS_LENGTH)
+                .struckBy(false, StressStyle.STALLS.essentialFaults());
+        return draw.official()
+                .with(options)
+                .with(new Stress(draw.seed(), STALL, STALLS_LENGTH, true, StressStyle.STALLS));
     }
 
     /** Many operations must time out here, so each node has four clients. */

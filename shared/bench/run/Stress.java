@@ -50,12 +50,15 @@ public record Stress(long seed, Duration pace, Duration faultsEnd, boolean requi
         RandomGenerator random = new Randomness(seed).stream("stress faults");
         FaultRates rates = style.isCongested() ? CONGESTION : drawRates(random);
         if (!style().isPaced()) {
-            Aim aim = switch (style) {
-                case AMBUSH -> Aim.AMBUSH;
-                case FAILOVER -> Aim.MINORITIES;
-                default -> Aim.CHASE;
+            Set<Aim> aims = switch (style) {
+                case AMBUSH -> Set.of(Aim.AMBUSH);
+                case FAILOVER -> Set.of(Aim.MINORITIES);
+                case OLD_MESSAGES -> Set.of(Aim.CHASE, Aim.OLD_MESSAGES);
+                case STALLS -> Set.of(Aim.STALL);
+                case LONG_OUTAGES -> Set.of(Aim.CONFIRMATION);
+                default -> Set.of(Aim.CHASE);
             };
-            return new RandomFaults(kinds, rates, Set.of(), false, pace, Set.of(aim), omitted);
+            return new RandomFaults(kinds, rates, Set.of(), false, pace, aims, omitted);
         }
         Set<Aim> aims = EnumSet.noneOf(Aim.class);
         for (Aim aim : EnumSet.of(Aim.BUSIEST_SENDER, Aim.RARE_MESSAGE, Aim.SYNC, Aim.MARK)) {

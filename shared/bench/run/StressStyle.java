@@ -11,7 +11,7 @@ import sim.fault.Fault;
 import sim.nemesis.Minorities;
 
 /**
- * The kinds of stress run. The seeds take them in turn, so that a few seeds cover them all. The last two come only from
+ * The kinds of stress run. The seeds take them in turn, so that a few seeds cover them all. The last five come only from
  * a {@linkplain StageRuns stage's own runs}.
  */
 public enum StressStyle {
@@ -40,7 +40,13 @@ public enum StressStyle {
      * A congested chase, while clients write to many keys. Then each node in turn is cut off, so that the others have
      * to serve from their replicas.
      */
-    DIVERGENCE;
+    DIVERGENCE,
+    /** A chase in which {@linkplain Aim#OLD_MESSAGES old messages} come back. */
+    OLD_MESSAGES,
+    /** Outages of minutes, each just after {@linkplain Aim#CONFIRMATION a confirmation}. */
+    LONG_OUTAGES,
+    /** Nodes {@linkplain Aim#STALL stall} for nearly as long as their clients wait. */
+    STALLS;
 
     private static final List<StressStyle> CYCLE = List.of(
             PACED, CHASE, RECOVERY, PACED, CHASE, RECOVERY, AMBUSH, CHASE, RECOVERY, CONGESTED_CHASE, CHASE, AMBUSH);
@@ -59,7 +65,9 @@ public enum StressStyle {
     public Set<Fault> essentialFaults() {
         return switch (this) {
             case PACED, RECOVERY -> Set.of();
-            case CHASE -> Set.of(Fault.PARTITION);
+            case CHASE, LONG_OUTAGES -> Set.of(Fault.PARTITION);
+            case STALLS -> Set.of(Fault.PAUSE);
+            case OLD_MESSAGES -> Set.of(Fault.PARTITION, Fault.DUPLICATION);
             case AMBUSH -> Set.of(Fault.PARTITION, Fault.DUPLICATION, Fault.CLOCK, Fault.POWER_LOSS);
             case CONGESTED_CHASE, DIVERGENCE -> Set.of(Fault.PARTITION, Fault.REORDERING);
             case FAILOVER -> Minorities.KINDS;
@@ -76,7 +84,7 @@ public enum StressStyle {
     }
 
     <A> Generator<A> generator(Workload<A> workload, Options options, RandomGenerator random) {
-        return this == FAILOVER || this == DIVERGENCE
+        return this == FAILOVER || this == DIVERGENCE || this == LONG_OUTAGES || this == STALLS
                 ? workload.manyKeysGenerator(options, random)
                 : workload.stressGenerator(options, random);
     }

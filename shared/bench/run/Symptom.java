@@ -2,6 +2,8 @@ package bench.run;
 
 import bench.checker.Anomaly;
 import bench.checker.Evidence;
+import bench.steps.StepRule;
+import bench.steps.Violation;
 import java.util.Optional;
 
 /** Says which failure an anomaly of a run is, as data, where its type alone does not. */
@@ -12,7 +14,7 @@ public sealed interface Symptom {
     /** A node's files outgrew the quota. */
     record FullDisk() implements Symptom {}
 
-    /** A node failed an assertion, or contradicted what a node had declared. */
+    /** A node broke a step rule, failed an assertion, or contradicted what a node had declared. */
     record BrokenInvariant() implements Symptom {}
 
     /**
@@ -32,6 +34,16 @@ public sealed interface Symptom {
 
     static boolean isBrokenInvariant(Anomaly anomaly) {
         return anomaly.evidence().value() instanceof BrokenInvariant;
+    }
+
+    static Anomaly brokenRule(Violation violation) {
+        Evidence evidence = Evidence.NONE.ofValue(new BrokenInvariant()).ofKey(violation);
+        return new Anomaly(
+                StepRule.ANOMALY, 1, violation.fact() + " " + violation.citation(), Anomaly.Severity.WARNS, evidence);
+    }
+
+    static Optional<Violation> violationIn(Anomaly anomaly) {
+        return anomaly.evidence().key() instanceof Violation violation ? Optional.of(violation) : Optional.empty();
     }
 
     static boolean isFullDisk(Anomaly anomaly) {

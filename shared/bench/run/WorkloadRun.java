@@ -2,6 +2,10 @@ package bench.run;
 
 import bench.checker.Anomaly;
 import bench.history.History;
+import bench.steps.StepJudge;
+import bench.steps.StepRule;
+import bench.steps.Violation;
+import bench.task.TaskWorkload;
 import bench.workload.Options;
 import bench.workload.Workload;
 import java.time.Duration;
@@ -37,6 +41,7 @@ final class WorkloadRun<A> {
     private final Trial trial;
     private final RunLog log;
     private final String initTimeoutAdvice;
+    private final Optional<StepJudge> steps;
     private Dispatcher<A> dispatcher;
     private ClientPool<A> clients;
     private long originNanos;
@@ -52,6 +57,26 @@ final class WorkloadRun<A> {
         this.trial = trial;
         this.log = new RunLog(engine);
         this.initTimeoutAdvice = initTimeoutAdvice;
+        this.steps = TaskWorkload.taskOf(workload)
+                .filter(task -> task.forbids(StepRule.ANOMALY))
+                .map(task -> new StepJudge(engine, task.stage(), this::stopIfStrict));
+        steps.ifPresent(engine::observeWith);
+    }
+
+    /** Where a broken rule is only a warning, the run goes on to see whether it does harm. */
+    private void stopIfStrict() {
+        if (trial.strictness() == Strictness.STRICT) {
+            engine.loop().close();
+        }
+    }
+
+    Optional<Violation> violation() {
+        return steps.flatMap(StepJudge::violation);
+    }
+
+    /** Says which step rules did not apply. */
+    Optional<String> unjudgedSteps() {
+        return steps.flatMap(StepJudge::remark);
     }
 
     /** Runs all phases, as one task of the engine's loop. The main phase is usually {@link #runOperations}. */
@@ -191,7 +216,7 @@ final class WorkloadRun<A> {
 
     /** Whether a node's failure ended the run before the clients had their last replies. */
     boolean wasCutShort() {
-        return !isComplete && engine.incidents().hasFailures();
+        return !isComplete && (engine.incidents().hasFailures() || violation().isPresent());
     }
 
     boolean isComplete() {

@@ -9,6 +9,7 @@ import bench.run.Script.Cue;
 import bench.run.Stress;
 import bench.run.Symptom;
 import bench.run.Trial;
+import bench.steps.Violation;
 import bench.workload.Options;
 import bench.workload.Options.LatencyDist;
 import bench.workload.Workload;
@@ -61,6 +62,9 @@ public final class Shrinker {
 
     /** The explanation of a broken invariant picks its own events, so a minimal run is worth less there. */
     private static final long MOST_MESSAGES_FOR_INVARIANT = 250_000;
+
+    /** The story of a broken rule has only a few steps, however long its run is. */
+    private static final long MOST_MESSAGES_FOR_RULE = 100_000;
 
     /** The tasks promise this many. In a smaller cluster, a correct node may never elect a leader. */
     private static final int FEWEST_CONSENSUS_NODES = 3;
@@ -195,7 +199,7 @@ public final class Shrinker {
         if (isCutShort || !trial.workload().canRun(trial.options())) return false;
         var run = new Run(trial, seed);
         if (refuted.contains(run)) return false;
-        isCutShort = stopped || messages > (isOfInvariant() ? MOST_MESSAGES_FOR_INVARIANT : MOST_MESSAGES);
+        isCutShort = stopped || messages > maxMessages();
         if (isCutShort) return false;
         var trace = needsUndisturbed ? Trace.withoutStates() : null;
         var outcome = runner.run(trial, seed, trace);
@@ -219,15 +223,26 @@ public final class Shrinker {
         return outcome.stats().invocations() + outcome.faults().entries().size();
     }
 
+    private long maxMessages() {
+        if (original.outcome().violation().isPresent()) {
+            return MOST_MESSAGES_FOR_RULE;
+        }
+        return isOfInvariant() ? MOST_MESSAGES_FOR_INVARIANT : MOST_MESSAGES;
+    }
+
     private boolean isOfInvariant() {
         return symptom.orElse(null) instanceof Symptom.BrokenInvariant;
     }
 
     private boolean hasSameAnomaly(Outcome outcome) {
-        return outcome.anomalies().stream()
-                .anyMatch(found -> found.type().equals(anomaly)
-                        && found.severity() == Severity.FAILS
-                        && Symptom.of(found).equals(symptom));
+        boolean breaksSameRule = outcome.violation()
+                .map(Violation::rule)
+                .equals(original.outcome().violation().map(Violation::rule));
+        return breaksSameRule
+                && outcome.anomalies().stream()
+                        .anyMatch(found -> found.type().equals(anomaly)
+                                && found.severity() == Severity.FAILS
+                                && Symptom.of(found).equals(symptom));
     }
 
     /**
@@ -361,7 +376,8 @@ public final class Shrinker {
     }
 
     private boolean isOfConsensusStage() {
-        return original.trial().stress().filter(Stress::requiresRecovery).isPresent();
+        return original.outcome().violation().isPresent()
+                || original.trial().stress().filter(Stress::requiresRecovery).isPresent();
     }
 
     private static int threadsPerNode(Options options) {

@@ -151,6 +151,10 @@ public final class Guard {
         var guarded = file.transformClass(
                 parsed,
                 probed.map(rewrite -> Probe.in(parsed, rewrite).andThen(guards)).orElse(guards));
+        if (StepRewrite.appliesTo(classes.keySet())) {
+            guarded = file.transformClass(
+                    file.parse(guarded), StepRewrite.of(parsed.thisClass().asInternalName()));
+        }
         return MonitorRewrite.apply(file, guarded, node);
     }
 

@@ -19,6 +19,11 @@ final class ShardTasks {
                 + " served.",
             "stranded shard");
 
+    private static final Rule IMPOSSIBLE_MOVES = fails(
+            "A request to move a shard that does not exist, or to a group that does not exist, leaves every shard in"
+                    + " service.",
+            "stranded shard");
+
     private static final Task GROUPS = new Task(
             "9a",
             fails(
@@ -46,6 +51,7 @@ final class ShardTasks {
                     "no failover"),
             fails("A node waits or retries while a shard moves, for half a second at least.", "out of service"),
             MOVES_FINISH,
+            IMPOSSIBLE_MOVES,
             fails(
                     "Moved data leaves the old group. In a run without faults, ten seconds after `move_shard_ok`, no"
                             + " file on that group's nodes may contain a value from before the move. That includes the"
@@ -83,6 +89,7 @@ final class ShardTasks {
                     "needless abort"),
             NO_FALSE_MOVE,
             MOVES_FINISH,
+            IMPOSSIBLE_MOVES,
             RaftTasks.RECOVERY,
             RaftTasks.NO_SERVICES,
             RaftTasks.REFUSALS,

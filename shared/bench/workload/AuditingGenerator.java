@@ -28,6 +28,7 @@ abstract class AuditingGenerator implements Generator<Object> {
     private static final Duration DEADLINE = Duration.ofSeconds(40);
     private static final int MIN_ATTEMPTS = 5;
     private static final Duration RETRY_PAUSE = Duration.ofSeconds(1);
+    private static final int OUTDATED_GROUP = 0;
     private static final int MAX_KEYS = 40;
 
     /** @param action is asked for each attempt, because no value may be appended twice */
@@ -156,6 +157,12 @@ abstract class AuditingGenerator implements Generator<Object> {
     /** A new key of each shard comes first, which tells a shard that does not serve from a key that is locked. */
     private void plan() {
         long newKey = newKeyInShard0();
+        if (keepsOneNodeOutdated()) {
+            planSwitchTo(OUTDATED_GROUP);
+            steps.add(new Step(() -> new ImpossibleMoves(RESERVED_SHARD)));
+            planProbe(newKey + RESERVED_SHARD);
+            planSwitchTo(OUTDATED_GROUP + 1);
+        }
         usedShards.forEach(shard -> planProbe(newKey + shard));
         keysByLastUse.stream().limit(MAX_KEYS).forEach(this::planProbe);
         steps.addAll(workload.ownSteps(options, newKey + Shards.COUNT, this::unusedValue));
@@ -202,6 +209,9 @@ abstract class AuditingGenerator implements Generator<Object> {
         usedShards.stream()
                 .filter(shard -> isSettled(shard) && targets[shard] != stopped)
                 .forEach(shard -> planProbe(newKey + shard));
+        if (keepsOneNodeOutdated()) {
+            planSwitchTo(OUTDATED_GROUP);
+        }
         if (rival != stopped) {
             steps.add(new Step(() -> new BeginMove(RESERVED_SHARD, rival)));
         }
@@ -209,6 +219,17 @@ abstract class AuditingGenerator implements Generator<Object> {
         if (rival == stopped) {
             planProbe(newKey + Shards.COUNT + RESERVED_SHARD);
         }
+    }
+
+    /** That node uses the reserved shard before it moves, and gets no other request until the one to move it back. */
+    private boolean keepsOneNodeOutdated() {
+        return workload.hasMoves(options) && !ShardedWorkload.hasFaults(options);
+    }
+
+    /** A group's last member keeps running when the group is stopped. */
+    private void planSwitchTo(int group) {
+        steps.add(new Step(
+                () -> new SwitchNode(workload.groups(options).get(group).getLast())));
     }
 
     private boolean isSettled(int shard) {

@@ -29,6 +29,8 @@ public abstract class ShardedWorkload<A> extends AdministeredWorkload<A> {
                                 MoveShard.class,
                                 BeginMove.class,
                                 StopGroup.class,
+                                SwitchNode.class,
+                                ImpossibleMoves.class,
                                 DuplicateRequests.class,
                                 SearchDisks.class)
                         : List.of());

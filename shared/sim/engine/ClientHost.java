@@ -24,7 +24,8 @@ final class ClientHost extends Host {
     }
 
     @Override
-    void handle(Message message) {
+    void handle(Envelope envelope) {
+        Message message = envelope.message();
         correspondence.received(message).ifPresent(engine.incidents()::warn);
         if (message.inReplyTo() != null) {
             node.receive(correspondence.asAsked(message));

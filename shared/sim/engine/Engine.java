@@ -66,6 +66,7 @@ public final class Engine {
     private final Map<String, Server> servers = new LinkedHashMap<>();
     private final Map<String, Integer> incarnations = new HashMap<>();
     private BiConsumer<String, String> logListener = (_, _) -> {};
+    private NodeObserver observer = NodeObserver.NONE;
     private Consumer<Throwable> supervisor = _ -> {};
     private Function<String, ? extends Server> serverFactory = id -> {
         throw new IllegalStateException("cannot add " + id + " to this run: call createServersWith first");
@@ -254,6 +255,15 @@ public final class Engine {
     /** Logs the unfinished lines of all nodes. */
     public void flushLogs() {
         servers.values().forEach(Server::flushLog);
+    }
+
+    /** Call this before the nodes start. */
+    public void observeWith(NodeObserver newObserver) {
+        observer = newObserver;
+    }
+
+    NodeObserver observer() {
+        return observer;
     }
 
     public Loop loop() {

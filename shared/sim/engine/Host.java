@@ -35,7 +35,7 @@ abstract sealed class Host implements Driver, Endpoint permits NodeHost, ClientH
     abstract void dispatch(Runnable task);
 
     /** Passes a message to the node. */
-    abstract void handle(Message message);
+    abstract void handle(Envelope envelope);
 
     /** Called before a message leaves. */
     abstract void sending(Message message);
@@ -45,7 +45,7 @@ abstract sealed class Host implements Driver, Endpoint permits NodeHost, ClientH
         if (isStopped) {
             return;
         }
-        Runnable task = () -> handle(envelope.message());
+        Runnable task = () -> handle(envelope);
         if (recorder.isRecording()) {
             dispatch(recorded(() -> recorder.received(envelope.id(), envelope.message(), id), task));
         } else {

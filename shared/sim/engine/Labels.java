@@ -1,5 +1,6 @@
 package sim.engine;
 
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -7,6 +8,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import sim.fault.NodeSelector;
 
 /**
@@ -19,6 +21,7 @@ public final class Labels {
 
     private final Engine engine;
     private final Map<String, Map<String, Label>> byNode = new HashMap<>();
+    private final List<BiConsumer<String, String>> listeners = new ArrayList<>();
     private long changes;
 
     Labels(Engine engine) {
@@ -28,6 +31,11 @@ public final class Labels {
     /** Labels a node from outside. An empty value removes the label. */
     public void set(String node, String name, String value) {
         put(node, name, value, true);
+    }
+
+    /** Adds a listener, which gets the node and the name of each label that changes. */
+    public void onChange(BiConsumer<String, String> listener) {
+        listeners.add(listener);
     }
 
     void setByNode(String node, String name, String value) {
@@ -40,6 +48,7 @@ public final class Labels {
             changes++;
             labelsOf(node).put(name, new Label(value, survivesCrash, changes));
             engine.recorder().labelled(node, name, value);
+            listeners.forEach(listener -> listener.accept(node, name));
         }
     }
 

@@ -77,6 +77,7 @@ public final class Network {
             growth.count(envelope, loop.nanoTime());
         }
         recorder.sent(envelope.id(), envelope.message());
+        engine.observer().sent(envelope);
         if (!knows(envelope.dest())) {
             engine.undeliverable(envelope);
         } else if (interceptors.isEmpty() || !offerToInterceptors(envelope)) {
@@ -113,6 +114,13 @@ public final class Network {
             long waitedNanos = loop.nanoTime() - departure.timeNanos();
             carry(envelope, Math.max(0, delayNanos - waitedNanos));
         }
+    }
+
+    /** Delivers a copy of a message that has gone its way. The fault must come from {@link Departure#fault}. */
+    public void repeat(Departure departure, Act duplication) {
+        faults.log().struckMessage(duplication, (Effect.Fate) duplication.effect(), departure.skip());
+        recorder.befell(departure.envelope().id(), duplication);
+        carry(departure.envelope(), 0);
     }
 
     private void carry(Envelope envelope, long delayNanos) {

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import node.Json;
 import node.Loop;
@@ -79,7 +80,16 @@ final class NodeHost extends Host {
     }
 
     @Override
-    void handle(Message message) {
+    Runnable prepareTimer(Duration delay, Runnable task) {
+        return super.prepareTimer(delay, () -> engine.observer().run(id, Optional.empty(), task));
+    }
+
+    @Override
+    void handle(Envelope envelope) {
+        engine.observer().run(id, Optional.of(envelope), () -> handle(envelope.message()));
+    }
+
+    private void handle(Message message) {
         if (!Envelope.isClient(message.src()) && isRequest(message)) {
             waitingHandlers.run(() -> node.receive(message), loop().nanoTime());
         } else {
@@ -142,13 +152,14 @@ final class NodeHost extends Host {
     @Override
     public Storage storage() {
         requireOwnThread();
-        return isDead() ? new SimulatedDisk(random(), this::after, DiskQuota.NONE) : disk;
+        return isDead() ? new SimulatedDisk(random(), this::after, DiskQuota.NONE, id, () -> NodeObserver.NONE) : disk;
     }
 
     @Override
     public void agree(String name, Object value) {
         requireOwnThread();
         if (!isDead()) {
+            engine.observer().declaring(name, value);
             String json = Json.toText(value);
             if (engine.recorder().isRecording()) {
                 engine.recorder().declared(id, name, Json.MAPPER.readTree(json));

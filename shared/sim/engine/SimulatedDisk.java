@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import node.Loop;
 import node.Storage;
@@ -19,10 +20,19 @@ final class SimulatedDisk implements Storage {
     private final RandomGenerator random;
     private final BiConsumer<Duration, Runnable> timer;
     private final DiskQuota quota;
+    private final String node;
+    private final Supplier<NodeObserver> observer;
     private long writes;
 
     /** The timer must run its task in the node's current incarnation, and drop it if that crashes. */
-    SimulatedDisk(RandomGenerator random, BiConsumer<Duration, Runnable> timer, DiskQuota quota) {
+    SimulatedDisk(
+            RandomGenerator random,
+            BiConsumer<Duration, Runnable> timer,
+            DiskQuota quota,
+            String node,
+            Supplier<NodeObserver> observer) {
+        this.node = node;
+        this.observer = observer;
         this.random = random;
         this.timer = timer;
         this.quota = quota;
@@ -50,12 +60,17 @@ final class SimulatedDisk implements Storage {
 
     @Override
     public void replace(String file, byte[] bytes) {
+        observer.get().replacing(file, bytes);
         write(file, new SimulatedFile.Replace(bytes.clone()));
+    }
+
+    private SimulatedFile newFile(String name) {
+        return new SimulatedFile((bytes, offset) -> observer.get().saved(node, name, bytes, offset));
     }
 
     private void write(String file, SimulatedFile.Write write) {
         writes++;
-        files.computeIfAbsent(file, _ -> new SimulatedFile()).write(writes, write);
+        files.computeIfAbsent(file, this::newFile).write(writes, write);
         if (quota.isExceededBy(
                 files.values().stream().mapToLong(SimulatedFile::size).sum())) {
             throw new NodeEnded(quota.failure(), NodeEnded.Reason.FULL_DISK);

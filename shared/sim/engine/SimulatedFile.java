@@ -3,6 +3,7 @@ package sim.engine;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;
+import java.util.function.ObjIntConsumer;
 import java.util.random.RandomGenerator;
 
 /** One file of a {@link SimulatedDisk}: its durable contents, and the writes that a crash could still undo. */
@@ -49,6 +50,21 @@ final class SimulatedFile {
     private final Contents durable = new Contents();
     private final Contents visible = new Contents();
     private final Deque<Unsynced> unsynced = new ArrayDeque<>();
+    private final ObjIntConsumer<byte[]> onDurable;
+
+    /** @param onDurable gets the bytes that have become durable, and their offset, which is 0 unless they are appended */
+    SimulatedFile(ObjIntConsumer<byte[]> onDurable) {
+        this.onDurable = onDurable;
+    }
+
+    private void makeDurable(Write write) {
+        durable.apply(write);
+        if (write instanceof Append(byte[] bytes)) {
+            onDurable.accept(bytes, durable.size - bytes.length);
+        } else {
+            onDurable.accept(durable.toBytes(), 0);
+        }
+    }
 
     byte[] read() {
         return visible.toBytes();
@@ -67,7 +83,7 @@ final class SimulatedFile {
     /** Makes the writes up to and including {@code sequence} durable. */
     void syncUpTo(long sequence) {
         while (!unsynced.isEmpty() && unsynced.peek().sequence() <= sequence) {
-            durable.apply(unsynced.poll().write());
+            makeDurable(unsynced.poll().write());
         }
     }
 
@@ -75,12 +91,12 @@ final class SimulatedFile {
     void crash(RandomGenerator random) {
         int kept = random.nextInt(unsynced.size() + 1);
         for (int i = 0; i < kept; i++) {
-            durable.apply(unsynced.poll().write());
+            makeDurable(unsynced.poll().write());
         }
         if (!unsynced.isEmpty() && unsynced.peek().write() instanceof Append(byte[] bytes)) {
             boolean isTorn = bytes.length > 0 && random.nextBoolean();
             if (isTorn) {
-                durable.apply(new Append(Arrays.copyOf(bytes, random.nextInt(bytes.length))));
+                makeDurable(new Append(Arrays.copyOf(bytes, random.nextInt(bytes.length))));
             }
         }
         unsynced.clear();

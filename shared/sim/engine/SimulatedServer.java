@@ -30,7 +30,11 @@ public final class SimulatedServer<N extends Node> implements Server {
         this.id = id;
         this.factory = factory;
         this.disk = new SimulatedDisk(
-                engine.randomness().stream("disk " + id, engine.loop()::nanoTime), this::finishSyncAfter, quota);
+                engine.randomness().stream("disk " + id, engine.loop()::nanoTime),
+                this::finishSyncAfter,
+                quota,
+                id,
+                engine::observer);
     }
 
     private void finishSyncAfter(Duration delay, Runnable finish) {
@@ -53,6 +57,7 @@ public final class SimulatedServer<N extends Node> implements Server {
             return;
         }
         engine.recorder().watch(id, node);
+        engine.observer().started(id, node);
         host = new NodeHost(engine, id, node, environment, disk);
         engine.network().attach(id, host);
         output.endBegun();
@@ -71,6 +76,7 @@ public final class SimulatedServer<N extends Node> implements Server {
     @Override
     public void crash() {
         if (isUp()) {
+            engine.observer().crashed(id);
             host.stop();
             disk.crash();
         }

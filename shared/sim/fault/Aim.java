@@ -28,5 +28,11 @@ public enum Aim {
      * cluster that depends on any particular nodes stands still at some point. Nodes that are labelled with
      * several groups also lose the links between the groups, and the majority of each group in turn.
      */
-    MINORITIES
+    MINORITIES,
+    /** The node changes its role or finishes something, and gets old messages again. This needs duplication. */
+    OLD_MESSAGES,
+    /** The node confirms a client's request. It is cut off for one interval, and so is each group. This needs partitions. */
+    CONFIRMATION,
+    /** The node is about to get a peer's reply for a client's request. It pauses for one interval. This needs pauses. */
+    STALL
 }

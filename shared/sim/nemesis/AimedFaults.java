@@ -79,6 +79,11 @@ final class AimedFaults implements Network.Interceptor {
                 && !envelope.message().type().equals("error");
     }
 
+    static boolean isSuccess(Envelope envelope) {
+        return envelope.message().inReplyTo() != null
+                && !envelope.message().type().equals("error");
+    }
+
     private boolean isReady(Aim aim) {
         return context.faults().aims().contains(aim)
                 && !faults.kinds().isEmpty()

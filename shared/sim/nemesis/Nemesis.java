@@ -79,6 +79,17 @@ public final class Nemesis {
         if (faults.aims().contains(Aim.AMBUSH)) {
             intercept(new Ambush(context));
         }
+        if (faults.aims().contains(Aim.OLD_MESSAGES) && faults.kinds().contains(Fault.DUPLICATION)) {
+            intercept(new OldMessages(context));
+        }
+        if (faults.aims().contains(Aim.CONFIRMATION) && faults.kinds().contains(Fault.PARTITION)) {
+            intercept(new LongOutages(context));
+            return; // The other nodes must be able to go on working.
+        }
+        if (faults.aims().contains(Aim.STALL) && faults.kinds().contains(Fault.PAUSE)) {
+            intercept(new Stalls(context));
+            return;
+        }
         if (faults.aims().contains(Aim.MINORITIES)) {
             if (GroupOutages.groupsOf(engine).size() > 1) {
                 intercept(new GroupOutages(context));

@@ -28,6 +28,7 @@
 //SOURCES ../../bench/source/*.java
 //SOURCES ../../bench/store/*.java
 //SOURCES ../../bench/support/*.java
+//SOURCES ../../bench/steps/*.java
 //SOURCES ../../bench/task/*.java
 //SOURCES ../../bench/audit/*.java
 //SOURCES ../../bench/backend/*.java

@@ -23,7 +23,9 @@ class WhyTest {
         Path original = Path.of("challenges", solution + ".java").toAbsolutePath();
         String text = Files.readString(original);
         assertTrue(text.contains(right), () -> original + " no longer contains " + right);
-        String changed = text.replaceAll("(?m)^//SOURCES .*", "").replace(right, wrong);
+        String changed = text.replaceAll("(?m)^//SOURCES .*", "")
+                .replace(right, wrong)
+                .replace("lastLogTerm", "lastTerm"); // With other messages than the starter's, no step rule applies.
         Path file = Files.writeString(folder.resolve(original.getFileName()), changed);
         return Check.line("check " + options, file).out().replaceAll("\\s+", " ");
     }

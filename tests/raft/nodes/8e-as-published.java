@@ -10,12 +10,6 @@ final class UncorrectedNode extends MembershipNode {
         return true;
     }
 
-    /** Leaves out the assertions, so that a run goes on to the damage. */
-    @Override
-    void appendConfiguration(Configuration next) {
-        append(next.toEntry(currentTerm));
-    }
-
     @Override
     void main() {
         serve();

@@ -10,6 +10,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import sim.event.Event;
 import sim.event.LabelChange;
 import sim.fault.NodeSelector;
 
@@ -33,9 +35,20 @@ final class FinalLabels {
             String since = nanos > 0 ? Phrases.time(nanos) : "the start";
             facts.detail(nodes + " ended with " + Words.quote(text(first)) + ", unchanged since " + since);
             if (nanos > 0) {
-                facts.show(first.position() - 1);
+                facts.show(changeBehind(first, graph));
             }
         }
+    }
+
+    /** In a long run, a task's changes are traced when it ends, and what it has added to a map comes last. */
+    private static int changeBehind(LabelChange label, EventGraph graph) {
+        int before = label.position() - 1;
+        return IntStream.range(before, graph.size())
+                .takeWhile(id -> graph.nanos(id) == graph.nanos(before))
+                .filter(id -> graph.event(id) instanceof Event.Changed change
+                        && change.node().equals(label.node()))
+                .max()
+                .orElse(before);
     }
 
     private static String text(LabelChange label) {

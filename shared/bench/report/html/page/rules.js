@@ -81,6 +81,7 @@ const RULES = {
   "unresponsive": "A node must reply to requests while no fault is active.",
   "out of service": "A node must serve every type of request again soon after the last fault.",
   "members not replaced": "Once the faults are over, every change of members must succeed, and the new members must serve.",
+  "broken rule": "Each step of a node must follow the rules of its protocol.",
   "no catch-up": "A new node must have the data before it becomes a member.",
   "no failover": "A connected majority must serve requests while the other nodes are cut off, paused or down.",
   "stranded shard": "After the faults, every shard must serve its keys and be able to move.",

@@ -1,0 +1,144 @@
+package bench.steps;
+
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** One incarnation of a node: its fields, and the votes and acknowledgements that it has really received. */
+final class Replica {
+    private final String id;
+    private final Reflected fields;
+    private final Log log;
+    private final Group group;
+    private final Promises promises;
+    private final Map<Long, Long> offeredByTerm = new HashMap<>();
+    private final Map<Long, Set<String>> votersByTerm = new HashMap<>();
+    private final Map<Long, Map<String, Long>> acknowledgedByTermWon = new HashMap<>();
+
+    Replica(String id, Reflected fields, Log log, Group group, Promises promises) {
+        this.id = id;
+        this.fields = fields;
+        this.log = log;
+        this.group = group;
+        this.promises = promises;
+    }
+
+    String id() {
+        return id;
+    }
+
+    Reflected fields() {
+        return fields;
+    }
+
+    Log log() {
+        return log;
+    }
+
+    Group group() {
+        return group;
+    }
+
+    Promises promises() {
+        return promises;
+    }
+
+    long term() {
+        return fields.number("currentTerm");
+    }
+
+    Ballot ballot() {
+        return new Ballot(term(), fields.text("votedFor"));
+    }
+
+    boolean isLeader() {
+        return fields.text("role").equals("LEADER");
+    }
+
+    long commitIndex() {
+        return log instanceof MemoryLog ? fields.number("commitIndex") : 0;
+    }
+
+    long lastApplied() {
+        return fields.number("lastApplied");
+    }
+
+    void receivedVote(long term, String voter) {
+        votersByTerm.computeIfAbsent(term, _ -> new HashSet<>()).add(voter);
+    }
+
+    /** Returns the nodes that have voted for this one in its current term. */
+    Set<String> voters() {
+        var voters = new TreeSet<>(votersByTerm.getOrDefault(term(), Set.of()));
+        if (ballot().candidate().equals(id)
+                || promises.ballotIn(term()).candidate().equals(id)) {
+            voters.add(id);
+        }
+        return voters;
+    }
+
+    void receivedEntries(long term, long lastIndex) {
+        offeredByTerm.merge(term, lastIndex, Math::max);
+    }
+
+    /** Whether the node has any grounds to think that the leader of its term has this entry too. */
+    boolean hasHeardOf(Position entry) {
+        return entry.term() == term()
+                || entry.index() <= Math.max(commitIndex(), offeredByTerm.getOrDefault(term(), 0L));
+    }
+
+    void won() {
+        acknowledgedByTermWon.putIfAbsent(term(), new HashMap<>());
+        group.elected(id, term(), log.last());
+    }
+
+    boolean hasWon(long term) {
+        return acknowledgedByTermWon.containsKey(term);
+    }
+
+    void receivedAcknowledgement(long term, String follower, long index) {
+        if (hasWon(term)) {
+            acknowledgedByTermWon.get(term).merge(follower, index, Math::max);
+        }
+    }
+
+    long acknowledgedBy(String follower) {
+        return acknowledgedByTermWon.getOrDefault(term(), Map.of()).getOrDefault(follower, 0L);
+    }
+
+    /** Returns the committed configuration and any later ones. Designs differ in which of them they act on. */
+    List<Set<String>> configurations() {
+        return group.configurationsFrom(commitIndex(), log);
+    }
+
+    boolean isMajority(Collection<String> nodes) {
+        return configurations().stream()
+                .anyMatch(members -> members.stream().filter(nodes::contains).count() > members.size() / 2);
+    }
+
+    /** Returns the index up to which the disk has this node's log. */
+    long savedIndex() {
+        long index = Math.min(log.lastIndex(), promises.disk().lastIndex());
+        while (index > log.base().index() && !promises.disk().has(log.at(index))) {
+            index--;
+        }
+        return index;
+    }
+
+    /** Whether a restart with this state would keep the node's promise about its term and its vote. */
+    boolean isPromiseKeptBy(Ballot state) {
+        Ballot promised = promises.ballot();
+        return state.keeps(promised)
+                || (state.term() == promised.term() && group.isLeader(state.candidate(), state.term()));
+    }
+
+    /** Returns the subject of a sentence, such as "n2, leader of term 9,". */
+    @Override
+    public String toString() {
+        return id + (hasWon(term()) ? ", leader of term " : ", in term ") + term() + ",";
+    }
+}

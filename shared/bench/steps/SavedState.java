@@ -1,0 +1,94 @@
+package bench.steps;
+
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** What a node could recover from its write-ahead log. Only the start of each record is read, which is far cheaper. */
+final class SavedState implements Log {
+    static final String FILE = "raft.wal";
+
+    private static final String HEADER = "write-ahead log, format 1";
+    private static final Pattern ENTRY =
+            Pattern.compile("\\w+ log_entry \\{\"index\":(\\d{1,18}),\"entry\":\\{\"term\":(\\d{1,18}),");
+    private static final Pattern VOTE =
+            Pattern.compile("\\w+ term_and_vote \\{\"term\":(\\d{1,18}),\"voted_for\":\"?(\\w+)\"?}");
+    private static final Pattern SNAPSHOT =
+            Pattern.compile("\\w+ snapshot \\{\"last_included_index\":(\\d{1,18}),\"last_included_term\":(\\d{1,18}),");
+
+    private final List<Long> terms = new ArrayList<>();
+    private Position base = Position.START;
+    private long term;
+    private String vote = "null";
+    private boolean hasOtherRecords;
+
+    /** Reads the next bytes of the file. An incomplete line is a torn write, which recovery removes. */
+    void read(byte[] bytes) {
+        String text = new String(bytes, StandardCharsets.ISO_8859_1);
+        int start = 0;
+        for (int end = text.indexOf('\n'); end >= 0; end = text.indexOf('\n', start)) {
+            readLine(text.substring(start, end));
+            start = end + 1;
+        }
+    }
+
+    private void readLine(String line) {
+        Matcher record = ENTRY.matcher(line);
+        if (record.lookingAt()) {
+            put(positionIn(record));
+        } else if (record.usePattern(VOTE).lookingAt()) {
+            term = Long.parseLong(record.group(1));
+            vote = record.group(2);
+        } else if (record.usePattern(SNAPSHOT).lookingAt()) {
+            startAfter(positionIn(record));
+        } else if (!line.equals(HEADER)) {
+            hasOtherRecords = true;
+        }
+    }
+
+    private static Position positionIn(Matcher record) {
+        return new Position(Long.parseLong(record.group(1)), Long.parseLong(record.group(2)));
+    }
+
+    /** An entry after a gap cannot be recovered. */
+    private void put(Position entry) {
+        long offset = entry.index() - base.index() - 1;
+        if (offset >= 0 && offset <= terms.size()) {
+            terms.subList((int) offset, terms.size()).clear();
+            terms.add(entry.term());
+        }
+    }
+
+    private void startAfter(Position snapshot) {
+        if (snapshot.index() > base.index()) {
+            int discarded = has(snapshot) ? (int) (snapshot.index() - base.index()) : terms.size();
+            terms.subList(0, discarded).clear();
+            base = snapshot;
+        }
+    }
+
+    Ballot ballot() {
+        return new Ballot(term, vote);
+    }
+
+    boolean hasOtherRecords() {
+        return hasOtherRecords;
+    }
+
+    @Override
+    public Position base() {
+        return base;
+    }
+
+    @Override
+    public int size() {
+        return terms.size();
+    }
+
+    @Override
+    public long termAtOffset(int offset) {
+        return terms.get(offset);
+    }
+}

@@ -1,0 +1,238 @@
+package bench.steps;
+
+import bench.source.StepHooks;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import node.Node;
+import sim.engine.Engine;
+import sim.engine.Envelope;
+import sim.engine.NodeObserver;
+
+/** Watches the nodes of one simulated run, and finds the first step that breaks a rule of their stage. */
+public final class StepJudge implements NodeObserver {
+    private record Watched(Replica node, FieldSteps fields, EntrySteps entries, MessageSteps messages) {}
+
+    private final Engine engine;
+    private final String stage;
+    private final Set<String> firstNodes;
+    private final Referee referee;
+    private final Optional<CommandSteps> commands;
+    private final Map<String, Node> running = new HashMap<>();
+    private final Map<String, Watched> watched = new HashMap<>();
+    private final Map<String, Promises> promises = new HashMap<>();
+    private final Map<Set<String>, Group> groups = new HashMap<>();
+
+    /** The judge calls a few of the node's methods, whose own hooks must then do nothing. */
+    private boolean isLooking;
+
+    /** @param onViolation runs once, within the step that breaks a rule */
+    public StepJudge(Engine engine, String stage, Runnable onViolation) {
+        this.engine = engine;
+        this.stage = stage;
+        this.firstNodes = new TreeSet<>(engine.nodeIds());
+        this.referee =
+                new Referee(StepRule.upTo(stage), new Story(engine.recorder().isRecording()), onViolation);
+        this.commands = stage.startsWith("9") ? Optional.of(new CommandSteps(referee)) : Optional.empty();
+    }
+
+    public Optional<Violation> violation() {
+        return referee.violation();
+    }
+
+    /** Says which rules did not apply to these nodes, and why. */
+    public Optional<String> remark() {
+        return promises.isEmpty()
+                ? Optional.of("the step rules did not apply, because the judge cannot see into a process")
+                : referee.remark();
+    }
+
+    @Override
+    public void started(String id, Node node) {
+        running.put(id, node);
+        promises.computeIfAbsent(id, _ -> new Promises());
+    }
+
+    @Override
+    public void crashed(String id) {
+        running.remove(id);
+        watched.remove(id);
+        if (referee.story().isKept()) {
+            var crash = new NodeTask(id, Optional.empty(), engine.loop());
+            referee.story()
+                    .add(crash.note("crashes", Optional.empty()), List.of(Story.elections(id), Story.restorations(id)));
+        }
+    }
+
+    /** A node knows its members only once its {@code init} has begun. */
+    private Watched watch(String id) {
+        boolean hasLog = !stage.equals("8a");
+        Starter.requireMessages(running.get(id), hasLog);
+        var fields = new Reflected(running.get(id));
+        if (!fields.has("wal")) {
+            referee.doWithout(Starter.FILE, "do not have the starter's write-ahead log");
+        }
+        Log log = hasLog ? new MemoryLog(fields.get("log")) : new SavedState();
+        var node =
+                new Replica(id, fields, log, groups.computeIfAbsent(membersOf(fields), Group::new), promises.get(id));
+        var fieldSteps = new FieldSteps(node, referee);
+        return new Watched(
+                node,
+                fieldSteps,
+                new EntrySteps(node, referee, fieldSteps, stage.equals("8e")),
+                new MessageSteps(node, referee, fieldSteps));
+    }
+
+    private Set<String> membersOf(Reflected node) {
+        if (commands.isEmpty() && !node.has("commandHandlers")) {
+            return firstNodes;
+        }
+        List<?> members = node.call("members").as(List.class);
+        return new TreeSet<>(members.stream().map(Object::toString).toList());
+    }
+
+    @Override
+    public void run(String id, Optional<Envelope> message, Runnable code) {
+        if (!referee.isActive()) {
+            code.run();
+            return;
+        }
+        var task = new NodeTask(id, message, engine.loop());
+        var hooks = new TaskHooks(id, task);
+        hooks.look(node -> node.messages().received(task));
+        try {
+            ScopedValue.where(StepHooks.LISTENER, hooks).run(code);
+        } finally {
+            hooks.applied();
+        }
+        hooks.look(node -> {
+            node.fields().ended(task);
+            if (commands.isPresent() && task.mayRestoreSnapshot()) {
+                commands.get().restored(node.node(), task);
+            }
+        });
+    }
+
+    private static Optional<TaskHooks> runningTask() {
+        return StepHooks.LISTENER.isBound() ? Optional.of((TaskHooks) StepHooks.LISTENER.get()) : Optional.empty();
+    }
+
+    @Override
+    public void sent(Envelope message) {
+        runningTask()
+                .ifPresent(hooks -> hooks.look(node -> {
+                    node.messages().sent(message, hooks.task);
+                    if (commands.isPresent() && message.involvesClient()) {
+                        commands.get().repliedToClient(message, hooks.task);
+                    }
+                }));
+    }
+
+    @Override
+    public void declaring(String name, Object value) {
+        runningTask()
+                .ifPresent(hooks -> hooks.look(node -> {
+                    node.fields().declaring(name, value, hooks.task);
+                    commands.ifPresent(steps -> steps.declaring(name, value, hooks.task));
+                }));
+    }
+
+    @Override
+    public void replacing(String file, byte[] contents) {
+        runningTask()
+                .ifPresent(hooks -> hooks.look(node -> {
+                    var replacement = new SavedState();
+                    replacement.read(contents);
+                    requireStarterFile(file, replacement);
+                    if (referee.story().isKept()) {
+                        referee.story().add(hooks.task.note("replaces " + file, Optional.empty()), List.of());
+                    }
+                    referee.judge(new Step.FileReplaced(node.node(), replacement));
+                }));
+    }
+
+    @Override
+    public void saved(String id, String file, byte[] bytes, int offset) {
+        if (referee.isActive()) {
+            promises.get(id).saved(bytes, offset);
+            requireStarterFile(file, promises.get(id).disk());
+        }
+    }
+
+    private void requireStarterFile(String file, SavedState contents) {
+        if (!file.equals(SavedState.FILE) || contents.hasOtherRecords()) {
+            referee.doWithout(Starter.FILE, "save files or records of their own");
+        }
+    }
+
+    /** Passes on what one task does, as long as its incarnation is up. */
+    private final class TaskHooks implements StepHooks.Listener {
+        private final String id;
+        private final Node incarnation;
+        private final NodeTask task;
+
+        TaskHooks(String id, NodeTask task) {
+            this.id = id;
+            this.incarnation = running.get(id);
+            this.task = task;
+        }
+
+        void look(Consumer<Watched> action) {
+            boolean isUp = running.get(id) == incarnation
+                    && incarnation.id() != null
+                    && !engine.loop().isEnding();
+            if (!isUp || isLooking || !referee.isActive()) {
+                return;
+            }
+            isLooking = true;
+            try {
+                action.accept(watched.computeIfAbsent(id, StepJudge.this::watch));
+            } catch (NotTheStarter difference) {
+                referee.giveUp(difference.getMessage());
+            } finally {
+                isLooking = false;
+            }
+        }
+
+        @Override
+        public void assigned(String field) {
+            look(node -> node.fields().assigned(field, task));
+        }
+
+        @Override
+        public void storing(long index, Object entry) {
+            if (task.isNewEntry(index, entry) && !stage.equals("8a")) {
+                look(node -> {
+                    node.entries().storing(index, new Reflected(entry), task);
+                    commands.ifPresent(steps -> steps.storing(node.node(), index, task));
+                });
+            }
+        }
+
+        @Override
+        public void changedMap() {
+            if (referee.story().isKept()) {
+                commands.ifPresent(steps -> look(_ -> steps.changedMap()));
+            }
+        }
+
+        @Override
+        public void applying(Object command) {
+            commands.ifPresent(steps -> look(node -> steps.applying(node.node(), new Reflected(command), task)));
+        }
+
+        @Override
+        public void replied(Object reply) {
+            commands.ifPresent(steps -> steps.replied(new Reflected(reply)));
+        }
+
+        @Override
+        public void applied() {
+            commands.ifPresent(steps -> look(_ -> steps.applied(task)));
+        }
+    }
+}

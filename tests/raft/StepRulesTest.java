@@ -1,0 +1,84 @@
+package raft;
+
+import static testing.Texts.assertContains;
+
+import cli.Check;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import testing.EditedSolution;
+import testing.FullRun;
+
+/** How a broken step rule is reported, and where the rules do not apply. tests/tasks has a node for each rule. */
+@Tag("long")
+class StepRulesTest {
+    private static final String OWN_TERM = " && log.termAt(index) == currentTerm";
+
+    @TempDir
+    private Path workspace;
+
+    private static String unwrapped(Check check) {
+        return check.out().replaceAll("\\s+", " ");
+    }
+
+    @Test
+    void theExplanationLeadsWithTheRuleAndQuotesTheLine() throws IOException {
+        Check check = EditedSolution.of("8b").replacing(OWN_TERM, "").check(workspace, "--strict", "--seed", "2");
+
+        check.failsWith("| commitUpTo(index);", "The steps that led there");
+        assertContains(
+                unwrapped(check),
+                "✗ broken rule, seed 2 n",
+                "Rule: a leader counts copies only for entries of its own term (chapter 8b). While handling"
+                        + " append_entries_reply",
+                "advanceCommitIndex()");
+    }
+
+    @Test
+    void withoutHarmABrokenRuleIsAWarning() {
+        Check.line("check challenges/variants/8c-no-sync.java --nemesis= --time-limit 2 --seed 1")
+                .passesWith("warning: broken rule");
+    }
+
+    @Test
+    void harmIsExplainedByTheRuleThatBrokeFirst() {
+        Check.line("check challenges/variants/8c-forgets-vote.java --seed 3")
+                .failsWith("node failure (", "✗ broken rule", "asked for votes");
+    }
+
+    @Test
+    @FullRun
+    void stage9IsExplainedInTheCommandsOfTheShard() throws IOException {
+        EditedSolution.of("9b")
+                .replacing(" && next.equals(configurationOf(next.shard()))", "")
+                .check(workspace, "--strict", "--seed", "8")
+                .failsWith("While applying Delete", "| shards.remove(", "Freeze shard", "Install shard");
+    }
+
+    @Test
+    void furtherMessagesLeaveOutOnlyTheRulesThatCountMessages() {
+        Check.line("check challenges/variants/8a-pre-vote.java --strict --seed 8")
+                .passesWith("1 of the 5 step rules did not apply, because the nodes send messages of their own");
+    }
+
+    @Test
+    void aNodeWithOtherFieldsIsJudgedByItsReplies() throws IOException {
+        EditedSolution.of("8a")
+                .withoutInvariantsAndHints()
+                .check(workspace, "--strict", "--seed", "2")
+                .passesWith("the step rules did not apply, because the nodes lack the starter's field votedFor");
+    }
+
+    /** With a mutable static field, each node has its own classes, so no two of their records are equal. */
+    @Test
+    @FullRun
+    void nodesInSeparateClassLoadersBreakNoRule() throws IOException {
+        EditedSolution.of("9c")
+                .replacing("record TxnOk(", "static int unused; record TxnOk(")
+                .check(workspace, "--seed", "5")
+                .passes()
+                .omits("rule");
+    }
+}
