@@ -49,7 +49,8 @@ record RaftRuns() implements StageRuns {
 
     private static final Duration CHASE = Duration.ofSeconds(60);
     private static final Duration OLD_MESSAGES_LENGTH = Duration.ofSeconds(25);
-    private static final Duration BEYOND_PATIENCE = Duration.ofSeconds(150);
+    private static final double OLD_MESSAGES_RATE = 20;
+    private static final Duration OUTAGE_OF_MINUTES = Duration.ofSeconds(150);
     private static final int OUTAGES = 3;
     private static final int DIVERGENCE_NODES = 3;
     private static final double DIVERGENCE_RATE = 20;
@@ -110,24 +111,20 @@ record RaftRuns() implements StageRuns {
     }
 
     static Trial oldMessages(Draw draw, int nodes, Set<Fault> faults) {
-        Options options = draw.official()
-                .options()
-                .scaledTo(nodes, 4 * nodes, DIVERGENCE_RATE, OLD_MESSAGES_LENGTH)
-                .struckBy(false, faults);
-        return draw.official()
-                .with(options)
-                .with(new Stress(draw.seed(), SHORT_OUTAGE, OLD_MESSAGES_LENGTH, true, StressStyle.OLD_MESSAGES));
+        var stress = new Stress(draw.seed(), SHORT_OUTAGE, OLD_MESSAGES_LENGTH, true, StressStyle.OLD_MESSAGES);
+        return stressedThroughout(draw, nodes, OLD_MESSAGES_RATE, faults, stress);
     }
 
     static Trial longOutages(Draw draw, int nodes) {
-        Duration timeLimit = LongOutages.timeFor(OUTAGES, BEYOND_PATIENCE);
-        Options options = draw.official()
-                .options()
-                .scaledTo(nodes, 4 * nodes, ISOLATION_RATE, timeLimit)
-                .struckBy(false, StressStyle.LONG_OUTAGES.essentialFaults());
-        return draw.official()
-                .with(options)
-                .with(new Stress(draw.seed(), BEYOND_PATIENCE, timeLimit, true, StressStyle.LONG_OUTAGES));
+        Duration timeLimit = LongOutages.timeFor(OUTAGES, OUTAGE_OF_MINUTES);
+        var stress = new Stress(draw.seed(), OUTAGE_OF_MINUTES, timeLimit, true, StressStyle.LONG_OUTAGES);
+        return stressedThroughout(draw, nodes, ISOLATION_RATE, stress.style().essentialFaults(), stress);
+    }
+
+    /** Returns a run with four clients per node, which lasts as long as its faults. */
+    static Trial stressedThroughout(Draw draw, int nodes, double rate, Set<Fault> faults, Stress stress) {
+        Options options = draw.official().options().scaledTo(nodes, 4 * nodes, rate, stress.faultsEnd());
+        return draw.official().with(options.struckBy(false, faults)).with(stress);
     }
 
     private static Trial longIsolation(Draw draw) {

@@ -85,13 +85,9 @@ record ShardRuns() implements StageRuns {
     }
 
     private static Trial stalls(Draw draw) {
-        Options options = draw.official()
-                .options()
-                .scaledTo(TWO_GROUPS, 4 * TWO_GROUPS, STALLS_RATE, STALLS_LENGTH)
-                .struckBy(false, StressStyle.STALLS.essentialFaults());
-        return draw.official()
-                .with(options)
-                .with(new Stress(draw.seed(), STALL, STALLS_LENGTH, true, StressStyle.STALLS));
+        var stress = new Stress(draw.seed(), STALL, STALLS_LENGTH, true, StressStyle.STALLS);
+        return RaftRuns.stressedThroughout(
+                draw, TWO_GROUPS, STALLS_RATE, stress.style().essentialFaults(), stress);
     }
 
     /** Many operations must time out here, so each node has four clients. */

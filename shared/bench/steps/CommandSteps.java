@@ -264,7 +264,7 @@ final class CommandSteps {
         } else if (task.type().equals("txn")) {
             boolean isSuccess = type.equals("txn_ok");
             boolean isRefusal =
-                    new RpcError(reply.message().body().path("code").asInt(RpcError.TIMEOUT), "").isDefinite();
+                    RpcError.isDefinite(reply.message().body().path("code").asInt(RpcError.TIMEOUT));
             List<Transactions.Attempt> attempts = transactions.attemptsAt(task.field("txn"));
             if (!attempts.isEmpty() && (isSuccess || isRefusal)) {
                 referee.judge(new Step.TransactionAnswered(reply.src(), task.field("txn"), isSuccess, attempts));

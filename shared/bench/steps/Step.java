@@ -71,7 +71,7 @@ sealed interface Step
             return node.promises().ballotIn(ballot.term());
         }
 
-        /** Such a vote changes nothing. */
+        /** Whether the candidate has already won this term, in which case the vote is harmless. */
         boolean isForWinner() {
             return node.group().isLeader(ballot.candidate(), ballot.term());
         }
@@ -85,7 +85,7 @@ sealed interface Step
     /** The node sends a message that only a leader sends. */
     record Led(Replica node, String type, long term) implements OfElection {}
 
-    /** A task has ended after the term or the vote changed. Until then, related fields may be out of step. */
+    /** A task has ended after the term or the vote changed. Until then, related fields may disagree. */
     record BallotSettled(Replica node) implements OfElection {}
 
     /** The node stores an entry that is new to its group. */
@@ -112,7 +112,7 @@ sealed interface Step
             return node.log().at(index);
         }
 
-        /** Otherwise a later leader may have changed the log while the node awaited its disk. */
+        /** Whether the node is still in that term. If not, a later leader may have changed its log since. */
         boolean isOfCurrentTerm() {
             return term == node.term();
         }

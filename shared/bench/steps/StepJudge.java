@@ -76,7 +76,7 @@ public final class StepJudge implements NodeObserver {
         if (!fields.has("wal")) {
             referee.doWithout(Starter.FILE, "do not have the starter's write-ahead log");
         }
-        Log log = hasLog ? new MemoryLog(fields.get("log")) : new SavedState();
+        Log log = hasLog ? new MemoryLog(fields.get("log")) : new SavedState(); // 8a gets an empty log.
         var node =
                 new Replica(id, fields, log, groups.computeIfAbsent(membersOf(fields), Group::new), promises.get(id));
         var fieldSteps = new FieldSteps(node, referee);
