@@ -26,6 +26,7 @@ public final class Disk {
     private static final Pattern FILE_NAME = Pattern.compile("[a-z0-9][a-z0-9._-]{0,99}");
 
     private final Node node;
+    private String lastValidName;
 
     public Disk(Node node) {
         this.node = node;
@@ -73,11 +74,12 @@ public final class Disk {
         return node.requireStarted("The disk").storage();
     }
 
-    private static String valid(String file) {
-        if (!FILE_NAME.matcher(file).matches()) {
+    private String valid(String file) {
+        if (!file.equals(lastValidName) && !FILE_NAME.matcher(file).matches()) {
             throw new IllegalArgumentException("\"" + file + "\" is not a valid file name. Use at most 100 lower-case"
                     + " letters, digits, dots, hyphens and underscores, and begin with a letter or a digit");
         }
+        lastValidName = file;
         return file;
     }
 }

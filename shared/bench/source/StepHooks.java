@@ -4,8 +4,8 @@ package bench.source;
 public final class StepHooks {
     /** Follows one task. Its arguments are objects of the node's own classes. */
     public interface Listener {
-        /** The task has assigned one of Raft's fields. */
-        void assigned(String field);
+        /** The task has assigned one of Raft's fields. A primitive value arrives as a {@code Long}. */
+        void assigned(String field, Object value);
 
         /** The task is about to put an entry into its log. This may be called more than once for the entry. */
         void storing(long index, Object entry);
@@ -26,9 +26,9 @@ public final class StepHooks {
 
     private StepHooks() {}
 
-    public static void assigned(String field) {
+    public static void assigned(Object value, String field) {
         if (LISTENER.isBound()) {
-            LISTENER.get().assigned(field);
+            LISTENER.get().assigned(field, value);
         }
     }
 

@@ -1,5 +1,7 @@
 package bench.source;
 
+import java.lang.classfile.TypeKind;
+import static java.lang.constant.ConstantDescs.CD_Long;
 import static java.lang.constant.ConstantDescs.CD_Object;
 import static java.lang.constant.ConstantDescs.CD_String;
 import static java.lang.constant.ConstantDescs.CD_long;
@@ -27,7 +29,7 @@ import java.util.regex.Pattern;
 final class StepRewrite implements CodeTransform {
     private static final ClassDesc HOOKS = ClassDesc.of(StepHooks.class.getName());
     private static final Set<String> FIELDS = Set.of(
-            "currentTerm", "votedFor", "role", "leader", "commitIndex", "matchIndex", "lastIncludedIndex", "snapshot");
+            "currentTerm", "votedFor", "role", "leader", "commitIndex", "matchIndex", "lastIncludedIndex", "lastIncludedTerm", "entries", "snapshot");
     private static final Pattern MAP_CHANGE = Pattern.compile("java/util/\\w*Map\\.(put.*|remove|clear|merge)");
 
     /** An assertion in {@code putEntry} can end a run before the log's own method is reached. */
@@ -38,9 +40,11 @@ final class StepRewrite implements CodeTransform {
 
     private final boolean storesEntry;
     private final boolean appliesCommand;
+    private final boolean isConstructor;
 
     private StepRewrite(String signature) {
         storesEntry = STORES.matcher(signature).matches();
+        isConstructor = signature.contains(".<init>(");
         appliesCommand = APPLIES.matcher(signature).matches();
     }
 
@@ -74,13 +78,12 @@ final class StepRewrite implements CodeTransform {
         if (appliesCommand && element instanceof ReturnInstruction) {
             call(code, "applied");
         }
+        if (element instanceof FieldInstruction field && isWatchedAssignment(field)) {
+            assignAndReport(code, field);
+            return;
+        }
         code.with(element);
-        if (element instanceof FieldInstruction field && field.opcode() == Opcode.PUTFIELD) {
-            String name = field.name().stringValue();
-            if (FIELDS.contains(name)) {
-                call(code.loadConstant(name), "assigned", CD_String);
-            }
-        } else if (element instanceof InvokeInstruction invoked) {
+        if (element instanceof InvokeInstruction invoked) {
             String method =
                     invoked.owner().asInternalName() + "." + invoked.name().stringValue();
             if (MAP_CHANGE.matcher(method).matches()) {
@@ -89,6 +92,25 @@ final class StepRewrite implements CodeTransform {
                 call(code.dup(), "replied", CD_Object);
             }
         }
+    }
+
+    /** The messages have fields of the same names, which only their constructors assign. */
+    private boolean isWatchedAssignment(FieldInstruction field) {
+        return field.opcode() == Opcode.PUTFIELD && !isConstructor && FIELDS.contains(field.name().stringValue());
+    }
+
+    private static void assignAndReport(CodeBuilder code, FieldInstruction field) {
+        TypeKind kind = TypeKind.from(field.typeSymbol()).asLoadable();
+        if (kind.slotSize() == 2) {
+            code.dup2_x1();
+        } else {
+            code.dup_x1();
+        }
+        code.with(field);
+        if (kind != TypeKind.REFERENCE) {
+            code.conversion(kind, TypeKind.LONG).invokestatic(CD_Long, "valueOf", MethodTypeDesc.of(CD_Long, CD_long));
+        }
+        call(code.loadConstant(field.name().stringValue()), "assigned", CD_Object, CD_String);
     }
 
     private static void call(CodeBuilder code, String hook, ClassDesc... parameters) {

@@ -42,6 +42,7 @@ final class CommandSteps {
     /** The request from which a leader last made the entry at an index. Only the story needs it. */
     private final Map<Proposal, Envelope> requests = new HashMap<>();
 
+    private final Map<String, String> recordNames = new HashMap<>();
     private Running running;
 
     CommandSteps(Referee referee) {
@@ -50,9 +51,7 @@ final class CommandSteps {
     }
 
     private static List<ShardState> shardsOf(Replica node) {
-        return IntStream.range(0, ShardState.COUNT)
-                .mapToObj(shard -> ShardState.of(node.fields(), shard))
-                .toList();
+        return ShardState.allOf(node.fields());
     }
 
     private static List<ShardState.Summary> summariesOf(List<ShardState> shards) {
@@ -112,15 +111,14 @@ final class CommandSteps {
         running.type = operation.text("name");
         running.request =
                 Json.MAPPER.readTree(Json.toText(operation.list("arguments").getFirst()));
-        running.before = shards.stream()
-                .filter(shard -> mayConcern(running, shard.number()))
-                .map(ShardState::copy)
-                .toList();
+        running.before = concernedBy(running, shards).stream().map(ShardState::copy).toList();
     }
 
-    private static boolean mayConcern(Running command, int shard) {
+    private static List<ShardState> concernedBy(Running command, List<ShardState> shards) {
         JsonNode named = (command.request.has("next") ? command.request.path("next") : command.request).path("shard");
-        return !Starter.COMMAND_TYPES.contains(command.type) || named.asInt(shard) == shard;
+        int shard = named.asInt(-1);
+        boolean namesOne = Starter.COMMAND_TYPES.contains(command.type) && shard >= 0 && shard < shards.size();
+        return namesOne ? List.of(shards.get(shard)) : shards;
     }
 
     /** Finds the line at which the command first changed its shard. */
@@ -129,7 +127,7 @@ final class CommandSteps {
             return;
         }
         for (ShardState before : running.before) {
-            ShardState now = ShardState.of(running.node.fields(), before.number());
+            ShardState now = shardsOf(running.node).get(before.number());
             if (now.move() != before.move()
                     || !now.differences(before).isEmpty()
                     || !now.decisions().equals(before.decisions())) {
@@ -161,11 +159,12 @@ final class CommandSteps {
         }
     }
 
+    boolean isApplying() {
+        return running != null;
+    }
+
     /** Also called when a task ends, because one of the node's own invariants may have cut a command short. */
     void applied(NodeTask task) {
-        if (running == null) {
-            return;
-        }
         Running command = running;
         running = null;
         Replica node = command.node;
@@ -179,7 +178,7 @@ final class CommandSteps {
             int shard = before.number();
             var step = new AppliedCommand(
                     groupOf(command.node),
-                    recordName(command.type),
+                    recordNames.computeIfAbsent(command.type, CommandSteps::recordName),
                     command.request,
                     command.reply,
                     before,

@@ -28,20 +28,38 @@ final class FieldSteps {
     }
 
     /** The field may belong to another object than the node, or have kept its value. */
-    void assigned(String field, NodeTask task) {
+    void assigned(String field, Object value, NodeTask task) {
+        if (isKnown(field, value, task)) {
+            return;
+        }
+        node.reread(field);
         if (texts.containsKey(field)) {
             textAssigned(field, task);
         } else if (field.equals("currentTerm")) {
             numberAssigned(field, node.term(), task);
-        } else if (node.log() instanceof MemoryLog) {
+        } else if (node.log() instanceof MemoryLog log) {
             switch (field) {
                 case "matchIndex" -> matchIndexAssigned(task);
-                case "lastIncludedIndex" ->
-                    numberAssigned(field, node.log().base().index(), task);
+                case "commitIndex" -> numberAssigned(field, node.commitIndex(), task);
                 case "snapshot" -> settleSnapshot(task, "has a new snapshot");
-                default -> numberAssigned(field, node.fields().number(field), task);
+                default -> {
+                    log.reread();
+                    numberAssigned("lastIncludedIndex", log.base().index(), task);
+                }
             }
         }
+    }
+
+    /** Most assignments, such as those for a heartbeat, change nothing. Seeing that needs no reflection. */
+    private boolean isKnown(String field, Object value, NodeTask task) {
+        return switch (value) {
+            case Long index when field.equals("matchIndex") ->
+                task.type().equals("append_entries_reply") && index.equals(matchIndexes.get(task.envelope().src()));
+            case Long number -> number.equals(numbers.get(field));
+            case Enum<?> constant -> constant.name().equals(texts.get(field));
+            case String text -> text.equals(texts.get(field));
+            case null, default -> false;
+        };
     }
 
     private void textAssigned(String field, NodeTask task) {
@@ -142,7 +160,7 @@ final class FieldSteps {
     }
 
     void reacted(NodeTask task, String what) {
-        if (Starter.RAFT_TYPES.contains(task.type()) && !task.hasAwaited()) {
+        if (task.handlesRaftMessage() && !task.hasAwaited()) {
             referee.judge(new Step.Reacted(node, task.envelope().message(), task.termAtStart, what));
         }
     }

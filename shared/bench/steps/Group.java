@@ -32,7 +32,8 @@ final class Group {
     }
 
     boolean isLeader(String node, long term) {
-        return leaderOf(term).filter(node::equals).isPresent();
+        Election election = elections.get(term);
+        return election != null && election.winner().equals(node);
     }
 
     void created(Entry entry) {

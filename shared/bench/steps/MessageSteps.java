@@ -8,9 +8,6 @@ import tools.jackson.databind.JsonNode;
 /** Turns the Raft messages that one incarnation sends into steps, and counts those that it receives. */
 record MessageSteps(Replica node, Referee referee, FieldSteps fields) {
     void received(NodeTask task) {
-        if (!Starter.RAFT_TYPES.contains(task.type())) {
-            return;
-        }
         task.termAtStart = node.term();
         long term = task.field("term").asLong(0);
         String sender = task.envelope().src();
@@ -97,7 +94,7 @@ record MessageSteps(Replica node, Referee referee, FieldSteps fields) {
             return;
         }
         var step = new Step.Acknowledged(
-                node, term, index, task.hasChangedLog || index > node.group().commitIndex());
+                node, term, node.log().at(index), task.hasChangedLog || index > node.group().commitIndex());
         if (referee.story().isKept()) {
             note(
                     task,

@@ -38,6 +38,10 @@ final class NodeTask {
         return type;
     }
 
+    boolean handlesRaftMessage() {
+        return Starter.RAFT_TYPES.contains(type);
+    }
+
     boolean isRecovery() {
         return type.equals("init");
     }

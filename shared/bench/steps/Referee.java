@@ -33,8 +33,11 @@ final class Referee {
     void judge(Step step) {
         for (StepRule.Ban<?> ban : bans.getOrDefault(step.getClass(), List.of())) {
             if (isActive() && (replaced.isEmpty() || ban.rule().appliesWithout(replaced.keySet()))) {
-                violation = ban.judge(step).map(fact -> new Violation(ban.rule(), fact, story.about(step.topics())));
-                violation.ifPresent(_ -> onViolation.run());
+                Optional<String> fact = ban.judge(step);
+                if (fact.isPresent()) {
+                    violation = Optional.of(new Violation(ban.rule(), fact.get(), story.about(step.topics())));
+                    onViolation.run();
+                }
             }
         }
     }

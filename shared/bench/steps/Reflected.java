@@ -10,8 +10,10 @@ import sim.runtime.NodeCode;
 import sim.runtime.Probes;
 
 /** An object of a node's own classes, read by the starter's names. Each method may throw {@link NotTheStarter}. */
-record Reflected(Object target) {
-    private record Members(Map<String, Field> fields, Map<String, Method> methods) {}
+final class Reflected {
+    private record Members(Map<String, Field> fields, Map<Signature, Method> methods) {}
+
+    private record Signature(String name, int parameters) {}
 
     private static final ClassValue<Members> MEMBERS = new ClassValue<>() {
         @Override
@@ -25,7 +27,7 @@ record Reflected(Object target) {
                 for (Method method : owner.getDeclaredMethods()) {
                     method.setAccessible(true);
                     if (Stream.of(method.getParameterTypes()).allMatch(int.class::equals)) {
-                        members.methods().put(method.getName() + method.getParameterCount(), method);
+                        members.methods().put(new Signature(method.getName(), method.getParameterCount()), method);
                     }
                 }
             }
@@ -33,11 +35,25 @@ record Reflected(Object target) {
         }
     };
 
+    private final Object target;
+    private Members members;
+
+    Reflected(Object target) {
+        this.target = target;
+    }
+
+    Object target() {
+        return target;
+    }
+
     private Members members() {
         if (target == null) {
             throw new NotTheStarter("have null in one of the starter's fields");
         }
-        return MEMBERS.get(target.getClass());
+        if (members == null) {
+            members = MEMBERS.get(target.getClass());
+        }
+        return members;
     }
 
     boolean has(String field) {
@@ -58,7 +74,7 @@ record Reflected(Object target) {
 
     /** Calls a method that only reads, and that has no parameters but ints. */
     Reflected call(String name, Object... arguments) {
-        Method method = members().methods().get(name + arguments.length);
+        Method method = members().methods().get(new Signature(name, arguments.length));
         if (method == null) {
             throw new NotTheStarter("lack the starter's method " + name);
         }

@@ -18,6 +18,9 @@ final class Replica {
     private final Map<Long, Long> offeredByTerm = new HashMap<>();
     private final Map<Long, Set<String>> votersByTerm = new HashMap<>();
     private final Map<Long, Map<String, Long>> acknowledgedByTermWon = new HashMap<>();
+    private long term;
+    private long commitIndex;
+    private boolean isLeader;
 
     Replica(String id, Reflected fields, Log log, Group group, Promises promises) {
         this.id = id;
@@ -25,6 +28,18 @@ final class Replica {
         this.log = log;
         this.group = group;
         this.promises = promises;
+        List.of("currentTerm", "commitIndex", "role").forEach(this::reread);
+    }
+
+    /** Must be called when the node has assigned a field. Nearly every rule reads these three. */
+    void reread(String field) {
+        if (field.equals("currentTerm")) {
+            term = fields.number(field);
+        } else if (field.equals("commitIndex") && log instanceof MemoryLog) {
+            commitIndex = fields.number(field);
+        } else if (field.equals("role")) {
+            isLeader = fields.text(field).equals("LEADER");
+        }
     }
 
     String id() {
@@ -48,7 +63,7 @@ final class Replica {
     }
 
     long term() {
-        return fields.number("currentTerm");
+        return term;
     }
 
     Ballot ballot() {
@@ -56,11 +71,11 @@ final class Replica {
     }
 
     boolean isLeader() {
-        return fields.text("role").equals("LEADER");
+        return isLeader;
     }
 
     long commitIndex() {
-        return log instanceof MemoryLog ? fields.number("commitIndex") : 0;
+        return commitIndex;
     }
 
     long lastApplied() {

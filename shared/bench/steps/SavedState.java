@@ -11,6 +11,7 @@ final class SavedState implements Log {
     static final String FILE = "raft.wal";
 
     private static final String HEADER = "write-ahead log, format 1";
+    private static final int MAX_READ_CHARACTERS = 200;
     private static final Pattern ENTRY =
             Pattern.compile("\\w+ log_entry \\{\"index\":(\\d{1,18}),\"entry\":\\{\"term\":(\\d{1,18}),");
     private static final Pattern VOTE =
@@ -29,7 +30,7 @@ final class SavedState implements Log {
         String text = new String(bytes, StandardCharsets.ISO_8859_1);
         int start = 0;
         for (int end = text.indexOf('\n'); end >= 0; end = text.indexOf('\n', start)) {
-            readLine(text.substring(start, end));
+            readLine(text.substring(start, Math.min(end, start + MAX_READ_CHARACTERS)));
             start = end + 1;
         }
     }

@@ -34,12 +34,20 @@ record ShardState(
     }
 
     /** The result shares the node's maps. A shard that the node does not have is empty. */
-    static ShardState of(Reflected node, int number) {
+    static List<ShardState> allOf(Reflected node) {
+        Map<?, ?> shards = node.map("shards");
+        var states = new ArrayList<ShardState>(COUNT);
+        for (int number = 0; number < COUNT; number++) {
+            states.add(of(node, number, new Reflected(shards.get(number))));
+        }
+        return states;
+    }
+
+    private static ShardState of(Reflected node, int number, Reflected shard) {
         boolean isOwned = node.call("owns", number).as(Boolean.class);
         long move = node.has("configurations")
                 ? node.call("configurationOf", number).number("number")
                 : 0;
-        var shard = new Reflected(node.map("shards").get(number));
         if (shard.target() == null) {
             return new ShardState(number, isOwned, move, Map.of(), Map.of(), Map.of(), Map.of());
         }

@@ -107,9 +107,9 @@ sealed interface Step
      *
      * @param isPromise false if it only repeats what is committed anyway
      */
-    record Acknowledged(Replica node, long term, long index, boolean isPromise) implements OfLog {
-        Position entry() {
-            return node.log().at(index);
+    record Acknowledged(Replica node, long term, Position entry, boolean isPromise) implements OfLog {
+        long index() {
+            return entry.index();
         }
 
         /** Whether the node is still in that term. If not, a later leader may have changed its log since. */
@@ -126,7 +126,8 @@ sealed interface Step
         long indexOnMajority(long ownIndex) {
             long highest = 0;
             for (Set<String> members : configurations) {
-                List<Long> ascending = new ArrayList<>(copies(members, ownIndex).values());
+                var ascending = new ArrayList<Long>();
+                members.forEach(member -> ascending.add(copyOn(member, ownIndex)));
                 Collections.sort(ascending);
                 highest = Math.max(highest, ascending.get((ascending.size() - 1) / 2));
             }
@@ -144,8 +145,12 @@ sealed interface Step
         private Map<String, Long> copies(Set<String> members, long ownIndex) {
             var copies = new TreeMap<String, Long>();
             members.forEach(
-                    member -> copies.put(member, member.equals(node.id()) ? ownIndex : node.acknowledgedBy(member)));
+                    member -> copies.put(member, copyOn(member, ownIndex)));
             return copies;
+        }
+
+        private long copyOn(String member, long ownIndex) {
+            return member.equals(node.id()) ? ownIndex : node.acknowledgedBy(member);
         }
     }
 

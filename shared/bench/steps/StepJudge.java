@@ -17,13 +17,22 @@ import sim.engine.NodeObserver;
 public final class StepJudge implements NodeObserver {
     private record Watched(Replica node, FieldSteps fields, EntrySteps entries, MessageSteps messages) {}
 
+    private static final class Incarnation {
+        private final Node node;
+        private Watched watched;
+        private boolean hasCrashed;
+
+        Incarnation(Node node) {
+            this.node = node;
+        }
+    }
+
     private final Engine engine;
     private final String stage;
     private final Set<String> firstNodes;
     private final Referee referee;
     private final Optional<CommandSteps> commands;
-    private final Map<String, Node> running = new HashMap<>();
-    private final Map<String, Watched> watched = new HashMap<>();
+    private final Map<String, Incarnation> running = new HashMap<>();
     private final Map<String, Promises> promises = new HashMap<>();
     private final Map<Set<String>, Group> groups = new HashMap<>();
 
@@ -53,14 +62,13 @@ public final class StepJudge implements NodeObserver {
 
     @Override
     public void started(String id, Node node) {
-        running.put(id, node);
+        running.put(id, new Incarnation(node));
         promises.computeIfAbsent(id, _ -> new Promises());
     }
 
     @Override
     public void crashed(String id) {
-        running.remove(id);
-        watched.remove(id);
+        Optional.ofNullable(running.remove(id)).ifPresent(incarnation -> incarnation.hasCrashed = true);
         if (referee.story().isKept()) {
             var crash = new NodeTask(id, Optional.empty(), engine.loop());
             referee.story()
@@ -71,8 +79,8 @@ public final class StepJudge implements NodeObserver {
     /** A node knows its members only once its {@code init} has begun. */
     private Watched watch(String id) {
         boolean hasLog = !stage.equals("8a");
-        Starter.requireMessages(running.get(id), hasLog);
-        var fields = new Reflected(running.get(id));
+        Starter.requireMessages(running.get(id).node, hasLog);
+        var fields = new Reflected(running.get(id).node);
         if (!fields.has("wal")) {
             referee.doWithout(Starter.FILE, "do not have the starter's write-ahead log");
         }
@@ -103,7 +111,9 @@ public final class StepJudge implements NodeObserver {
         }
         var task = new NodeTask(id, message, engine.loop());
         var hooks = new TaskHooks(id, task);
-        hooks.look(node -> node.messages().received(task));
+        if (task.handlesRaftMessage()) {
+            hooks.look(node -> node.messages().received(task));
+        }
         try {
             ScopedValue.where(StepHooks.LISTENER, hooks).run(code);
         } finally {
@@ -172,7 +182,7 @@ public final class StepJudge implements NodeObserver {
     /** Passes on what one task does, as long as its incarnation is up. */
     private final class TaskHooks implements StepHooks.Listener {
         private final String id;
-        private final Node incarnation;
+        private final Incarnation incarnation;
         private final NodeTask task;
 
         TaskHooks(String id, NodeTask task) {
@@ -182,15 +192,18 @@ public final class StepJudge implements NodeObserver {
         }
 
         void look(Consumer<Watched> action) {
-            boolean isUp = running.get(id) == incarnation
-                    && incarnation.id() != null
+            boolean isUp = !incarnation.hasCrashed
+                    && incarnation.node.id() != null
                     && !engine.loop().isEnding();
             if (!isUp || isLooking || !referee.isActive()) {
                 return;
             }
             isLooking = true;
             try {
-                action.accept(watched.computeIfAbsent(id, StepJudge.this::watch));
+                if (incarnation.watched == null) {
+                    incarnation.watched = watch(id);
+                }
+                action.accept(incarnation.watched);
             } catch (NotTheStarter difference) {
                 referee.giveUp(difference.getMessage());
             } finally {
@@ -199,8 +212,8 @@ public final class StepJudge implements NodeObserver {
         }
 
         @Override
-        public void assigned(String field) {
-            look(node -> node.fields().assigned(field, task));
+        public void assigned(String field, Object value) {
+            look(node -> node.fields().assigned(field, value, task));
         }
 
         @Override
@@ -232,7 +245,9 @@ public final class StepJudge implements NodeObserver {
 
         @Override
         public void applied() {
-            commands.ifPresent(steps -> look(_ -> steps.applied(task)));
+            if (commands.isPresent() && commands.get().isApplying()) {
+                look(_ -> commands.get().applied(task));
+            }
         }
     }
 }

@@ -71,8 +71,11 @@ final class SimulatedDisk implements Storage {
     private void write(String file, SimulatedFile.Write write) {
         writes++;
         files.computeIfAbsent(file, this::newFile).write(writes, write);
-        if (quota.isExceededBy(
-                files.values().stream().mapToLong(SimulatedFile::size).sum())) {
+        long totalBytes = 0;
+        for (SimulatedFile each : files.values()) {
+            totalBytes += each.size();
+        }
+        if (quota.isExceededBy(totalBytes)) {
             throw new NodeEnded(quota.failure(), NodeEnded.Reason.FULL_DISK);
         }
     }
