@@ -6,7 +6,20 @@ import sim.engine.Envelope;
 import tools.jackson.databind.JsonNode;
 
 /** Turns the Raft messages that one incarnation sends into steps, and counts those that it receives. */
-record MessageSteps(Replica node, Referee referee, FieldSteps fields) {
+final class MessageSteps {
+    private final Replica node;
+    private final Referee referee;
+    private final FieldSteps fields;
+
+    /** An idle follower repeats this with every heartbeat, which promises nothing new. */
+    private Step.Acknowledged lastAcknowledgement;
+
+    MessageSteps(Replica node, Referee referee, FieldSteps fields) {
+        this.node = node;
+        this.referee = referee;
+        this.fields = fields;
+    }
+
     void received(NodeTask task) {
         task.termAtStart = node.term();
         long term = task.field("term").asLong(0);
@@ -102,6 +115,10 @@ record MessageSteps(Replica node, Referee referee, FieldSteps fields) {
                     Optional.of(sent),
                     task.hasChangedLog ? List.of(Story.log(node.id())) : List.of());
         }
+        if (!step.isPromise() && step.equals(lastAcknowledgement)) {
+            return;
+        }
+        lastAcknowledgement = step;
         referee.judge(step);
         if (step.isPromise()
                 && step.isOfCurrentTerm()

@@ -12,6 +12,7 @@ final class NodeTask {
     private final String node;
     private final Optional<Envelope> message;
     private final String type;
+    private final boolean handlesRaftMessage;
     private final Loop loop;
     private final long firstTurn;
     private final long startNanos;
@@ -28,6 +29,7 @@ final class NodeTask {
         this.node = node;
         this.message = message;
         this.type = message.isPresent() ? message.get().message().type() : "";
+        this.handlesRaftMessage = message.isPresent() && Starter.RAFT_TYPES.contains(type);
         this.loop = loop;
         this.firstTurn = loop.turns();
         this.startNanos = loop.nanoTime();
@@ -39,7 +41,7 @@ final class NodeTask {
     }
 
     boolean handlesRaftMessage() {
-        return Starter.RAFT_TYPES.contains(type);
+        return handlesRaftMessage;
     }
 
     boolean isRecovery() {

@@ -100,7 +100,7 @@ record ShardState(
         if (!values.equals(other.values)) {
             parts.add("values");
         }
-        if (!sequences().equals(other.sequences())) {
+        if (!sessions.equals(other.sessions) && !sequences().equals(other.sequences())) {
             parts.add("sessions");
         }
         if (!prepared.keySet().equals(other.prepared.keySet())) {

@@ -33,12 +33,14 @@ record ShardDuties(Options options, List<String> connected, List<Operation<Objec
         }
 
         // A move may depend on an unreachable group, and so may the holder of a lock or the node's own coordinator.
+        boolean hasOwnGroup = groups.stream().anyMatch(group -> group.contains(node) && hasMajority(group));
+        if (isTransaction && (!hasOwnGroup || wasAnyKeyUsed(keys, operation))) {
+            return List.of();
+        }
         boolean areShardsAtHand = shards.stream()
                 .map(shard -> possibleOwners(shard, operation))
                 .allMatch(owners -> owners.size() == 1 && hasMajority(groups.get(owners.getFirst())));
-        boolean hasOwnGroup = groups.stream().anyMatch(group -> group.contains(node) && hasMajority(group));
-        boolean mayBlock = isTransaction && (!hasOwnGroup || wasAnyKeyUsed(keys, operation));
-        if (!areShardsAtHand || mayBlock) {
+        if (!areShardsAtHand) {
             return List.of();
         }
         return shards.size() == 1 ? duties("shard ", shards) : List.of(acrossShards(shards, operation));

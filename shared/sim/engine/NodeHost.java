@@ -41,12 +41,16 @@ final class NodeHost extends Host {
 
     @Override
     void dispatch(Runnable task) {
-        if (!condition.isPaused() && condition.paceNanos() == 0 && backlog.isEmpty()) {
+        if (runsTasksAtOnce()) {
             run(task);
         } else {
             backlog.add(task);
             scheduleBacklog();
         }
+    }
+
+    private boolean runsTasksAtOnce() {
+        return !condition.isPaused() && condition.paceNanos() == 0 && backlog.isEmpty();
     }
 
     /** Works through the backlog as fast as the node can, unless it is paused. */
@@ -127,7 +131,14 @@ final class NodeHost extends Host {
         var timer = new NodeTimer(node, purpose, dueNanos, prepareTimer(delay, task));
         timers.add(timer);
         engine.recorder().timerSet(id, timer);
-        loop().after(delayNanos, timer::fire);
+        loop().after(delayNanos, () -> fire(timer));
+    }
+
+    /** Each heartbeat and each reply leaves an obsolete timer. It matters only to a trace, or as a slow node's work. */
+    private void fire(NodeTimer timer) {
+        if (!timer.isObsolete() || engine.recorder().isRecording() || !runsTasksAtOnce()) {
+            timer.fire();
+        }
     }
 
     private void countTimer() {

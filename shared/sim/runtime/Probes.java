@@ -56,6 +56,9 @@ public final class Probes {
     /** Runs code that may call a node's methods on the judge's behalf, without reporting those as the node's steps. */
     public static <T> T unobserved(Supplier<T> code) {
         Listener listener = LISTENER.get();
+        if (listener == null) {
+            return code.get();
+        }
         LISTENER.set(null);
         try {
             return code.get();
