@@ -9,6 +9,7 @@
 //SOURCES KafkaClients.java
 //SOURCES SmallDisks.java
 //SOURCES Soak.java
+//SOURCES Trickle.java
 //SOURCES ../../shared/tools/benchmark/*.java
 //SOURCES ../../shared/bench/Bench.java
 //RUNTIME_OPTIONS -Dorg.slf4j.simpleLogger.defaultLogLevel=off
@@ -63,7 +64,7 @@ import tools.measure.Checkout;
         description = {
             "Measures three of stage 7's brokers beside three of Apache Kafka: records per second and latency, for"
                     + " records of 100 bytes in batches of 100.",
-            "Takes about eleven minutes per run, and up to 12 GB in build/. Use an idle machine."
+            "Takes about fifteen minutes per run, and up to 12 GB in build/. Use an idle machine."
         },
         exitCodeOnInvalidInput = ExitCodes.USAGE,
         sortOptions = false,
@@ -119,7 +120,7 @@ public final class BenchBroker implements Callable<Integer> {
     @Option(
             names = "--baseline",
             paramLabel = "COMMIT",
-            description = "Also measure stage 7 as of this Git commit, and as it is now, both over HTTP.")
+            description = "Also measure stage 7 as of this Git commit, over HTTP.")
     private String baseline;
 
     @Option(names = "--only-fsync", description = "Leave out the runs in which Kafka does not flush every write.")
@@ -134,8 +135,9 @@ public final class BenchBroker implements Callable<Integer> {
             names = "--soak",
             paramLabel = "MINUTES",
             description =
-                    "Instead, churn producers, groups and topics under kills, partitions and full disks, and check that"
-                            + " nothing is lost and that memory, threads, files and disk level off. Needs Linux.")
+                    "Instead, churn producers, groups and topics under kills, partitions and full disks, and check"
+                        + " that nothing is lost and that memory, threads, files and disk level off. Needs Linux and"
+                        + " kcat.")
     private Integer soakMinutes;
 
     @Option(names = "--adoc", paramLabel = "OUT", description = "Also write the results to this file as AsciiDoc.")
@@ -251,6 +253,7 @@ public final class BenchBroker implements Callable<Integer> {
         var starters = new EnumMap<Contender, Starter>(Contender.class);
         BrokerProgram ours = BrokerProgram.build();
         starters.put(Contender.OURS, folder -> startOurs(ours, folder));
+        starters.put(Contender.OURS_OVER_HTTP, folder -> BrokerService.start(ours, folder));
         starters.put(Contender.KAFKA, folder -> startKafka(folder, Flush.EACH_WRITE));
         if (!onlyFsync) {
             starters.put(Contender.KAFKA_WITHOUT_FSYNC, folder -> startKafka(folder, Flush.DEFAULT));
@@ -261,7 +264,6 @@ public final class BenchBroker implements Callable<Integer> {
             String script = old.build("challenges/7.java").toString();
             BrokerProgram other =
                     BrokerProgram.of(old.launcher().builder("run", script).command());
-            starters.put(Contender.OURS_OVER_HTTP, folder -> BrokerService.start(ours, folder));
             starters.put(Contender.BASELINE, folder -> BrokerService.start(other, folder));
         }
         return starters;

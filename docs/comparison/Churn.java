@@ -2,6 +2,7 @@ package comparison;
 
 import brokercheck.ClusterException;
 import brokercheck.LocalCluster;
+import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -9,6 +10,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Properties;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
@@ -38,11 +40,15 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 
 /**
- * The clients of the {@link Soak}. Producers, groups and topics come and go, while one producer and one group stay.
+ * The clients of the {@link Soak}. Producers, groups and topics come and go, while two producers and one group stay.
  * That group must read each acknowledged record at its offset, and no record at two offsets.
  */
 final class Churn implements AutoCloseable {
     private static final String LEDGER = "ledger";
+
+    /** It has two replicas, so most faults leave it without a majority, and its batches time out. */
+    private static final String FRAGILE = "fragile";
+
     private static final String SCRATCH = "scratch";
     private static final String PAYLOAD = "x".repeat(1000);
     private static final Duration POLL = Duration.ofMillis(500);
@@ -74,6 +80,7 @@ final class Churn implements AutoCloseable {
     private final AtomicInteger groups = new AtomicInteger();
     private final AtomicInteger topics = new AtomicInteger();
     private final AtomicReference<Exception> failure = new AtomicReference<>();
+    private Optional<Trickle> trickle = Optional.empty();
     private volatile boolean isStopping;
 
     Churn(String servers) {
@@ -86,7 +93,11 @@ final class Churn implements AutoCloseable {
     void begin() throws InterruptedException {
         var ledger = new NewTopic(LEDGER, 3, (short) 3).configs(Map.of("retention.bytes", "1000000"));
         change(() -> admin.createTopics(List.of(ledger)).all(), TopicExistsException.class);
-        auditor.subscribe(List.of(LEDGER));
+        var fragile = new NewTopic(FRAGILE, 1, (short) 2).configs(Map.of("retention.bytes", "250000"));
+        change(() -> admin.createTopics(List.of(fragile)).all(), TopicExistsException.class);
+        auditor.subscribe(List.of(LEDGER, FRAGILE));
+        trickle = Optional.of(new Trickle(servers, FRAGILE));
+        repeat(Duration.ofMillis(200), trickle.get()::sendOne);
         repeat(Duration.ofMillis(250), () -> sendToLedger(steadyProducer));
         repeat(POLL, this::audit);
         repeat(Duration.ofSeconds(1), this::useProducer);
@@ -212,18 +223,20 @@ final class Churn implements AutoCloseable {
     }
 
     /** Stops the clients, reads the ledger to its end, and looks for every acknowledged record. */
-    void finish() throws InterruptedException {
+    void finish() throws IOException, InterruptedException {
         isStopping = true;
         for (Thread thread : threads) {
             thread.join();
         }
         steadyProducer.flush();
         requireNoFailure();
+        List<String> trickled = trickle.orElseThrow().finish();
         auditor.endOffsets(auditor.assignment()).forEach((partition, end) -> {
             while (auditor.position(partition) < end) {
                 audit();
             }
         });
+        trickled.forEach(key -> require(read.containsKey(key), "record " + key + " is lost"));
         acknowledged.forEach((key, position) ->
                 require(position.equals(read.get(key)), "record " + key + " is lost from " + position));
     }
@@ -260,6 +273,7 @@ final class Churn implements AutoCloseable {
 
     @Override
     public void close() {
+        trickle.ifPresent(Trickle::close);
         isStopping = true;
         steadyProducer.close(Duration.ZERO);
         admin.close(Duration.ZERO);

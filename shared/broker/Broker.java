@@ -107,9 +107,11 @@ public final class Broker {
     }
 
     private static void start(Options options, UnaryOperator<BrokerCore> decorate) throws IOException {
-        // Bind first, so that a port in use leaves the data directory untouched.
-        ServerSocketChannel httpSocket = bindTcp(options, options.port, "HTTP", "--port");
-        Optional<ServerSocketChannel> kafkaSocket = bindKafka(options);
+        // Try the ports first, so that one in use leaves the data directory untouched.
+        bindHttp(options).close();
+        if (options.kafkaPort().isPresent()) {
+            bindKafka(options).orElseThrow().close();
+        }
         DatagramSocket gossipSocket = bindGossip(options);
 
         var membership = new Membership(gossipSocket, options.url(), options.kafkaAddress(), options.profile);
@@ -121,9 +123,10 @@ public final class Broker {
                             "Looking for a cluster to join at {}. A seed is another broker's --cluster-port.",
                             options.otherSeeds());
         }
-        var http = new HttpServer(httpSocket, core, membership);
+        // Listen only after recovery. A refused client asks another broker, but an accepted one would wait.
+        var http = new HttpServer(bindHttp(options), core, membership);
         Optional<KafkaServer> kafka =
-                kafkaSocket.map(socket -> new KafkaServer(socket, core, membership, http::countAcknowledged));
+                bindKafka(options).map(socket -> new KafkaServer(socket, core, membership, http::countAcknowledged));
 
         Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(http, kafka, membership, core), "shutdown"));
     }
@@ -136,6 +139,10 @@ public final class Broker {
             seeds.add(hostAndPort[0] + ":" + (Integer.parseInt(hostAndPort[1]) - Options.RAFT_PORT_OFFSET));
         }
         return seeds;
+    }
+
+    private static ServerSocketChannel bindHttp(Options options) throws IOException {
+        return bindTcp(options, options.port, "HTTP", "--port");
     }
 
     private static Optional<ServerSocketChannel> bindKafka(Options options) throws IOException {

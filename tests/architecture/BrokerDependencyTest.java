@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class BrokerDependencyTest {
     /** A package of the broker, and what it may use beyond {@link #COMMON}. */
     enum Part {
-        API("broker.api", "org.apache.kafka.common.."),
+        API("broker.api", "com.sun.management", "org.apache.kafka.common.."),
         TEST_HOOK("broker.testhook", "org.apache.ratis.."),
         STORAGE("broker.storage", "org.apache.kafka.common.record..", "org.apache.ratis.."),
         METADATA("broker.metadata", "broker.storage"),

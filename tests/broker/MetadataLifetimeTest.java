@@ -66,6 +66,19 @@ class MetadataLifetimeTest {
     }
 
     @Test
+    void aGroupThatAWrongClockFoundIdleStillExpires() {
+        create(1);
+        commit("idle");
+        for (long now : List.of(52 * WEEK, 0L, WEEK)) {
+            metadata.sweepAt(now).forEach(this::apply);
+        }
+        assertEquals(Set.of(FIRST), metadata.committedOffsets("idle").keySet());
+
+        metadata.sweepAt(WEEK + 1).forEach(this::apply);
+        assertEquals(Set.of(), metadata.groupIds());
+    }
+
+    @Test
     void aClusterHolds100000OffsetsAndThenLetsHttpGroupsExpire() {
         create(50);
         Map<PartitionId, Long> offsets =

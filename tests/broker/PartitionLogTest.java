@@ -20,6 +20,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -232,6 +233,19 @@ class PartitionLogTest {
             assertEquals(OptionalLong.of(3), log.dueTrim(settings, 241));
             assertEquals(OptionalLong.empty(), log.dueTrim(TopicSettings.DEFAULT, 241));
             assertEquals(OptionalLong.of(0), log.dueTrim(settings.withRetentionBytes(1), 150));
+        }
+    }
+
+    @Test
+    void aSegmentWithAFutureTimestampIsAsOldAsItsFile() throws IOException {
+        TopicSettings settings = TopicSettings.DEFAULT.withRetentionMillis(OptionalLong.of(100));
+        try (var log = open()) {
+            log.append(KafkaBatch.of(List.of(record("a")), 1_000_000));
+            seal(log, KEEP_ALL);
+            Files.setLastModifiedTime(log.pathOf(checkpoint.getFirst()), FileTime.fromMillis(2_000));
+
+            assertEquals(OptionalLong.empty(), log.dueTrim(settings, 2_100));
+            assertEquals(OptionalLong.of(1), log.dueTrim(settings, 2_101));
         }
     }
 

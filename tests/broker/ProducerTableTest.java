@@ -9,19 +9,24 @@ import broker.api.LogRecord;
 import broker.api.ProducerIds;
 import broker.api.ProducerSequence;
 import broker.storage.AppendEntry.Append;
+import broker.storage.EntryClock;
 import broker.storage.KafkaProducerTable;
 import broker.storage.ProducerTable;
 import broker.storage.Producers;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** How a partition tells a retry from a new append. */
@@ -119,6 +124,26 @@ class ProducerTableTest {
         producers.advanceTo(START + DAY + 1);
         assertEquals(List.of(), producers.kafka().producers());
         assertEquals(NEW, producers.lookUp(append(true, 7, 1), 0));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"365, p1 p2 p3", "-365, p0 p1 p2 p3"})
+    void producersExpireAfterADayAlthoughTheClockWasOnceWrong(long errorDays, String remembered) throws IOException {
+        var producers = new Producers(table, new KafkaProducerTable(List.of(), false));
+        var wallMillis = new AtomicLong();
+        var clock = new EntryClock(wallMillis::get);
+        var idsAfterEach = new ArrayList<String>();
+        for (long elapsed : List.of(0L, errorDays * DAY, 0L, DAY, DAY + 1)) {
+            wallMillis.set(START + elapsed);
+            long entryMillis = clock.timeOfNextEntry(producers);
+            clock.applied(entryMillis);
+            producers.advanceTo(entryMillis);
+            producers.remember(append(false, idsAfterEach.size(), 0), 0);
+            idsAfterEach.add(
+                    table.producers().stream().map(ProducerTable.Producer::id).collect(Collectors.joining(" ")));
+        }
+
+        assertEquals(List.of(remembered, "p3 p4"), idsAfterEach.subList(3, 5));
     }
 
     @Test

@@ -70,6 +70,9 @@ final class TestBroker implements AutoCloseable {
     private final Path stderr;
     private Process process;
     int heapMegabytes = 512;
+    String temporaryFolder = System.getProperty("java.io.tmpdir");
+    Class<?> mainClass = Broker.class;
+    List<String> wrapper = List.of();
 
     TestBroker(Path folder, String nodeId) {
         this.nodeId = nodeId;
@@ -82,14 +85,16 @@ final class TestBroker implements AutoCloseable {
         var command = Jvm.command(
                 List.of(
                         "-Xmx" + heapMegabytes + "m",
+                        "-Djava.io.tmpdir=" + temporaryFolder,
                         "--enable-native-access=ALL-UNNAMED",
                         "--sun-misc-unsafe-memory-access=allow"),
-                Broker.class,
+                mainClass,
                 "--exit-with-stdin",
                 "--node-id=" + nodeId,
                 "--port=" + port,
                 "--cluster-port=" + clusterPort,
                 "--data-dir=" + dataDirectory);
+        command.addAll(0, wrapper);
         command.addAll(List.of(flags));
         var builder = new ProcessBuilder(command);
         builder.environment().remove("JDK_JAVA_OPTIONS"); // java would mention it on stderr

@@ -121,7 +121,7 @@ final class Appender {
         int bytes = appends.stream().mapToInt(Append::encodedSize).sum();
         boolean seals = PartitionStateMachine.of(group.get())
                 .wouldFillSegment(bytes, topic.get().retentionBytes());
-        AppendEntry entry = entry(seals ? confirmedRetention() : KEEP_ALL, AppendEntry.NO_TRIM, appends);
+        AppendEntry entry = entry(group.get(), seals ? confirmedRetention() : KEEP_ALL, AppendEntry.NO_TRIM, appends);
         ByteBuffer offsets = commit(group.get(), entry);
         batch.forEach(waiting -> waiting.result().complete(OptionalLong.of(offsets.getLong())));
     }
@@ -129,7 +129,7 @@ final class Appender {
     /** Makes every replica seal its active segment, and delete the records before {@code offset}. */
     void trim(Group group, long offset) throws BrokerException {
         try {
-            commit(group, entry(confirmedRetention(), offset, List.of()));
+            commit(group, entry(group, confirmedRetention(), offset, List.of()));
         } catch (IOException | ExecutionException | TimeoutException e) {
             throw new BrokerException(
                     Kind.OUTCOME_UNKNOWN,
@@ -153,9 +153,10 @@ final class Appender {
         }
     }
 
-    private AppendEntry entry(long retentionBytes, long trimOffset, List<Append> appends) {
+    private AppendEntry entry(Group group, long retentionBytes, long trimOffset, List<Append> appends) {
         int incarnation = cluster.metadata().incarnation(partition.topic());
-        return new AppendEntry(retentionBytes, incarnation, System.currentTimeMillis(), trimOffset, appends);
+        long timeMillis = PartitionStateMachine.of(group).timeOfNextEntry();
+        return new AppendEntry(retentionBytes, incarnation, timeMillis, trimOffset, appends);
     }
 
     private static ByteBuffer commit(Group group, AppendEntry entry)

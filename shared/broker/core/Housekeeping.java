@@ -55,7 +55,9 @@ final class Housekeeping implements AutoCloseable {
         if (group.filter(Group::isLeader).isPresent()) {
             reportOffline(group.get());
             if (nextSweep.hasPassed()) {
-                cluster.submitOnce(new Command.SweepGroups(System.currentTimeMillis()));
+                for (Command command : cluster.metadata().sweepAt(System.currentTimeMillis())) {
+                    cluster.submitOnce(command);
+                }
                 nextSweep = Deadline.after(SWEEP_INTERVAL);
             }
         }

@@ -13,7 +13,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import org.apache.kafka.common.message.ControllerRegistrationRequestData.Listener;
 import tools.jackson.databind.json.JsonMapper;
 
 /** This broker's replica of the {@link ClusterMetadata}. */

@@ -10,6 +10,7 @@ import broker.raft.Deadline;
 import broker.raft.Group;
 import broker.storage.AppendEntry;
 import broker.storage.AppendEntry.Append;
+import broker.storage.EntryClock;
 import broker.storage.KafkaProducerTable;
 import broker.storage.PartitionLog;
 import broker.storage.ProducerTable;
@@ -24,7 +25,6 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import org.apache.kafka.common.message.ControllerRegistrationRequestData.Listener;
 
 /**
  * One replica of a partition. Raft delivers the same entries in the same order to every replica, so each assigns the
@@ -62,6 +62,7 @@ final class PartitionStateMachine extends CheckpointedStateMachine<PartitionStat
     }
 
     private final Set<CompletableFuture<Void>> watchers = ConcurrentHashMap.newKeySet();
+    private final EntryClock clock = new EntryClock(System::currentTimeMillis);
     private volatile PartitionLog log;
     private Producers producers;
     private int entriesSinceCheckpoint;
@@ -93,6 +94,7 @@ final class PartitionStateMachine extends CheckpointedStateMachine<PartitionStat
     @Override
     protected byte[] apply(ByteBuffer bytes) throws IOException {
         AppendEntry entry = AppendEntry.decode(bytes);
+        clock.applied(entry.timeMillis());
         producers.advanceTo(entry.timeMillis());
         ByteBuffer offsets = ByteBuffer.allocate(Long.BYTES * entry.appends().size());
         for (Append append : entry.appends()) {
@@ -108,6 +110,10 @@ final class PartitionStateMachine extends CheckpointedStateMachine<PartitionStat
         }
         watchers.forEach(watcher -> watcher.complete(null));
         return offsets.array();
+    }
+
+    synchronized long timeOfNextEntry() {
+        return clock.timeOfNextEntry(producers);
     }
 
     /** Returns whether appends of this size would fill the active segment. */

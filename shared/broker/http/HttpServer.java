@@ -2,6 +2,7 @@ package broker.http;
 
 import broker.api.BrokerCore;
 import broker.api.BrokerException;
+import broker.api.ConnectionLimit;
 import broker.membership.Membership;
 import io.javalin.Javalin;
 import io.javalin.compression.CompressionStrategy;
@@ -10,6 +11,7 @@ import io.javalin.http.Context;
 import io.javalin.http.HttpResponseException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.nio.channels.ServerSocketChannel;
 import java.time.Duration;
@@ -66,7 +68,15 @@ public final class HttpServer implements AutoCloseable {
     }
 
     private static ServerConnector connector(Server server, HttpConfiguration http, ServerSocketChannel socket) {
-        var connector = new ServerConnector(server, new HttpConnectionFactory(http));
+        // Jetty's own limit stops accepting, which would leave further clients waiting without a reply.
+        var limit = new ConnectionLimit("HTTP");
+        var connector = new ServerConnector(server, new HttpConnectionFactory(http)) {
+            @Override
+            protected void configure(Socket accepted) {
+                super.configure(accepted);
+                limit.admit(accepted);
+            }
+        };
         connector.setIdleTimeout(IDLE_TIMEOUT.toMillis());
         try {
             connector.open(socket);

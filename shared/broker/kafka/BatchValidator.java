@@ -42,6 +42,7 @@ final class BatchValidator {
             ProduceRequest.validateRecords(version, records);
             var batch = (DefaultRecordBatch) records.batchIterator().next();
             checkHeader(batch);
+            Codecs.requireWorking(batch.compressionType());
             ByteBuffer bytes = records.buffer().slice().limit(batch.sizeInBytes());
             if (batch.compressionType() == CompressionType.SNAPPY) {
                 checkSnappy(bytes.duplicate()

@@ -31,6 +31,7 @@ final class Connection {
     private final Dispatcher dispatcher;
     private final Semaphore freeBytes;
     private final LongSupplier nanoClock;
+    private final Pipeline pipeline = new Pipeline();
 
     /** When the client's time is up. Empty while it is the broker's turn. */
     private volatile OptionalLong deadlineNanos = OptionalLong.empty();
@@ -54,7 +55,7 @@ final class Connection {
             while (!socket.isClosed()) {
                 try (var memory = new Reservation(freeBytes)) {
                     Optional<ByteBuffer> reply =
-                            dispatcher.serve(receive(input, memory), memory, socket.getInetAddress());
+                            dispatcher.serve(receive(input, memory), memory, pipeline, socket.getInetAddress());
                     if (reply.isPresent()) {
                         send(reply.get(), output, memory);
                     }
@@ -123,7 +124,7 @@ final class Connection {
     }
 
     /** The protocol has no reply to a request that cannot be read, so only the log can give the reason. */
-    void refuse(String reason) {
+    private void refuse(String reason) {
         LOG.warn("Disconnected the Kafka client at {}. {}", socket.getRemoteSocketAddress(), reason);
         close();
     }

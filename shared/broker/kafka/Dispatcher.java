@@ -90,7 +90,7 @@ final class Dispatcher {
      *
      * @throws IOException if the only way to refuse the request is to close the connection
      */
-    Optional<ByteBuffer> serve(ByteBuffer frame, Reservation memory, InetAddress sender)
+    Optional<ByteBuffer> serve(ByteBuffer frame, Reservation memory, Pipeline pipeline, InetAddress sender)
             throws IOException, InterruptedException {
         RequestHeader header = parse(() -> RequestHeader.parse(frame));
         ApiKeys api = header.apiKey();
@@ -113,13 +113,13 @@ final class Dispatcher {
         }
         var client = new Roster.Client(requireNonNullElse(header.clientId(), ""), "/" + sender.getHostAddress());
         try {
-            return Optional.of(encode(header, handle(request, memory, client), version));
+            return Optional.of(encode(header, handle(request, memory, pipeline, client), version));
         } catch (ApiException e) {
             return Optional.of(encode(header, request.getErrorResponse(e).data(), version));
         }
     }
 
-    private ApiMessage handle(AbstractRequest any, Reservation memory, Roster.Client client)
+    private ApiMessage handle(AbstractRequest any, Reservation memory, Pipeline pipeline, Roster.Client client)
             throws IOException, InterruptedException {
         return switch (any) {
             case ApiVersionsRequest _ -> Versions.describe(Errors.NONE);
@@ -127,7 +127,7 @@ final class Dispatcher {
             case FindCoordinatorRequest request -> metadata.findCoordinator(request.data());
             case CreateTopicsRequest request -> topics.create(request.data());
             case InitProducerIdRequest request -> producers.newProducerId(request.data());
-            case ProduceRequest request -> producers.produce(request);
+            case ProduceRequest request -> producers.produce(request, pipeline);
             case FetchRequest request -> consumers.fetch(request.data(), memory);
             case ListOffsetsRequest request -> consumers.listOffsets(request.data());
             case JoinGroupRequest request -> coordinator.join(request, client);

@@ -1,8 +1,10 @@
 package broker.kafka;
 
 import broker.api.BrokerCore;
+import broker.api.ConnectionLimit;
 import broker.membership.Membership;
 import java.io.IOException;
+import java.net.Socket;
 import java.nio.channels.ServerSocketChannel;
 import java.time.Duration;
 import java.util.Set;
@@ -28,6 +30,7 @@ public final class KafkaServer implements AutoCloseable {
 
     private final ServerSocketChannel listener;
     private final Dispatcher dispatcher;
+    private final ConnectionLimit limit = new ConnectionLimit("Kafka");
     private final Set<Connection> connections = ConcurrentHashMap.newKeySet();
     private final Semaphore freeBytes = new Semaphore(Limits.MAX_BYTES_IN_FLIGHT, true);
     private final ScheduledExecutorService timer = Executors.newScheduledThreadPool(
@@ -40,6 +43,7 @@ public final class KafkaServer implements AutoCloseable {
      */
     public KafkaServer(
             ServerSocketChannel listener, BrokerCore core, Membership membership, IntConsumer onAcknowledged) {
+        Codecs.warnOfTemporaryFolder();
         this.listener = listener;
         var coordinator = new GroupCoordinator(core.groups(), System::nanoTime);
         this.dispatcher = new Dispatcher(core, membership, coordinator, onAcknowledged);
@@ -51,7 +55,11 @@ public final class KafkaServer implements AutoCloseable {
     private void acceptAll() {
         while (listener.isOpen()) {
             try {
-                admit(new Connection(listener.accept().socket(), dispatcher, freeBytes, System::nanoTime));
+                Socket socket = listener.accept().socket();
+                boolean isAdmitted = limit.admit(socket);
+                if (isAdmitted) {
+                    serve(new Connection(socket, dispatcher, freeBytes, System::nanoTime));
+                }
             } catch (IOException e) {
                 if (listener.isOpen()) {
                     LOG.warn("Cannot accept a Kafka client: {}", e.getMessage());
@@ -61,11 +69,7 @@ public final class KafkaServer implements AutoCloseable {
         }
     }
 
-    private void admit(Connection connection) {
-        if (connections.size() >= Limits.MAX_CONNECTIONS) {
-            connection.refuse("The broker already has " + Limits.MAX_CONNECTIONS + " connections.");
-            return;
-        }
+    private void serve(Connection connection) {
         connections.add(connection);
         Thread.startVirtualThread(() -> {
             try {

@@ -5,9 +5,6 @@ import java.time.Duration;
 
 /** The limits that bound the memory and the time that Kafka clients can take from a broker. */
 final class Limits {
-    /** Each of {@link #MAX_MEMBERS} consumers can have three: to bootstrap, to fetch, and to its coordinator. */
-    static final int MAX_CONNECTIONS = 4096;
-
     /** Kafka's default. It is far above the limit for a batch, because only a request that we read can get a reply. */
     static final int MAX_FRAME_BYTES = Math.min(100 << 20, Heap.BYTES_IN_FLIGHT);
 

@@ -21,6 +21,9 @@ import org.apache.kafka.common.message.ProduceResponseData.PartitionProduceRespo
 import org.apache.kafka.common.message.ProduceResponseData.TopicProduceResponse;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.BaseRecords;
+import org.apache.kafka.common.record.internal.DefaultRecordBatch;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.RecordBatch;
 import org.apache.kafka.common.requests.ProduceRequest;
 import org.apache.kafka.common.requests.ProduceResponse;
 
@@ -43,7 +46,7 @@ final class ProduceHandler {
     }
 
     /** Appends to all the partitions at once. Each succeeds or fails by itself. */
-    ProduceResponseData produce(ProduceRequest request) {
+    ProduceResponseData produce(ProduceRequest request, Pipeline pipeline) {
         if (request.acks() < -1 || request.acks() > 1) {
             throw Errors.INVALID_REQUIRED_ACKS.exception();
         }
@@ -59,7 +62,7 @@ final class ProduceHandler {
                         .setBaseOffset(-1);
                 results.partitionResponses().add(result);
                 if (appends.size() < CoreLimits.MAX_PARTITIONS && Names.isValid(topic.name())) {
-                    Runnable append = () -> append(id, partition.records(), request.version(), result);
+                    Runnable append = () -> append(id, partition.records(), request.version(), pipeline, result);
                     appends.add(CompletableFuture.runAsync(append, Thread::startVirtualThread));
                 } else {
                     result.setErrorCode(Errors.UNKNOWN_TOPIC_OR_PARTITION.code());
@@ -72,15 +75,24 @@ final class ProduceHandler {
 
     /** With {@code acks=0}, only a closed connection can make the producer look for the new leader. */
     void produceWithoutReply(ProduceRequest request) throws ProtocolException {
-        for (Errors error : new ProduceResponse(produce(request)).errorCounts().keySet()) {
+        for (Errors error : new ProduceResponse(produce(request, new Pipeline()))
+                .errorCounts()
+                .keySet()) {
             if (error != Errors.NONE) {
                 throw new ProtocolException("Its batch with acks=0 failed with " + error + ".");
             }
         }
     }
 
-    private void append(PartitionId partition, BaseRecords records, short version, PartitionProduceResponse result) {
+    private void append(
+            PartitionId partition,
+            BaseRecords records,
+            short version,
+            Pipeline pipeline,
+            PartitionProduceResponse result) {
+        Optional<RecordBatch> header = idempotentHeaderOf(records);
         try {
+            header.ifPresent(sent -> pipeline.requireNoFailureAhead(partition, sent));
             KafkaBatch batch = validator.validate(records, version);
             result.setBaseOffset(core.append(partition, batch, Optional.empty()));
             result.setLogStartOffset(core.startOffset(partition));
@@ -89,6 +101,18 @@ final class ProduceHandler {
             result.setErrorCode(ErrorCodes.ofPartition(e).code()).setErrorMessage(e.getMessage());
         } catch (ApiException e) {
             result.setErrorCode(Errors.forException(e).code()).setErrorMessage(e.getMessage());
+        }
+        header.ifPresent(sent -> pipeline.ended(partition, sent, Errors.forCode(result.errorCode())));
+    }
+
+    private static Optional<RecordBatch> idempotentHeaderOf(BaseRecords sent) {
+        try {
+            RecordBatch first = sent instanceof MemoryRecords records ? records.firstBatch() : null;
+            return Optional.ofNullable(first)
+                    .filter(batch -> batch.sizeInBytes() >= DefaultRecordBatch.RECORD_BATCH_OVERHEAD)
+                    .filter(RecordBatch::hasProducerId);
+        } catch (RuntimeException _) {
+            return Optional.empty(); // The validator says what is wrong with it.
         }
     }
 }

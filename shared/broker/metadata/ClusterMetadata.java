@@ -226,6 +226,11 @@ public final class ClusterMetadata {
         return offline;
     }
 
+    /** Returns the commands by which the controller expires groups. */
+    public synchronized List<Command> sweepAt(long nowMillis) {
+        return groups.sweepAt(nowMillis);
+    }
+
     public synchronized Set<String> groupIds() {
         return groups.ids();
     }

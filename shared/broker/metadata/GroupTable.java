@@ -5,6 +5,7 @@ import broker.api.GroupStore;
 import broker.api.PartitionId;
 import broker.api.Roster;
 import broker.metadata.Command.Outcome;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -12,6 +13,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * The consumer groups in the {@link ClusterMetadata}. Commits carry no time. Instead, the controller's {@link
@@ -20,6 +22,8 @@ import java.util.function.Predicate;
 final class GroupTable {
     /** The limit of format version 2, which had no sweeps. A replay must refuse the commits that were refused then. */
     private static final int MAX_GROUPS_BEFORE_FIRST_SWEEP = 1000;
+
+    private static final int MAX_CORRECTIONS_PER_SWEEP = 100;
 
     /** Has a key for every group. */
     final SortedMap<String, Map<PartitionId, Long>> offsets;
@@ -137,6 +141,19 @@ final class GroupTable {
             replaceOffsets(group, without(offsets.get(group), isDeleted));
         }
         notes.computeIfPresent(group, (_, old) -> without(old, isDeleted));
+    }
+
+    /**
+     * Returns the commands of one sweep. A note from a clock that was ahead would keep its group for too long. Deleting
+     * none of the group's offsets erases it, and leaves the meaning of stored sweeps as it is.
+     */
+    List<Command> sweepAt(long nowMillis) {
+        Stream<Command> corrections = idleSince.keySet().stream()
+                .filter(group -> idleSince.get(group) > nowMillis)
+                .limit(MAX_CORRECTIONS_PER_SWEEP)
+                .map(group -> new Command.DeleteOffsets(group, Set.of()));
+        return Stream.concat(corrections, Stream.of(new Command.SweepGroups(nowMillis)))
+                .toList();
     }
 
     /** An HTTP consumer cannot become a member to show that it is alive. So its group expires only to make room. */

@@ -22,7 +22,7 @@ import java.util.Optional;
  * </pre>
  *
  * @param incarnation the topic's, for {@link ProducerIds#predates}
- * @param timeMillis the leader's clock, by which producers expire
+ * @param timeMillis from the leader's {@link EntryClock}, by which producers expire
  * @param trimOffset unless it is {@link #NO_TRIM}, the replica seals its segment and deletes the records before it
  */
 public record AppendEntry(

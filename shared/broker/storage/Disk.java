@@ -96,6 +96,12 @@ public final class Disk {
             isFull |= String.valueOf(cause.getMessage()).contains(NO_SPACE);
             rootCause = cause;
         }
+        if (String.valueOf(rootCause.getMessage()).contains("Too many open files")) {
+            return new FatalException(
+                    "The broker may not open any more files. Nothing acknowledged is lost."
+                            + " Raise the limit with `ulimit -n`, and start the broker again.",
+                    failure);
+        }
         if (isFull) {
             return new FatalException(
                     "The disk that holds " + directory + " is full. Nothing acknowledged is lost."

@@ -85,6 +85,10 @@ public final class KafkaProducerTable {
                 new Producer(batch.producerId(), batch.producerEpoch(), List.copyOf(receipts), producers.nowMillis()));
     }
 
+    long latestMillis() {
+        return producers.latestMillis();
+    }
+
     public List<Producer> producers() {
         return producers.toList();
     }

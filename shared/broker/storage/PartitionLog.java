@@ -126,26 +126,26 @@ public final class PartitionLog implements Closeable {
         boolean isSealDue = canDropOldest(settings.retentionBytes());
         if (settings.retentionMillis().isPresent()) {
             long cutoff = nowMillis - settings.retentionMillis().getAsLong();
-            offset = Math.max(offset, endOfSegmentsBefore(cutoff));
+            offset = Math.max(offset, endOfSegmentsBefore(cutoff, nowMillis));
             // A trickle of appends would otherwise keep the active segment young.
-            isSealDue |= active.bytes() > 0 && timeOf(active, firstActiveTimestamp) < cutoff;
+            isSealDue |= active.bytes() > 0 && timeOf(active, firstActiveTimestamp, nowMillis) < cutoff;
         }
         return isSealDue || offset > startOffset() ? OptionalLong.of(offset) : OptionalLong.empty();
     }
 
-    private long endOfSegmentsBefore(long cutoff) throws IOException {
+    private long endOfSegmentsBefore(long cutoff, long nowMillis) throws IOException {
         for (Map.Entry<Long, Long> newest : maxTimestamps.entrySet()) {
             Segment segment = sealed.getOrDefault(newest.getKey(), active);
-            if (timeOf(segment, newest.getValue()) >= cutoff) {
+            if (timeOf(segment, newest.getValue(), nowMillis) >= cutoff) {
                 return segment.startOffset();
             }
         }
         return active.endOffset();
     }
 
-    /** As in Kafka, records without a timestamp are as old as their file. */
-    private long timeOf(Segment segment, long timestamp) throws IOException {
-        return timestamp >= 0
+    /** Records without a timestamp, or with one in the future, are as old as their file. */
+    private long timeOf(Segment segment, long timestamp, long nowMillis) throws IOException {
+        return timestamp >= 0 && timestamp <= nowMillis
                 ? timestamp
                 : Files.getLastModifiedTime(pathOf(segment)).toMillis();
     }

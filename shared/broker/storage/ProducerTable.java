@@ -73,6 +73,10 @@ public final class ProducerTable {
         return producer == null ? List.of() : producer.receipts();
     }
 
+    long latestMillis() {
+        return producers.latestMillis();
+    }
+
     public List<Producer> producers() {
         return producers.toList();
     }

@@ -15,6 +15,10 @@ public record Producers(ProducerTable http, KafkaProducerTable kafka) {
         kafka.advanceTo(millis);
     }
 
+    long latestMillis() {
+        return Math.max(http.latestMillis(), kafka.latestMillis());
+    }
+
     /** Returns nothing for a new append, the original offset for a retry, and a negative number for a refusal. */
     public OptionalLong lookUp(Append append, int incarnation) throws IOException {
         if (append.sequence().isPresent()) {

@@ -51,6 +51,15 @@ final class RecentProducers<K, P extends RecentProducers.Entry<K, P>> {
         return nowMillis;
     }
 
+    /** Returns the time of the last append, or of the first if stored entries have gone back in time since. */
+    long latestMillis() {
+        return producers.isEmpty()
+                ? AppendEntry.NO_TIME
+                : Math.max(
+                        oldest().lastAppendMillis(),
+                        producers.lastEntry().getValue().lastAppendMillis());
+    }
+
     /** Returns null for an unknown producer. */
     P get(K id) {
         return producers.get(id);
