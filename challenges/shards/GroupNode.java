@@ -2,7 +2,6 @@
 
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -41,8 +40,7 @@ abstract class GroupNode extends SnapshotNode {
 
     private final Map<String, Function<JsonNode, Record>> commandHandlers = new HashMap<>();
     private final Map<String, StatePart> stateParts = new TreeMap<>();
-    private final Map<Command, Loop.Await<Record>> awaitedReplies = // A HashMap would parse each command's JSON.
-            new TreeMap<>(Comparator.comparing(Command::session).thenComparing(Command::sequence));
+    private final Map<Command, Loop.Await<Record>> awaitedReplies = new HashMap<>();
 
     /** By group, the position among its members of the one that last replied as its leader. */
     private final Map<Integer, Integer> knownLeaders = new HashMap<>();

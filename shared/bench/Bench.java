@@ -31,16 +31,8 @@
 //RUNTIME_OPTIONS -XX:NewRatio=15 -XX:+UseCompactObjectHeaders
 // Huge pages make a large heap cheaper. Only Linux has the option, and it warns if the system has turned them off:
 //RUNTIME_OPTIONS -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Xlog:pagesize=off
-// Every stage has its own node classes, so the JIT compiler never rests. It has less to do if it inlines less, does not
-// speculate on the types of arguments, and optimises a method twice as late:
-//RUNTIME_OPTIONS -XX:FreqInlineSize=70 -XX:InlineSmallCode=1000 -XX:MaxInlineLevel=7 -XX:MaxRecursiveInlineLevel=0
-//RUNTIME_OPTIONS -XX:TypeProfileLevel=0
-//RUNTIME_OPTIONS -XX:Tier4InvocationThreshold=10000 -XX:Tier4MinInvocationThreshold=2000 -XX:Tier4CompileThreshold=30000
-// The first-tier compiler inlines less too, as its code is soon replaced, and only a long loop is optimised while it runs:
-//RUNTIME_OPTIONS -XX:C1MaxInlineSize=10 -XX:C1InlineStackLimit=2 -XX:C1MaxInlineLevel=3 -XX:Tier4BackEdgeThreshold=1000000
-// Compiling and rewriting a node is over before optimised code would pay. With this limit, the optimiser gives up at once:
-//RUNTIME_OPTIONS -XX:CompileCommand=quiet -XX:CompileCommand=MaxNodeLimit,com.sun.tools.javac.*::*,1
-//RUNTIME_OPTIONS -XX:CompileCommand=MaxNodeLimit,jdk.internal.classfile.*::*,1
+// Every stage has its own node classes, so the JIT compiler never rests. It has less to do if it inlines less:
+//RUNTIME_OPTIONS -XX:FreqInlineSize=70 -XX:InlineSmallCode=1000 -XX:MaxInlineLevel=7
 // Where the memory is all but full, collecting takes all the time, and a signal would wait for minutes:
 //RUNTIME_OPTIONS -XX:GCHeapFreeLimit=10
 // JLine controls the terminal through the foreign function API:

@@ -67,7 +67,7 @@ public final class Condition {
     }
 
     private void requireLoop() {
-        OtherThreads.requireLoop(node, "Condition.await()", ", or let your thread wait for a promise()");
+        OtherThreads.requireLoop(node.context(), "Condition.await()", ", or let your thread wait for a promise()");
     }
 
     /**
@@ -75,7 +75,7 @@ public final class Condition {
      * task ends or awaits.
      */
     public void signalAll() {
-        if (node.isOutsideLoop()) {
+        if (node.context().isOutsideLoop()) {
             node.go(this::signalAll);
             return;
         }

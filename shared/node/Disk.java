@@ -71,7 +71,7 @@ public final class Disk {
     }
 
     private Storage storage() {
-        return node.requireStarted("The disk").storage();
+        return node.context().requireStarted("The disk").storage();
     }
 
     private String valid(String file) {

@@ -39,6 +39,6 @@ public final class Invariants {
      *     in place of a {@code HashSet}.
      */
     public void agree(String name, Object value) {
-        node.requireStarted("Invariants.agree()").agree(name + suffix, value);
+        node.context().requireStarted("Invariants.agree()").agree(name + suffix, value);
     }
 }

@@ -16,7 +16,7 @@ public final class MonotonicClock {
     /** Returns the time since the clock's origin. */
     public Duration now() {
         return Duration.ofNanos(
-                node.requireStarted("MonotonicClock.now()").loop().nanoTime());
+                node.context().requireStarted("MonotonicClock.now()").loop().nanoTime());
     }
 
     /** Returns the time that has passed since an earlier result of {@link #now}. */

@@ -18,7 +18,7 @@ public final class Mutex {
 
     /** Awaits the lock, runs {@code criticalSection}, and releases the lock, also if the section throws. */
     public void run(Runnable criticalSection) {
-        OtherThreads.requireLoop(node, "Mutex.run()", ", or use a ReentrantLock between your threads");
+        OtherThreads.requireLoop(node.context(), "Mutex.run()", ", or use a ReentrantLock between your threads");
         Loop.Await<Void> predecessor = lastInQueue;
         Loop.Await<Void> released = node.promise();
         lastInQueue = released;

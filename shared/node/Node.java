@@ -2,497 +2,299 @@ package node;
 
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.CountDownLatch;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
-import tools.jackson.core.JacksonException;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * One node of a distributed system. A subclass declares its messages as records, keeps its state in plain fields, and says in
- * its constructor what it does {@linkplain #on on} each message and {@linkplain #every every} so often.
+ * One node of a distributed system. A subclass declares its messages as records, keeps its state in plain fields, and
+ * registers its handlers with {@link #on} in its constructor.
  *
- * <p>What a node may rely on, whether it runs as a process or in a simulated world:
+ * <p>These rules hold both in a process and in the simulator:
  *
  * <ol>
- *   <li>One handler runs at a time. Nothing in a node is used by two threads at once, unless the node starts threads of
- *       its own. Then it can run only as a process, and its threads may call the kernel too.
- *   <li>The only awaits are {@link #rpc}, {@link #sleep}, {@link #retry}, the result of a {@link #promise}, and what is built on
- *       them. While a handler awaits, others run: what it read before may be old afterwards.
- *   <li>Time, timers and randomness come from the node: {@link #now}, {@link #every}, {@link #after}, {@link #sleep},
- *       {@link #random}. Messages are handled in the order they arrive.
- *   <li>A request of unknown type is answered with error 10, one that does not fit its record, or is nested too deeply or has too
- *       long a number to be passed on, with 12, and one whose handler throws an exception with 13; the node lives on. A late or
- *       second reply is ignored; an unanswered request times out and is forgotten. A line that is no message is logged and
- *       skipped. The end of stdin ends the process.
- *   <li>A client is answered within 4.9 s of the reading of its request or not at all: what a handler returns later is
- *       dropped, as most of Maelstrom's clients have gone by then. What it did stays done. Nodes, and whoever sent {@code init},
- *       get every answer.
- *   <li>A definite error is sent only where the operation did not and will not happen: see {@link RpcError#isDefinite()}.
+ *   <li>One handler or task runs at a time, so fields need no locks. Messages are handled in the order of arrival.
+ *   <li>A handler <i>awaits</i> in {@link #rpc}, {@link #sleep}, {@link #retry}, a {@link #promise}'s {@code get()},
+ *       and whatever is built on them. Other handlers run meanwhile, so what it read before may be out of date.
+ *   <li>If a handler throws, the sender of the request gets an error reply, and the node keeps running.
+ *   <li>A reply that arrives after its timeout, or for a second time, is ignored.
+ *   <li>A client gets its reply within 4.9 seconds or not at all. What the handler did stays done.
+ *   <li>A {@linkplain RpcError#isDefinite() definite} error means that the operation has not happened and never will.
  * </ol>
+ *
+ * <p>A node that starts threads of its own can run only as a process. Those threads may call the kernel too.
  */
 public abstract class Node {
-    private static final Duration CLIENTS_WAIT = Duration.ofMillis(4_900); // 5 s, less the answer's way; see answer()
-    private static final Duration LONGEST_ROUND_TRIP = Duration.ofSeconds(30);
-    private static final Duration FIRST_PAUSE = Duration.ofMillis(50);
-    private static final Duration LONGEST_PAUSE = Duration.ofSeconds(2);
-    private static final int DEEPEST_REQUEST = 400; // JSON may have 500 levels, and who passes it on adds some
-    private static final int MOST_DIGITS =
-            9_900; // of 10,000 characters, as a number may be written longer than it came
-
-    private record Handler(Class<?> type, BiFunction<Object, String, Record> body) {}
-
-    private record Pending(String dest, Class<?> request, long sentNanos, Loop.Await<ObjectNode> answer) {}
-
-    /** The first message to every node: who it is, and who all are. */
+    /** The first message to every node. It has this node's id, and the ids of all nodes. */
     public record Init(String nodeId, List<String> nodeIds) implements Request<InitOk> {}
 
     public record InitOk() {}
 
-    private final Map<String, Handler> handlers = new HashMap<>();
-    private final List<Runnable> whenInitialised = new ArrayList<>();
-    private final Map<Long, Pending> pending = new HashMap<>();
-    private final RoundTrips roundTrips = new RoundTrips();
-    private final MisfitReporter misfits = new MisfitReporter(this::log);
-    private final Thread creator = Thread.currentThread();
-    private final CountDownLatch initialised = new CountDownLatch(1);
-    private volatile Driver driver;
-    private volatile String id;
-    private volatile List<String> nodes;
-    private volatile List<String> peers;
-    private long lastMsgId;
+    private final NodeContext context = new NodeContext(this);
+    private final FailureReports failures = new FailureReports(context);
+    private final Timers timers = new Timers(context, failures);
+    private final Dispatcher dispatcher = new Dispatcher(context, failures);
+    private final OpenRequests requests = new OpenRequests(context, failures);
 
     protected Node() {
-        on(Init.class, this::init);
-    }
-
-    // ---- what a node declares ----
-
-    /** Answers each request of this type with what {@code body} returns. */
-    protected final <M extends Record & Request<R>, R extends Record> void on(Class<M> type, Function<M, R> body) {
-        on(type, (message, from) -> body.apply(message));
-    }
-
-    /** Answers each request of this type; {@code body} is told the sender's id too. */
-    protected final <M extends Record & Request<R>, R extends Record> void on(
-            Class<M> type, BiFunction<M, String, R> body) {
-        handle(type, (message, from) -> body.apply(type.cast(message), from));
-    }
-
-    /** Takes each notice of this type. */
-    protected final <M extends Record & Notice> void on(Class<M> type, Consumer<M> body) {
-        on(type, (message, from) -> {
-            body.accept(message);
+        on(Init.class, init -> {
+            context.initialiseOnce(init.nodeId(), init.nodeIds());
+            return new InitOk();
         });
     }
 
-    /** Takes each notice of this type; {@code body} is told the sender's id too. */
-    protected final <M extends Record & Notice> void on(Class<M> type, BiConsumer<M, String> body) {
-        handle(type, (message, from) -> {
-            body.accept(type.cast(message), from);
-            return null;
-        });
-    }
+    // ---- Receiving ----
 
-    private void handle(Class<?> type, BiFunction<Object, String, Record> body) {
-        OtherThreads.requireLoop(this, "on()", ", or in the constructor");
-        var name = Json.typeOf(type);
-        if (handlers.putIfAbsent(name, new Handler(type, body)) != null)
-            throw new IllegalStateException("on(" + type.getSimpleName() + ".class, ...): type \"" + name
-                    + "\" already has a handler, and a type can have only one");
-    }
-
-    /** Runs {@code task} again and again from the node's initialisation on, each time {@code period} after it last ended. */
-    protected final void every(Duration period, Runnable task) {
-        whenInitialised(() -> driver.after(period, new TimerPurpose.Periodic(period), () -> {
-            run(task);
-            every(period, task);
-        }));
-    }
-
-    /** As {@link #every}, but the first time at once, and then {@code period} after it last began, or as soon as it has ended. */
-    protected final void atMostEvery(Duration period, Runnable task) {
-        whenInitialised(() -> go(() -> {
-            long beganNanos = driver.loop().nanoTime();
-            run(task);
-            var rest = period.minusNanos(driver.loop().nanoTime() - beganNanos);
-            driver.after(
-                    rest.isNegative() ? Duration.ZERO : rest,
-                    new TimerPurpose.Periodic(period),
-                    () -> atMostEvery(period, task));
-        }));
-    }
-
-    /** Runs {@code task}, which must not await, once the node knows its id and its peers and before any other message. */
-    protected final void whenInitialised(Runnable task) {
-        if (isOutsideLoop()) go(() -> whenInitialised(task));
-        else if (id == null) whenInitialised.add(task);
-        else task.run();
-    }
-
-    // ---- what a node knows ----
-
-    /** This node's id. */
-    public final String id() {
-        if (driver != null) awaitInitialisation(); // a simulator asks a new node whether it has been used before
-        return id;
-    }
-
-    /** The ids of all nodes, this one too, in an order that all agree on. */
-    public final List<String> nodes() {
-        awaitInitialisation();
-        return nodes;
-    }
-
-    /** The ids of the other nodes. */
-    public final List<String> peers() {
-        awaitInitialisation();
-        return peers;
-    }
-
-    /** The node's wall clock: it may be wrong, and it may jump. */
-    public final Instant now() {
-        return driver.now();
-    }
-
-    public final RandomGenerator random() {
-        return driver.random();
-    }
-
-    /** Writes a line for a person to the node's log. */
-    public final void log(String line) {
-        driver.log(line);
-    }
-
-    // ---- what a node does ----
-
-    /** Sends {@code notice} and forgets it: it may be lost, late, or overtaken. */
-    public final <M extends Record & Notice> void send(String dest, M notice) {
-        awaitInitialisation();
-        send(id, dest, notice, null, null);
+    /**
+     * Replies to each request of this type with the record that {@code handler} returns. The handler may await, and may
+     * throw an {@link RpcError} to reply with that error.
+     *
+     * @throws IllegalStateException if the type already has a handler
+     */
+    protected final <M extends Record & Request<R>, R extends Record> void on(Class<M> type, Function<M, R> handler) {
+        dispatcher.register(type, (request, _) -> handler.apply(request));
     }
 
     /**
-     * {@link #rpc(String, Record, Duration)} with the usual {@link #timeout}.
+     * Replies to each request of this type with the record that {@code handler} returns. The handler gets the request
+     * and its sender's id. It may await, and may throw an {@link RpcError} to reply with that error.
+     *
+     * @throws IllegalStateException if the type already has a handler
+     */
+    protected final <M extends Record & Request<R>, R extends Record> void on(
+            Class<M> type, BiFunction<M, String, R> handler) {
+        dispatcher.register(type, handler);
+    }
+
+    /**
+     * Passes each notice of this type to {@code handler}, which may await. The sender gets no reply.
+     *
+     * @throws IllegalStateException if the type already has a handler
+     */
+    protected final <M extends Record & Notice> void on(Class<M> type, Consumer<M> handler) {
+        dispatcher.registerWithoutReply(type, (notice, _) -> handler.accept(notice));
+    }
+
+    /**
+     * Passes each notice of this type, and its sender's id, to {@code handler}, which may await. The sender gets no
+     * reply.
+     *
+     * @throws IllegalStateException if the type already has a handler
+     */
+    protected final <M extends Record & Notice> void on(Class<M> type, BiConsumer<M, String> handler) {
+        dispatcher.registerWithoutReply(type, handler);
+    }
+
+    // ---- Sending ----
+
+    /** Sends a notice, and does not await. The network may lose, delay or reorder it without telling the sender. */
+    public final <M extends Record & Notice> void send(String dest, M notice) {
+        context.awaitInitialisation();
+        context.driver().send(new Message(context.id(), dest, Bodies.ofNotice(notice)));
+    }
+
+    /**
+     * Sends a request and awaits its reply, for as long as {@link #timeout} says. Other handlers run meanwhile.
+     *
+     * @throws RpcError the receiver's error, or {@link RpcError#TIMEOUT}. After a timeout, the request may have been
+     *     carried out, or may still be.
      */
     public final <M extends Record & Request<R>, R extends Record> R rpc(String dest, M request) {
         return rpc(dest, request, timeout(dest, request.getClass()));
     }
 
     /**
-     * After how long {@code dest} may be suspected when it does not answer such a request: twice what an answer usually takes,
-     * and a second at least; two seconds until it has answered one.
-     */
-    public final Duration timeout(String dest, Class<?> request) {
-        return roundTrips.timeout(dest, request);
-    }
-
-    /** The longest {@link #timeout} of all nodes but {@code dest}, two seconds at least: a slow dest does not stretch it. */
-    public final Duration timeoutOfOthers(String dest, Class<?> request) {
-        var others = nodes.stream().filter(node -> node.equals(id) || !node.equals(dest));
-        return Collections.max(others.map(node -> timeout(node, request)).toList());
-    }
-
-    /** The median {@link #timeout} of all nodes, two seconds at least: a slow network stretches it, a few slow nodes do not. */
-    public final Duration medianTimeout(Class<?> request) {
-        var all = nodes.stream().map(node -> timeout(node, request)).sorted().toList();
-        return Collections.max(List.of(all.get(all.size() / 2), RoundTrips.FIRST_TIMEOUT));
-    }
-
-    /**
-     * Sends {@code request} and awaits the answer.
+     * Sends a request and awaits its reply, for at most {@code timeout}. Other handlers run meanwhile.
      *
-     * @throws RpcError that the peer answered, or {@link RpcError#TIMEOUT}, after which the request may have been carried out,
-     *     or may be yet
-     * @throws IllegalArgumentException where no record says how to read an answer; then nothing has been sent
+     * @throws RpcError the receiver's error, or {@link RpcError#TIMEOUT}. After a timeout, the request may have been
+     *     carried out, or may still be.
      */
     // tag::rpc[]
     public final <M extends Record & Request<R>, R extends Record> R rpc(String dest, M request, Duration timeout) {
-        awaitInitialisation();
-        if (isOutsideLoop()) return OtherThreads.call(driver.loop(), () -> rpc(dest, request, timeout));
-        Class<R> replyType = Json.replyOf(request.getClass());
-        long msgId = ++lastMsgId;
-        var asked = new Pending(dest, request.getClass(), driver.loop().nanoTime(), promise());
-        pending.put(msgId, asked);
-        var purpose = new TimerPurpose.RpcTimeout(dest, request.getClass(), () -> pending.containsKey(msgId));
-        driver.after(timeout, purpose, () -> {
-            var open = pending.get(msgId); // capturing `asked` would keep the reply in memory until the timeout
-            if (open == null) return;
-            open.answer.fail(
-                    new RpcError(RpcError.TIMEOUT, dest + " did not reply within " + timeout.toMillis() + " ms"));
-            driver.after(LONGEST_ROUND_TRIP, () -> pending.remove(msgId)); // still time a late reply
+        context.awaitInitialisation();
+        Class<R> replyType = MessageTypes.replyOf(request.getClass());
+        return context.onLoop(() -> {
+            ObjectNode reply = requests.sendAndAwait(dest, request, timeout);
+            return requests.readReply(dest, reply, replyType, this::read);
         });
-        send(id, dest, request, msgId, null);
-        return reply(dest, replyType, asked.answer.get());
     }
     // end::rpc[]
 
-    private <R extends Record> R reply(String dest, Class<R> type, ObjectNode body) {
-        var given = body.path("type").asString("");
-        if (given.equals("error"))
-            throw RpcError.answeredBy(
-                    dest,
-                    body.path("code").asInt(RpcError.CRASH),
-                    body.path("text").asString(""));
-        if (!given.equals(Json.typeOf(type)))
-            throw RpcError.malformedReply(dest, "expected " + Json.typeOf(type) + ", got " + body);
-        try {
-            return read(body, type);
-        } catch (JacksonException e) {
-            // Between nodes the author chooses the records. For a client, the protocol does.
-            boolean isBetweenNodes = nodes != null && nodes.contains(dest);
-            String problem = isBetweenNodes ? misfits.report(e) : Misfit.tell(e);
-            throw RpcError.malformedReply(dest, problem + " in " + body);
-        }
-    }
-
-    /** The record that the body of an answer stands for. */
-    protected <R extends Record> R read(ObjectNode body, Class<R> type) {
-        return Json.read(body, type);
-    }
-
-    /** Awaits the passing of {@code duration}. */
-    public final void sleep(Duration duration) {
-        Loop.Await<Void> passed = promise();
-        driver.after(duration, new TimerPurpose.Sleep(), () -> passed.complete(null));
-        passed.get();
-    }
-
-    /** A result that another handler of this node will give, to be awaited by one. */
-    public final <T> Loop.Await<T> promise() {
-        return driver.loop().await(this);
-    }
-
-    /** Runs {@code task} as one of its own, beside the handler that starts it: it may await without holding that one up. */
-    public final void go(Runnable task) {
-        after(Duration.ZERO, task);
-    }
-
-    /** The same once {@code delay} has passed, which begins now and not when this handler ends. */
-    public final void after(Duration delay, Runnable task) {
-        driver.after(delay, TimerTask.purposeOf(task), () -> run(task));
+    /**
+     * Repeats {@code attempt} until it returns, and awaits a pause of up to two seconds after each failure. It also
+     * repeats after a timeout, so the attempt must be safe to carry out twice.
+     *
+     * @throws RpcError the attempt's first definite error, other than {@link RpcError#TEMPORARILY_UNAVAILABLE}
+     */
+    public final <T> T retry(Supplier<T> attempt) {
+        return timers.retry(attempt);
     }
 
     /**
-     * Tries until it succeeds, with pauses that double from 50 ms to 2 s, each shortened by up to a half at random so that nodes
-     * do not keep step. Ends with the node. The attempt is repeated after a timeout or another indefinite error, so it must be
-     * one that may happen twice.
-     *
-     * @throws RpcError a definite error, {@link RpcError#TEMPORARILY_UNAVAILABLE} apart: what to do about one is for the caller
-     *     to say
+     * Returns how long {@link #rpc} waits for {@code dest} to reply to this type of request. That is two seconds until
+     * the first reply, and then twice the usual round trip, but at least one second.
      */
-    // tag::retry[]
-    public final <T> T retry(Supplier<T> attempt) {
-        var pause = FIRST_PAUSE;
-        while (true) {
-            try {
-                return attempt.get();
-            } catch (RpcError e) {
-                if (!e.isWorthAnotherTry()) throw e;
-            }
-            sleep(pause.dividedBy(2).plusNanos(random().nextLong(pause.toNanos() / 2)));
-            pause = pause.multipliedBy(2).compareTo(LONGEST_PAUSE) < 0 ? pause.multipliedBy(2) : LONGEST_PAUSE;
-        }
+    public final Duration timeout(String dest, Class<?> request) {
+        return requests.timeout(dest, request);
     }
-    // end::retry[]
 
-    /** Runs this node as a process, on stdin and stdout. Does not return. */
+    /** Returns the longest {@link #timeout} of all nodes but {@code dest}, so a slow {@code dest} cannot raise it. */
+    public final Duration timeoutOfOthers(String dest, Class<?> request) {
+        return requests.timeoutOfOthers(dest, request);
+    }
+
+    /** Returns the median {@link #timeout} of all nodes, and at least two seconds. A few slow nodes cannot raise it. */
+    public final Duration medianTimeout(Class<?> request) {
+        return requests.medianTimeout(request);
+    }
+
+    // ---- Tasks and timers ----
+
+    /** Runs {@code task} once the node knows its id and its peers, before any other message. It must not await. */
+    protected final void whenInitialised(Runnable task) {
+        timers.whenInitialised(task);
+    }
+
+    /** Starts {@code task} in the background, and returns at once. The task may await. Its exceptions are logged. */
+    public final void go(Runnable task) {
+        timers.after(Duration.ZERO, task);
+    }
+
+    /** Returns at once, and starts {@code task} after {@code delay}. The task may await. Its exceptions are logged. */
+    public final void after(Duration delay, Runnable task) {
+        timers.after(delay, task);
+    }
+
+    /**
+     * Repeats {@code task} once the node is initialised, with a pause of {@code period} before each run. Returns at
+     * once. The task may await. If it throws, the exception is logged and the repetition goes on.
+     */
+    protected final void every(Duration period, Runnable task) {
+        timers.every(period, task);
+    }
+
+    /**
+     * Repeats {@code task} as soon as the node is initialised, with at least {@code period} from one start to the next.
+     * Returns at once. The task may await, and its runs never overlap. Its exceptions are logged.
+     */
+    protected final void atMostEvery(Duration period, Runnable task) {
+        timers.atMostEvery(period, task);
+    }
+
+    /** Awaits the end of {@code duration}. Other handlers run meanwhile. */
+    public final void sleep(Duration duration) {
+        timers.sleep(duration);
+    }
+
+    /** Creates a result that one task awaits with {@code get()}, and another supplies with {@code complete(value)}. */
+    public final <T> Loop.Await<T> promise() {
+        return context.promise();
+    }
+
+    // ---- The node and its surroundings ----
+
+    /** Returns this node's id, such as {@code "n1"}. It is null in the constructor. */
+    public final String id() {
+        if (context.isStarted()) { // The simulator asks a new node for its id, to see that it is unused.
+            context.awaitInitialisation();
+        }
+        return context.id();
+    }
+
+    /** Returns the ids of all nodes, including this one, in the same order on each. It is null in the constructor. */
+    public final List<String> nodes() {
+        context.awaitInitialisation();
+        return context.nodes();
+    }
+
+    /** Returns the ids of all nodes but this one. It is null in the constructor. */
+    public final List<String> peers() {
+        context.awaitInitialisation();
+        return context.peers();
+    }
+
+    /** Returns the time on this node's wall clock, which may be wrong and may jump. Not for the constructor. */
+    public final Instant now() {
+        return context.driver().now();
+    }
+
+    /** Returns this node's random number generator, which the simulator seeds. Not for the constructor. */
+    public final RandomGenerator random() {
+        return context.driver().random();
+    }
+
+    /** Writes a line to this node's log, which in a process is standard error. Not for the constructor. */
+    public final void log(String line) {
+        context.driver().log(line);
+    }
+
+    /** Runs this node as a process, on standard input and output. It never returns, and exits when the input ends. */
     public final void serve() {
         new Stdio(this).serve();
     }
 
-    // ---- what a driver does ----
+    // ---- For drivers and test clients. A solution needs nothing below this line. ----
 
     /**
-     * Returns the driver to the kernel's other classes. It is not inherited, so a subclass may use the same name.
-     *
-     * @param caller the method that needs it, for the error message
+     * Connects this node to a driver, before the first message. Its requests are numbered from a random start, so that
+     * a reply from before a restart matches none of them.
      */
-    final Driver requireStarted(String caller) {
-        if (driver == null) {
-            throw new IllegalStateException(caller + " is not available in a constructor or a field initialiser."
-                    + " Call it in whenInitialised() or in a handler");
-        }
-        return driver;
-    }
-
-    /** Whether this node runs as a process, and the caller is one of the node's own threads. */
-    final boolean isOutsideLoop() {
-        return driver != null && OtherThreads.isOutside(driver.loop());
-    }
-
-    /** A thread that the constructor has started may ask for the node's peers before {@code init} has named them. */
-    private void awaitInitialisation() {
-        if (id == null && (driver == null ? Thread.currentThread() != creator : isOutsideLoop())) {
-            OtherThreads.awaitInitialisation(initialised, () -> driver != null);
-        }
-    }
-
-    /** Does now what the first message of each type would wait for. */
-    final void prepare() {
-        Json.rehearse();
-        for (var handler : handlers.values()) Json.prepare(handler.type);
-    }
-
-    /** Puts this node on a driver, before the first message. */
     public final void start(Driver driver) {
-        // An answer to an earlier life's request is none to this one's. There are nodes that read 32 bits.
-        start(driver, driver.random().nextLong(1L << 30) + 1);
+        start(driver, driver.random().nextLong(OpenRequests.MAX_FIRST_ID) + 1);
     }
 
-    /** As {@link #start(Driver)}, but the node numbers its requests from {@code firstMsgId}. */
+    /** Connects this node to a driver, before the first message. Its requests are numbered from {@code firstMsgId}. */
     public final void start(Driver driver, long firstMsgId) {
-        this.driver = driver;
-        this.lastMsgId = firstMsgId - 1;
+        context.start(driver);
+        requests.numberFrom(firstMsgId);
     }
 
-    /** Takes a message that comes from the network at this moment. A task of the driver's loop. */
+    /** Handles a message that has just arrived. Call it as a task of the driver's loop, as the handler may await. */
     public final void receive(Message message) {
-        receive(message, driver.loop().nanoTime());
+        receive(message, context.nanoTime());
     }
 
-    /** Takes a message that came at {@code cameNanos} of the loop's time, and may have waited for its turn since. */
+    /**
+     * Handles a message that arrived at {@code arrivalNanos} of the loop's time. Call it as a task of the driver's
+     * loop, as the handler may await.
+     */
     // tag::receive[]
-    public final void receive(Message message, long cameNanos) {
+    public final void receive(Message message, long arrivalNanos) {
         if (message.body().hasNonNull("in_reply_to")) {
-            var inReplyTo = message.inReplyTo();
-            var asked = inReplyTo == null ? null : pending.get(inReplyTo);
-            if (asked == null || !asked.dest.equals(message.src())) return; // a duplicate, or from the wrong node
-            pending.remove(inReplyTo);
-            roundTrips.learn(asked.dest, asked.request, asked.sentNanos, cameNanos);
-            asked.answer.complete(message.body()); // has no effect after a timeout
+            requests.receiveReply(message, arrivalNanos);
         } else {
-            handle(message, cameNanos);
+            dispatcher.dispatch(message, arrivalNanos);
         }
     }
     // end::receive[]
 
-    private void handle(Message message, long cameNanos) {
-        try {
-            var reply = handled(message);
-            if (reply != null) answer(message, cameNanos, reply);
-        } catch (RpcError e) {
-            driver.threw(e);
-            answer(message, cameNanos, new ErrorReply(e.codeWhenUnhandled(), e.textWhenUnhandled()));
-        } catch (Exception | StackOverflowError | AssertionError | LinkageError e) {
-            report(e);
-            answer(message, cameNanos, new ErrorReply(RpcError.CRASH, told(e)));
-        }
-    }
-
-    private Record handled(Message message) {
-        var handler = handlers.get(message.type());
-        if (handler == null)
-            throw new RpcError(RpcError.NOT_SUPPORTED, "no handler for type \"" + message.type() + "\"");
-        if (id == null && handler.type != Init.class)
-            throw new RpcError(RpcError.TEMPORARILY_UNAVAILABLE, "not initialised yet");
-        if (!isFromNode(message)) refuseWhatNobodyCouldPassOn(message.body());
-        Object request;
-        try {
-            request = Json.read(message.body(), handler.type);
-        } catch (JacksonException e) {
-            throw new RpcError(RpcError.MALFORMED_REQUEST, misfits.report(e) + " in " + Misfit.quoted(message.body()));
-        }
-        return handler.body.apply(request, message.src());
-    }
-
-    private static void refuseWhatNobodyCouldPassOn(ObjectNode body) {
-        if (Json.isSmall(DEEPEST_REQUEST, body)) return;
-        if (Json.isDeeperThan(DEEPEST_REQUEST, body))
-            throw new RpcError(RpcError.MALFORMED_REQUEST, "nested more than " + DEEPEST_REQUEST + " levels deep");
-        if (Json.hasMoreDigitsThan(MOST_DIGITS, body))
-            throw new RpcError(RpcError.MALFORMED_REQUEST, "a number has more than " + MOST_DIGITS + " digits");
-    }
-
-    /** What a static initialiser throws says more than that one threw. A wrong cast names class loaders, with their hashes. */
-    private static String told(Throwable e) {
-        var text = e instanceof ExceptionInInitializerError && e.getCause() != null
-                ? "a static initialiser threw " + e.getCause()
-                : e.toString();
-        return text.replaceAll("(loader '[^']*') @\\p{XDigit}+", "$1");
-    }
-
-    private InitOk init(Init init) {
-        if (id != null && !(id.equals(init.nodeId) && nodes.equals(init.nodeIds)))
-            throw new RpcError(RpcError.PRECONDITION_FAILED, "already initialised as " + id + " of " + nodes);
-        if (id == null) initialise(init.nodeId, init.nodeIds);
-        return new InitOk();
-    }
-
-    /** Tells this node who it is: what its {@code init} message does, for one that is given none. */
+    /** Gives an id and peers to a node that gets no {@code init} message, such as a test's client. */
     protected final void initialise(String id, List<String> nodes) {
-        this.nodes = List.copyOf(nodes);
-        this.peers = this.nodes.stream().filter(node -> !node.equals(id)).toList();
-        this.id = id; // last, so that another thread that sees the id sees the peers too
-        initialised.countDown();
-        whenInitialised.forEach(Runnable::run);
-    }
-
-    private void run(Runnable task) {
-        try {
-            task.run();
-        } catch (Exception | StackOverflowError | AssertionError | LinkageError e) {
-            report(e);
-        }
-    }
-
-    private void report(Throwable e) {
-        driver.threw(e);
-        var trace = new StringBuilder();
-        var told = new HashSet<Throwable>(); // a cause may be its own
-        for (var cause = e; cause != null && told.add(cause); cause = cause.getCause()) {
-            trace.append(cause == e ? "" : "\ncaused by ").append(cause);
-            for (var frame : cause.getStackTrace()) trace.append("\n    at ").append(frame);
-        }
-        log(trace.toString());
+        context.initialise(id, nodes);
     }
 
     /**
-     * Most clients that were kept waiting have gone, and Maelstrom hears no more of a node that writes to one. A node does not
-     * know which: those that still wait miss an answer, and count the operation as one that may have happened, which it may.
+     * Converts the body of a reply to its record. A test's client overrides this to be stricter.
+     *
+     * @throws tools.jackson.core.JacksonException if the body does not fit the record
      */
-    private void answer(Message request, long cameNanos, Record reply) {
-        var msgId = request.msgId();
-        if (msgId == null) {
-            if (request.body().hasNonNull("msg_id"))
-                log("cannot reply to " + request.src() + " because its msg_id is not a 64-bit integer: "
-                        + request.body().get("msg_id"));
-            else if (reply instanceof ErrorReply(var code, var text))
-                log("a notice from " + request.src() + " failed with error " + code + ": " + text);
-            return;
-        }
-        boolean late = driver.loop().nanoTime() - cameNanos > CLIENTS_WAIT.toNanos();
-        if (late && !isFromNode(request) && !(reply instanceof InitOk)) { // whoever starts a node waits longer
-            log("dropped the reply to " + request.src() + "'s " + request.type()
-                    + " because the request arrived more than " + CLIENTS_WAIT.toMillis() + " ms ago");
-            return;
-        }
-        var src = request.dest(); // we may have no id yet
-        send(src, request.src(), reply, null, msgId);
+    protected <R extends Record> R read(ObjectNode body, Class<R> type) {
+        return Json.read(body, type);
     }
 
-    private boolean isFromNode(Message message) {
-        return nodes != null && nodes.contains(message.src());
+    // ---- For the kernel's other classes. These are not inherited, so a subclass may use the same names. ----
+
+    final NodeContext context() {
+        return context;
     }
 
-    private void send(String src, String dest, Record content, Long msgId, Long inReplyTo) {
-        ObjectNode body = FieldList.newObject();
-        body.put("type", content instanceof ErrorReply ? "error" : Json.typeOf(content.getClass()));
-        if (msgId != null) body.set("msg_id", Codec.integer(msgId));
-        if (inReplyTo != null) body.set("in_reply_to", Codec.integer(inReplyTo));
-        Json.write(content, body);
-        driver.send(new Message(src, dest, body));
+    /** Lets Jackson inspect the records now, so that the first message of each type does not wait for that. */
+    final void prepare() {
+        dispatcher.types().forEach(Json::prepare);
     }
-
-    private record ErrorReply(int code, String text) {}
 }

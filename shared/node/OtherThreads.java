@@ -114,8 +114,8 @@ final class OtherThreads {
      *
      * @param advice what to use on another thread
      */
-    static void requireLoop(Node node, String call, String advice) {
-        if (node.isOutsideLoop()) {
+    static void requireLoop(NodeContext context, String call, String advice) {
+        if (context.isOutsideLoop()) {
             throw refusal(call + " works only in a handler or a task of the node, not on a thread of your own. Call it"
                     + " inside go(() -> ...)" + advice);
         }

@@ -31,8 +31,8 @@ public final class Parallel {
      * @throws RuntimeException the exception of the first item whose task failed; the remaining tasks are not cancelled
      */
     public static <T, R> List<R> map(Node node, Collection<T> items, Function<? super T, ? extends R> task) {
-        if (node.isOutsideLoop()) {
-            return OtherThreads.call(node.requireStarted("Parallel").loop(), () -> map(node, items, task));
+        if (node.context().isOutsideLoop()) {
+            return node.context().onLoop(() -> map(node, items, task));
         }
         var bugs = new UnseenBugs(node);
         var promises = new ArrayList<Loop.Await<R>>();

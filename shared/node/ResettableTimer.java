@@ -32,7 +32,7 @@ public final class ResettableTimer {
 
     /** Starts the timer, or moves its deadline if it is running: the task runs once, {@code delay} from now. */
     public synchronized void reset(Duration delay) {
-        node.requireStarted("ResettableTimer.reset()");
+        node.context().requireStarted("ResettableTimer.reset()");
         generation++;
         isRunning = true;
         long deadline = generation;

@@ -19,7 +19,7 @@ public final class SimulatorHints {
 
     /** Marks a moment at which a fault of this node would be awkward. A stress run may aim one at it. */
     public void mark(String moment) {
-        node.requireStarted("SimulatorHints.mark()").mark(moment);
+        node.context().requireStarted("SimulatorHints.mark()").mark(moment);
     }
 
     /**
@@ -27,7 +27,7 @@ public final class SimulatorHints {
      * and faults are aimed by them. An empty value removes a label, and a crash removes all but the group.
      */
     public void label(String name, String value) {
-        node.requireStarted("SimulatorHints.label()").label(name, value);
+        node.context().requireStarted("SimulatorHints.label()").label(name, value);
     }
 
     /**
@@ -37,6 +37,6 @@ public final class SimulatorHints {
      * @param others values that make rare code run often, such as a tiny batch size
      */
     public int vary(String name, int usual, int... others) {
-        return node.requireStarted("SimulatorHints.vary()").vary(name, usual, others);
+        return node.context().requireStarted("SimulatorHints.vary()").vary(name, usual, others);
     }
 }

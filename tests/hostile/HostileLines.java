@@ -122,7 +122,9 @@ final class HostileLines {
     private static Map<String, Class<?>> handled(Node node) {
         try {
             var types = new HashMap<String, Class<?>>();
-            for (var entry : ((Map<?, ?>) open(Node.class, "handlers").get(node)).entrySet())
+            var dispatcher = open(Node.class, "dispatcher").get(node);
+            for (var entry :
+                    ((Map<?, ?>) open(dispatcher.getClass(), "handlers").get(dispatcher)).entrySet())
                 types.put((String) entry.getKey(), (Class<?>)
                         open(entry.getValue().getClass(), "type").get(entry.getValue()));
             return types;

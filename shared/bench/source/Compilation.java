@@ -134,7 +134,7 @@ public final class Compilation {
     }
 
     private static String describe(Diagnostic<? extends JavaFileObject> diagnostic) {
-        var message = diagnostic.getMessage(Locale.ROOT);
+        var message = KernelMisuse.reword(diagnostic.getMessage(Locale.ROOT));
         if (!(diagnostic.getSource() instanceof Text text)) return message;
         if (diagnostic.getCode().equals("compiler.err.bad.file.name"))
             return text.source.file()

@@ -47,7 +47,7 @@ public record NodeSource(Path file, String text, Optional<CompiledNode> compiled
 
     private static final long MAX_COMPANION_BYTES = 16 << 20;
 
-    /** Classes that are used again keep their JIT-compiled code and their JSON codecs. */
+    /** Classes that are used again keep their JIT-compiled code and Jackson's readers and writers. */
     private static final SourceCache<Nodes> LOADED = new SourceCache<>(64);
 
     private static final SourceCache<Nodes> PROBED = new SourceCache<>(16);

@@ -1,6 +1,5 @@
 package bench.source;
 
-import java.lang.classfile.TypeKind;
 import static java.lang.constant.ConstantDescs.CD_Long;
 import static java.lang.constant.ConstantDescs.CD_Object;
 import static java.lang.constant.ConstantDescs.CD_String;
@@ -14,6 +13,7 @@ import java.lang.classfile.CodeTransform;
 import java.lang.classfile.MethodModel;
 import java.lang.classfile.MethodTransform;
 import java.lang.classfile.Opcode;
+import java.lang.classfile.TypeKind;
 import java.lang.classfile.instruction.FieldInstruction;
 import java.lang.classfile.instruction.InvokeInstruction;
 import java.lang.classfile.instruction.ReturnInstruction;
@@ -29,7 +29,16 @@ import java.util.regex.Pattern;
 final class StepRewrite implements CodeTransform {
     private static final ClassDesc HOOKS = ClassDesc.of(StepHooks.class.getName());
     private static final Set<String> FIELDS = Set.of(
-            "currentTerm", "votedFor", "role", "leader", "commitIndex", "matchIndex", "lastIncludedIndex", "lastIncludedTerm", "entries", "snapshot");
+            "currentTerm",
+            "votedFor",
+            "role",
+            "leader",
+            "commitIndex",
+            "matchIndex",
+            "lastIncludedIndex",
+            "lastIncludedTerm",
+            "entries",
+            "snapshot");
     private static final Pattern MAP_CHANGE = Pattern.compile("java/util/\\w*Map\\.(put.*|remove|clear|merge)");
 
     /** An assertion in {@code putEntry} can end a run before the log's own method is reached. */
@@ -96,7 +105,9 @@ final class StepRewrite implements CodeTransform {
 
     /** The messages have fields of the same names, which only their constructors assign. */
     private boolean isWatchedAssignment(FieldInstruction field) {
-        return field.opcode() == Opcode.PUTFIELD && !isConstructor && FIELDS.contains(field.name().stringValue());
+        return field.opcode() == Opcode.PUTFIELD
+                && !isConstructor
+                && FIELDS.contains(field.name().stringValue());
     }
 
     private static void assignAndReport(CodeBuilder code, FieldInstruction field) {

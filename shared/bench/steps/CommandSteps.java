@@ -9,9 +9,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import node.Json;
 import node.RpcError;
 import sim.engine.Envelope;
 import tools.jackson.databind.JsonNode;
@@ -109,9 +107,9 @@ final class CommandSteps {
         running = new Running();
         running.node = node;
         running.type = operation.text("name");
-        running.request =
-                Json.MAPPER.readTree(Json.toText(operation.list("arguments").getFirst()));
-        running.before = concernedBy(running, shards).stream().map(ShardState::copy).toList();
+        running.request = new Reflected(operation.list("arguments").getFirst()).as(JsonNode.class);
+        running.before =
+                concernedBy(running, shards).stream().map(ShardState::copy).toList();
     }
 
     private static List<ShardState> concernedBy(Running command, List<ShardState> shards) {

@@ -53,8 +53,10 @@ final class FieldSteps {
     /** Most assignments, such as those for a heartbeat, change nothing. Seeing that needs no reflection. */
     private boolean isKnown(String field, Object value, NodeTask task) {
         return switch (value) {
-            case Long index when field.equals("matchIndex") ->
-                task.type().equals("append_entries_reply") && index.equals(matchIndexes.get(task.envelope().src()));
+            case Long index
+            when field.equals("matchIndex") ->
+                task.type().equals("append_entries_reply")
+                        && index.equals(matchIndexes.get(task.envelope().src()));
             case Long number -> number.equals(numbers.get(field));
             case Enum<?> constant -> constant.name().equals(texts.get(field));
             case String text -> text.equals(texts.get(field));

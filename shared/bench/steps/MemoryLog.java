@@ -2,7 +2,6 @@ package bench.steps;
 
 import java.util.List;
 
-
 /** A node's {@code RaftLog}. */
 final class MemoryLog implements Log {
     private final Reflected log;

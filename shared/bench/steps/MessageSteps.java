@@ -107,7 +107,10 @@ final class MessageSteps {
             return;
         }
         var step = new Step.Acknowledged(
-                node, term, node.log().at(index), task.hasChangedLog || index > node.group().commitIndex());
+                node,
+                term,
+                node.log().at(index),
+                task.hasChangedLog || index > node.group().commitIndex());
         if (referee.story().isKept()) {
             note(
                     task,

@@ -144,8 +144,7 @@ sealed interface Step
 
         private Map<String, Long> copies(Set<String> members, long ownIndex) {
             var copies = new TreeMap<String, Long>();
-            members.forEach(
-                    member -> copies.put(member, copyOn(member, ownIndex)));
+            members.forEach(member -> copies.put(member, copyOn(member, ownIndex)));
             return copies;
         }
 

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import node.Json;
 import node.Node;
 import node.Request;
@@ -99,10 +98,6 @@ public abstract class Client<A> extends Node {
         var msgId = body.get("msg_id");
         if (msgId != null && !msgId.isIntegralNumber())
             throw RpcError.malformedReply("msg_id is not an integer in " + body);
-        Optional<R> plain = Json.readPlain(body, type, msgId == null ? 2 : 3); // every reply has type and in_reply_to
-        if (plain.isPresent()) {
-            return plain.get();
-        }
         ObjectNode fields =
                 Json.MAPPER.createObjectNode().setAll(body).remove(List.of("type", "msg_id", "in_reply_to"));
         try {

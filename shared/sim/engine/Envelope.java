@@ -56,14 +56,10 @@ public record Envelope(Message message, long id) {
 
         JsonNode of(JsonNode node, int depth) {
             leastBytes += node instanceof StringNode text ? text.stringValue().length() : 2; // a digit and a comma
-            int unparsedBytes = Json.unparsedLength(node); // text needs no conversion: the receiver parses it
-            leastBytes += unparsedBytes;
             if (leastBytes > LONGEST_BYTES) {
                 throw new NodeEnded("sent a message that is longer than " + LONGEST_BYTES + " bytes");
             }
-            return node instanceof IntNode || node instanceof NullNode || unparsedBytes > 0
-                    ? node
-                    : convert(node, depth);
+            return node instanceof IntNode || node instanceof NullNode ? node : convert(node, depth);
         }
 
         private JsonNode convert(JsonNode node, int depth) {

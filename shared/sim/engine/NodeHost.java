@@ -131,12 +131,13 @@ final class NodeHost extends Host {
         var timer = new NodeTimer(node, purpose, dueNanos, prepareTimer(delay, task));
         timers.add(timer);
         engine.recorder().timerSet(id, timer);
-        loop().after(delayNanos, () -> fire(timer));
+        loop().after(delayNanos, () -> fire(timer, purpose));
     }
 
     /** Each heartbeat and each reply leaves an obsolete timer. It matters only to a trace, or as a slow node's work. */
-    private void fire(NodeTimer timer) {
-        if (!timer.isObsolete() || engine.recorder().isRecording() || !runsTasksAtOnce()) {
+    private void fire(NodeTimer timer, TimerPurpose purpose) {
+        boolean wakesOtherWaiters = purpose instanceof TimerPurpose.ConditionTimeout;
+        if (timer.isRunning() || wakesOtherWaiters || engine.recorder().isRecording() || !runsTasksAtOnce()) {
             timer.fire();
         }
     }

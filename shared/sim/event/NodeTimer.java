@@ -34,11 +34,6 @@ public final class NodeTimer {
         return task != null && purpose.isNeeded().getAsBoolean();
     }
 
-    /** Whether firing would do nothing. The timeout of a condition wakes its other waiters even if it is not needed. */
-    public boolean isObsolete() {
-        return !isRunning() && !(purpose instanceof TimerPurpose.ConditionTimeout);
-    }
-
     public long dueNanos() {
         return dueNanos;
     }

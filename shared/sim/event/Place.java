@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
-import node.Node;
 import sim.runtime.NodeCode;
 
 /** A line of a node's source. */
@@ -30,8 +29,7 @@ public record Place(String file, int line) {
     /** Returns whether the kernel's code for an rpc is nearer on the stack than any of a node's own. */
     static boolean isInRpc() {
         return STACK.walk(frames -> frames.takeWhile(frame -> !isOfANode(frame))
-                .anyMatch(frame -> frame.getDeclaringClass() == Node.class
-                        && frame.getMethodName().contains("rpc")));
+                .anyMatch(frame -> frame.getClassName().equals("node.OpenRequests")));
     }
 
     /** Returns the distinct lines of a node's source in the stack traces of an exception, from its root cause up. */
