@@ -19,6 +19,9 @@ public final class ConnectionLimit {
     /** For the libraries, the other brokers, and the logs of {@link CoreLimits#MAX_PARTITIONS} partitions. */
     private static final int RESERVED_FILES = 640;
 
+    /** The libraries have event loops for each core. */
+    private static final int RESERVED_FILES_PER_CORE = 5;
+
     /** The other files go in equal parts to Kafka's clients, to HTTP's, and to the requests forwarded for the latter. */
     private static final int SHARES = 3;
 
@@ -32,11 +35,17 @@ public final class ConnectionLimit {
         this.api = api;
     }
 
+    /** Returns how many connections each API may have. */
+    public static int perApi() {
+        int reserved =
+                RESERVED_FILES + RESERVED_FILES_PER_CORE * Runtime.getRuntime().availableProcessors();
+        return Math.clamp((maxOpenFiles() - reserved) / SHARES, MIN_CONNECTIONS, MAX_CONNECTIONS);
+    }
+
     /** Returns true, and counts the socket until it is closed, or else closes it now. */
     public synchronized boolean admit(Socket socket) {
         admitted.removeIf(Socket::isClosed);
-        long maxFiles = maxOpenFiles();
-        int limit = Math.clamp((maxFiles - RESERVED_FILES) / SHARES, MIN_CONNECTIONS, MAX_CONNECTIONS);
+        int limit = perApi();
         if (admitted.size() < limit) {
             admitted.add(socket);
             hasWarned = false;
@@ -44,8 +53,9 @@ public final class ConnectionLimit {
         }
         if (!hasWarned) {
             hasWarned = true;
-            String remedy =
-                    limit < MAX_CONNECTIONS ? " It may open " + maxFiles + " files: raise that with `ulimit -n`." : "";
+            String remedy = limit < MAX_CONNECTIONS
+                    ? " It may open " + maxOpenFiles() + " files: raise that with `ulimit -n`."
+                    : "";
             LOG.warn(
                     "Disconnecting new {} clients. The broker already has {} connections.{}",
                     api,

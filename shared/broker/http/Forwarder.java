@@ -1,6 +1,7 @@
 package broker.http;
 
 import broker.api.BrokerException;
+import broker.api.ConnectionLimit;
 import broker.api.PartitionId;
 import broker.http.Messages.AppendReply;
 import broker.http.Messages.AppendRequest;
@@ -17,8 +18,11 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import tools.jackson.core.JacksonException;
@@ -35,7 +39,11 @@ final class Forwarder {
     /** Longer than the leader itself waits for a majority, so that its more exact error arrives first. */
     private static final Duration REPLY_TIMEOUT = Duration.ofSeconds(8);
 
+    /** The parts of one append can need dozens of connections. They get at most one in so many of a leader's. */
+    private static final int SHARES_OF_A_LEADER = 8;
+
     private final Membership membership;
+    private final Map<String, Semaphore> appendSlotsByLeader = new ConcurrentHashMap<>();
     private final HttpClient client = HttpClient.newBuilder()
             .version(HttpClient.Version.HTTP_1_1)
             .proxy(HttpClient.Builder.NO_PROXY)
@@ -64,10 +72,29 @@ final class Forwarder {
                 .header("Content-Type", Json.CONTENT_TYPE)
                 .POST(BodyPublishers.ofByteArray(Json.MAPPER.writeValueAsBytes(append)))
                 .build();
-        return send(leader, request, REPLY_TIMEOUT, AppendReply.class)
-                .records()
-                .getFirst()
-                .offset();
+        Semaphore slots = appendSlotsByLeader.computeIfAbsent(
+                leader, _ -> new Semaphore(ConnectionLimit.perApi() / SHARES_OF_A_LEADER, true));
+        boolean hasSlot = acquire(slots);
+        if (!hasSlot) {
+            throw Problem.unavailable("Too many appends are waiting for the leader, " + leader + ". Retry later.");
+        }
+        try {
+            return send(leader, request, REPLY_TIMEOUT, AppendReply.class)
+                    .records()
+                    .getFirst()
+                    .offset();
+        } finally {
+            slots.release();
+        }
+    }
+
+    private static boolean acquire(Semaphore slots) {
+        try {
+            return slots.tryAcquire(REPLY_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            return false;
+        }
     }
 
     ReadReply read(String leader, PartitionId id, long offset, int max, Duration wait) {
