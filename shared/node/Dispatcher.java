@@ -56,7 +56,8 @@ final class Dispatcher {
                 replyTo(message, arrivalNanos, reply);
             }
         } catch (RpcError refusal) {
-            replyTo(message, arrivalNanos, failures.reportRefusal(refusal));
+            context.driver().threw(refusal); // for a trace; it is no bug, so it is not logged
+            replyTo(message, arrivalNanos, ErrorReply.ofRefusal(refusal));
         } catch (Exception | StackOverflowError | AssertionError | LinkageError bug) {
             failures.reportBug(bug);
             replyTo(message, arrivalNanos, ErrorReply.ofBug(bug));

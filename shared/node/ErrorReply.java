@@ -4,6 +4,11 @@ package node;
 record ErrorReply(int code, String text) {
     static final String TYPE = "error";
 
+    /** A peer's definite error becomes indefinite, because the handler may have changed something before it asked. */
+    static ErrorReply ofRefusal(RpcError refusal) {
+        return new ErrorReply(refusal.codeWhenUnhandled(), refusal.textWhenUnhandled());
+    }
+
     /** The code is indefinite, because the handler may have changed something before it threw. */
     static ErrorReply ofBug(Throwable bug) {
         boolean isFromInitialiser = bug instanceof ExceptionInInitializerError && bug.getCause() != null;

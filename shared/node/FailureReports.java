@@ -28,15 +28,6 @@ final class FailureReports {
         context.driver().log(trace.toString());
     }
 
-    /**
-     * Returns the reply for an {@link RpcError} that ended a handler. That is no bug, so it is not logged. A peer's
-     * definite error becomes an indefinite one, because the handler may have changed something before it asked the peer.
-     */
-    ErrorReply reportRefusal(RpcError refusal) {
-        context.driver().threw(refusal);
-        return new ErrorReply(refusal.codeWhenUnhandled(), refusal.textWhenUnhandled());
-    }
-
     /** Returns a clause that says why a message does not fit its record. For the first null, it logs the remedy. */
     String reportMisfit(JacksonException misfit) {
         Optional<NullComponent> component = NullComponent.of(misfit);

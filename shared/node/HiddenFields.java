@@ -39,7 +39,7 @@ final class HiddenFields extends ValueSerializerModifier {
         @Override
         public void serialize(Object value, JsonGenerator generator, SerializationContext context) {
             context.reportMappingProblem(
-                    "the fields of %s do not survive JSON: make it a record, or give it public getters",
+                    "the fields of %s do not survive JSON: make it a record",
                     value.getClass().getSimpleName());
         }
     }

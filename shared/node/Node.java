@@ -21,8 +21,9 @@ import tools.jackson.databind.node.ObjectNode;
  *   <li>One handler or task runs at a time, so fields need no locks. Messages are handled in the order of arrival.
  *   <li>A handler <i>awaits</i> in {@link #rpc}, {@link #sleep}, {@link #retry}, a {@link #promise}'s {@code get()},
  *       and whatever is built on them. Other handlers run meanwhile, so what it read before may be out of date.
- *   <li>If a handler throws, the sender of the request gets an error reply, and the node keeps running.
- *   <li>A reply that arrives after its timeout, or for a second time, is ignored.
+ *   <li>If a handler throws, the sender of the request gets an error reply, and the node keeps running. Only a
+ *       failed {@code assert} ends a simulated run.
+ *   <li>A reply that arrives after its timeout, or for a second time, reaches no handler.
  *   <li>A client gets its reply within 4.9 seconds or not at all. What the handler did stays done.
  *   <li>A {@linkplain RpcError#isDefinite() definite} error means that the operation has not happened and never will.
  * </ol>

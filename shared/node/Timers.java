@@ -27,7 +27,7 @@ final class Timers {
     }
 
     void after(Duration delay, Runnable task) {
-        context.driver().after(delay, TimerTask.purposeOf(task), () -> runAndReport(task));
+        context.requireStarted("go() or after()").after(delay, TimerTask.purposeOf(task), () -> runAndReport(task));
     }
 
     void every(Duration period, Runnable task) {

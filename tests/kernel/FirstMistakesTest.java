@@ -1,6 +1,7 @@
 package kernel;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static testing.Texts.assertContains;
 
@@ -10,6 +11,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class FirstMistakesTest {
     private static final String NODE = """
@@ -32,9 +34,11 @@ class FirstMistakesTest {
     @CsvSource(delimiter = '|', textBlock = """
         rpc(id(), new Gossip(1));              | rpc() waits for a reply, but Gossip is not a Request
         retry(() -> rpc(id(), new Gossip(1))); | rpc() waits for a reply, but Gossip is not a Request
-        send(id(), new Add(1));                | send() expects no reply, but Add is not a Notice
-        on(Add.class, add -> { id(); });       | Add is not a Notice, so its handler must return the reply
-        on(Add.class, this::add);              | Add is not a Notice, so its handler must return the reply
+        send(id(), new Add(1));                | send() takes a record that implements Notice, but Add is not one
+        on(Add.class, add -> { id(); });       | the handler of Add must return its reply
+        on(Add.class, this::add);              | the handler of Add must return its reply
+        on(Add.class, add -> id().isEmpty());  | the handler of a Request must return the reply
+        on(Gossip.class, gossip -> { return new AddOk(); }); | the handler returns a reply, but Gossip is not a Request
         on(Add.class, (_, from) -> log(from)); | the handler of a Request must return the reply
         """)
     void aMisuseOfTheKernelGetsOneSentenceAndItsLine(String statement, String sentence) {
@@ -42,6 +46,19 @@ class FirstMistakesTest {
 
         assertContains(error, "3c.java:6: " + sentence, statement);
         assertEquals(2, error.lines().count(), error);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "if (add.value() > 0) { return new AddOk(); }",
+                "if (add.value() > 0) { return; } return new AddOk();"
+            })
+    void aReplyThatIsMissingOnOnePathGetsNoListOfOverloads(String body) {
+        String error = errorOf("on(Add.class, add -> { " + body + " });");
+
+        assertContains(error, "on every path");
+        assertFalse(error.contains("not applicable"), error);
     }
 
     @Test

@@ -9,6 +9,8 @@ final class KernelMisuse {
     /** Captures the simple name of a record. */
     private static final String NAME = "(?:\\S+\\.)?([^\\s.,()<>]+)";
 
+    private static final String ON = "found for on\\(java\\.lang\\.Class<" + NAME + ">";
+
     private record Mistake(Pattern error, String sentence) {
         Mistake(String error, String sentence) {
             this(Pattern.compile(error, Pattern.DOTALL), sentence);
@@ -23,14 +25,19 @@ final class KernelMisuse {
             new Mistake(
                     "method (?:send in class node\\.Node|node\\.Node\\.<M>send).*node\\.Notice\\s+lower bounds: "
                             + NAME,
-                    "send() expects no reply, but %1$s is not a Notice: declare it as a record that implements Notice,"
-                            + " or pass a Request to rpc()."),
+                    "send() takes a record that implements Notice, but %s is not one: pass a Request to rpc(), and"
+                            + " return a reply from its handler."),
             new Mistake(
-                    "found for on\\(java\\.lang\\.Class<" + NAME
-                            + ">.*(?:missing return value|void cannot be converted).*bounds: \\S*node\\.Notice",
-                    "%s is not a Notice, so its handler must return the reply: end it with `return new ...;`."),
+                    ON + ".*bounds: \\S*node\\.Request<R>.*(?:unexpected return value|not compatible with a void)",
+                    "the handler returns a reply, but %1$s is not a Request: let it implement Request<%1$sOk>."),
             new Mistake(
-                    "infer type-variable\\(s\\) M,R.*void cannot be converted to \\S+\\." + NAME,
+                    ON
+                            + ".*(?:missing return value|void cannot be converted).*(?:bounds:"
+                            + " \\S*node\\.Notice|unexpected return value)",
+                    "the handler of %1$s must return its reply on every path, unless %1$s implements Notice."),
+            new Mistake(
+                    "infer type-variable\\(s\\) M,R\\s+\\(argument mismatch; bad return type in lambda expression"
+                            + "\\s+\\S+ cannot be converted to \\S+\\." + NAME,
                     "the handler of a Request must return the reply: end it with `return new %s(...);`."));
 
     private KernelMisuse() {}
