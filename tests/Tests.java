@@ -39,6 +39,7 @@
 //SOURCES ../shared/**/*.java
 //SOURCES ../docs/site/*.java
 //SOURCES ../docs/scenarios/*.java
+//SOURCES ../docs/puzzles/*.java
 //MAIN Tests
 
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClasspathRoots;

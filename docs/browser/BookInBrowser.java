@@ -1,5 +1,6 @@
 ///usr/bin/env jbang "$0" "$@" ; exit $?
 //JAVA 25+
+//DEPS tools.jackson.core:jackson-databind:3.3.0
 //DEPS com.deque.html.axe-core:playwright:4.11.3
 //DEPS com.microsoft.playwright:playwright:1.55.0
 //DEPS org.slf4j:slf4j-nop:2.0.18
@@ -11,6 +12,7 @@
 //SOURCES NavigationTests.java
 //SOURCES PlayPage.java
 //SOURCES PlayTests.java
+//SOURCES PuzzleTests.java
 //SOURCES Reports.java
 //SOURCES ReportTests.java
 //SOURCES ScenarioTests.java
@@ -118,6 +120,7 @@ public final class BookInBrowser implements Callable<Integer> {
         jobs.add(visitor -> new PlayTests(visitor, root).run(isFullRun()));
         jobs.add(visitor -> new ScenarioTests(visitor, visitor.exhibition()).run(isFullRun()));
         jobs.add(visitor -> new ReportTests(visitor, visitor.exhibition(), samples).run());
+        jobs.add(visitor -> new PuzzleTests(visitor, visitor.exhibition(), root).run(isFullRun()));
         jobs.add(visitor -> new ChapterTests(visitor, visitor.exhibition()).run());
         jobs.add(visitor -> new NavigationTests(visitor, visitor.exhibition()).run());
         jobs.add(Visitor::clickOnEverything);

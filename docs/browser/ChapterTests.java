@@ -21,6 +21,7 @@ record ChapterTests(Visitor visitor, Exhibition exhibition) {
                         "the knob of " + chapter + " reaches every run by keyboard", page, _ -> turn(page, chapter));
             }
             visitor.test("a knob starts at the solution, and copies the selected command", page, this::copy);
+            visitor.test("a quiz compares the reader's answer with the checker's", page, this::answer);
         }
         var withoutScripts = new Browser.NewContextOptions().setJavaScriptEnabled(false);
         try (BrowserContext context = exhibition.browser().newContext(withoutScripts)) {
@@ -41,7 +42,7 @@ record ChapterTests(Visitor visitor, Exhibition exhibition) {
             }
             var expected = new ArrayList<>(cells.subList(2, cells.size()));
             expected.add("./jbang book --knob " + chapter + " " + design + " " + cells.get(1));
-            List<String> shown = page.locator(".knob :is(dd, p > b, code)").allTextContents();
+            List<String> shown = page.locator(".knob :is(dt + dd, p > b, code)").allTextContents();
             require(shown.equals(expected), "shows " + shown + " instead of " + expected);
             page.keyboard().press("ArrowRight");
         }
@@ -51,11 +52,21 @@ record ChapterTests(Visitor visitor, Exhibition exhibition) {
     private void copy(Page page) throws Visitor.Wrong {
         page.navigate(exhibition.address("3d.html"));
         String millis = page.locator(".knob-runs strong").textContent();
+        List<String> limits = page.locator(".knob text.limit").allTextContents();
+        require(limits.equals(List.of("limit 30", "limit 400", "limit 600")), "draws " + limits);
         page.locator(".knob [value=tree]").check();
         page.locator(".knob .copy").click();
         page.locator(".knob").getByText("Copied").waitFor();
         String copied = (String) page.evaluate("navigator.clipboard.readText()");
         require(copied.equals("./jbang book --knob 3d tree " + millis + "\n"), "copies " + copied);
+    }
+
+    private void answer(Page page) throws Visitor.Wrong {
+        page.navigate(exhibition.address("consistency-models.html"));
+        page.locator(".quiz button:text-is('Yes')").all().forEach(Locator::click);
+        List<String> results =
+                page.locator(".quiz [role=status]").allTextContents().subList(0, 2);
+        require(results.equals(List.of("The checker disagrees.", "The checker agrees.")), "says " + results);
     }
 
     private void unfold(Page page) throws Visitor.Wrong {

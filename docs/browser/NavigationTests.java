@@ -8,7 +8,6 @@ import com.microsoft.playwright.BrowserContext;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Route;
-import com.microsoft.playwright.options.ReducedMotion;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -18,7 +17,6 @@ import java.util.Map;
 /** Tests how a reader finds a page: the landing page, the sidebar, the search and old addresses. */
 record NavigationTests(Visitor visitor, Exhibition exhibition) {
     private static final int DESKTOP_WIDTH = 1280;
-    private static final long FIRST_STEP_MILLIS = 5000;
 
     /** The test answers every request itself. */
     private static final String SITE = "https://pages.invalid/course/";
@@ -72,7 +70,7 @@ record NavigationTests(Visitor visitor, Exhibition exhibition) {
             REDIRECTS.forEach((from, to) ->
                     visitor.test("navigation: " + from + " redirects", page, _ -> redirect(page, from, to)));
             visitor.test("navigation: the site works under a sub-path", context.newPage(), this::browse);
-            visitor.test("navigation: the landing page moves, unless motion is reduced", page, this::land);
+            visitor.test("navigation: the landing page has a puzzle on its first screen", page, this::land);
         }
         var withoutScripts = new Browser.NewContextOptions().setJavaScriptEnabled(false);
         try (BrowserContext context = exhibition.browser().newContext(withoutScripts)) {
@@ -120,15 +118,10 @@ record NavigationTests(Visitor visitor, Exhibition exhibition) {
     }
 
     private void land(Page page) throws Visitor.Wrong {
-        page.clock().install();
         page.navigate(exhibition.address("index.html"));
-        requireInView(page.locator(".scenario-player svg").first());
+        requireInView(page.locator(".puzzle-player .cluster-map"));
+        requireInView(page.locator(".puzzle-row").last());
         requireInView(page.getByText("Read chapter 1"));
-        page.clock().runFor(FIRST_STEP_MILLIS);
-        page.locator(".scenario-steps [aria-current=step]:not(:text-is('1'))").waitFor();
-        page.emulateMedia(new Page.EmulateMediaOptions().setReducedMotion(ReducedMotion.REDUCE));
-        page.reload();
-        require(page.locator(".player .toggle").textContent().equals("Play"), "plays with reduced motion");
     }
 
     /** Serves the site as GitHub Pages serves a project's: in a folder, with nothing at the root. */

@@ -33,6 +33,7 @@ record ScenarioTests(Visitor visitor, Exhibition exhibition) {
             visitor.test("the scenario of 3d draws a grid and a star", page, this::compareShapes);
             visitor.test("a scenario shows the terms and values that it is about", page, this::readValues);
             visitor.test("a scenario plays one step and stops", page, this::play);
+            visitor.test("a scenario asks before its decisive step, and prints that step", page, this::predict);
             page.emulateMedia(new Page.EmulateMediaOptions().setReducedMotion(ReducedMotion.REDUCE));
             visitor.test("a scenario plays with reduced motion", page, this::play);
         }
@@ -79,9 +80,9 @@ record ScenarioTests(Visitor visitor, Exhibition exhibition) {
         page.navigate(exhibition.address("3c.html"));
         page.getByLabel("Result of step 4").press("Enter");
         requireShown(page, "n2 returns only 7", List.of("7"));
-        page.locator(".scenario-switch :checked").press("ArrowRight");
+        page.locator(".scenario-player .scenario-switch :checked").press("ArrowRight");
         requireShown(page, "n2 returns 7 and 9", List.of("7", "9"));
-        page.getByLabel("Position in the run").press("Home");
+        page.locator(".scenario-player").getByLabel("Position in the run").press("Home");
         requireShown(page, "A client broadcasts 7", List.of());
         require(!caption(page).contains("All three nodes get it"), "states the outcome before it has happened");
     }
@@ -91,6 +92,8 @@ record ScenarioTests(Visitor visitor, Exhibition exhibition) {
         require(distances(page, 1, 5, 4, 20, 24).equals(List.of(1.0, 1.0, 4.0, 4.0, 5.7)), "shows no grid");
         page.getByLabel("Result of step 1").click();
         require(page.locator(".server .tinted").count() == 19, "does not colour the nodes that have the value");
+        page.getByLabel("Result of step 2").click();
+        require(page.textContent(".scenario-counter").endsWith(" 112"), "does not count the messages");
         page.locator(".scenario-switch input").last().check();
         require(distances(page, 1, 5, 4, 20, 24).equals(List.of(1.0, 1.0, 1.0, 1.0, 1.0)), "shows no star");
     }
@@ -122,14 +125,33 @@ record ScenarioTests(Visitor visitor, Exhibition exhibition) {
 
     private void play(Page page) throws Visitor.Wrong {
         page.navigate(exhibition.address("3c.html"));
-        page.locator(".player select").selectOption("16");
+        page.locator(".scenario-player .player select").selectOption("16");
         page.getByText("Play step 1").click();
-        page.locator(".player .toggle:text-is('Play')").waitFor();
+        page.locator(".scenario-player .player .toggle:text-is('Play')").waitFor();
         requireShown(page, "A client broadcasts 7", List.of("7"));
         page.getByText("Play step 2").click();
-        page.locator(".player .toggle:text-is('Play')").waitFor();
+        page.locator(".scenario-player .player .toggle:text-is('Play')").waitFor();
         requireShown(page, "A partition cuts n2 off", List.of("7"));
         require(page.locator(".severed").count() > 0, "shows no partition at the end of step 2");
+    }
+
+    private void predict(Page page) throws Visitor.Wrong {
+        page.navigate(exhibition.address("5c.html"));
+        Locator player = page.locator(".scenario-player");
+        player.locator("select").selectOption("64");
+        for (int design = 0; design < 2; design++) {
+            player.locator(".scenario-switch input").nth(design).check();
+            player.getByLabel("Result of step 2").click();
+            player.getByText("Play step 3").click();
+            player.locator("button:text-is('No'):visible").click();
+            player.getByText(design == 0 ? "Not as you predicted" : "You were right")
+                    .waitFor();
+        }
+        player.getByLabel("Result of step 4").click();
+        page.evaluate("dispatchEvent(new Event('beforeprint'))");
+        require(caption(page).contains("n0 returns nothing"), "prints " + caption(page));
+        require(player.locator(".entry.beyond-watermark").count() > 0, "draws no watermark");
+        require(page.locator("li > details:not([open])").count() == 0, "prints no answers");
     }
 
     private void findPictures(Page page) throws Visitor.Wrong {
@@ -145,7 +167,8 @@ record ScenarioTests(Visitor visitor, Exhibition exhibition) {
 
     private static void requireShown(Page page, String words, List<String> valuesOfN2) throws Visitor.Wrong {
         require(caption(page).contains(words), "has the caption: " + caption(page));
-        List<String> shown = page.locator(".node-row[data-node=n2] .cell").allTextContents();
+        List<String> shown =
+                page.locator(".scenario-player .node-row[data-node=n2] .cell").allTextContents();
         require(shown.equals(valuesOfN2), "shows " + shown + " at n2 instead of " + valuesOfN2);
     }
 

@@ -49,6 +49,7 @@ final class CompetingChanges implements Scenario {
         narration.step("The administrator asks n1 to remove n0.");
         narration
                 .observe(raft.accepts("n1", new Raft.RemoveMember("n0")))
+                .ask("Will n1 carry out the change?", Boolean::booleanValue)
                 .firstAttempt(true, "n1 and n2 are a majority of the remaining three, so n1 commits the change.")
                 .solution(false, "n1 refuses, because it has committed nothing in its term.");
 

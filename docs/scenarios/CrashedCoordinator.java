@@ -46,6 +46,7 @@ final class CrashedCoordinator implements Scenario {
         cluster.runFor(ofMillis(6100));
         narration
                 .observe(readBoth(cluster))
+                .ask("Will key 1 get its 7?", "[7] [7]"::equals)
                 .firstAttempt("[7] null", "Only n0 knew of the second half, so it is lost for good.")
                 .solution(
                         "[7] [7]",

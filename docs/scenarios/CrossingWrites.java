@@ -39,6 +39,7 @@ final class CrossingWrites implements Scenario {
         cluster.runFor(ofMillis(220));
         narration
                 .observe(List.of(transactions.read("n0", 1), transactions.read("n1", 1)))
+                .ask("Will both read the same value?", reads -> reads.get(0).equals(reads.get(1)))
                 .firstAttempt(
                         List.of(Map.of(1, 20), Map.of(1, 10)),
                         "The replicas have swapped values: n0 has 20, and n1 has 10.")

@@ -53,6 +53,7 @@ public class Figure8 implements Scenario {
                         "It wins. Its old entry reaches a majority, but its new one does not.");
         narration
                 .observe(inspector.field("n0", "commitIndex"))
+                .ask("Will n0 commit index 2, once three nodes have it?", "2"::equals)
                 .firstAttempt("2", "n0 counts three copies of index 2, and commits it.")
                 .solution("1", "So n0 commits neither of them.");
 

@@ -52,6 +52,7 @@ final class ForgottenVote implements Scenario {
         delayed.release();
         narration
                 .observe(raft.breaks("vote of n1 in term 1", () -> cluster.runFor(ofMillis(50))))
+                .ask("Will n1 vote for n2?", Boolean::booleanValue)
                 .firstAttempt(true, "n1 votes again, which would give term 1 two leaders. The invariant stops the run.")
                 .solution(false, "n1 refuses, because it has already voted.");
         narration.observe(inspector.nodesWith("role", "LEADER")).solution(List.of("n0"), "n0 remains the only leader.");

@@ -51,6 +51,7 @@ final class FracturedRead implements Scenario {
         cluster.runFor(ofMillis(150));
         narration
                 .observe(transactions.read("n2", 3, 4))
+                .ask("Will that client see the question?", values -> values.containsKey(3))
                 .firstAttempt(Map.of(4, 42), "It sees the answer without the question.")
                 .solution(Map.of(3, 41, 4, 42), "It sees both, because n1 has forwarded the question.");
     }

@@ -48,6 +48,7 @@ final class GridAndStar implements Scenario {
                 .both(true, "Every node gets all three.");
         narration
                 .observe(inspector.serverMessages().size() - costOfOne)
+                .ask("Will three values cost less than twice as many messages as one?", cost -> cost < 2 * costOfOne)
                 .firstAttempt(336, "Each value travels alone, so they cost 336 messages, three times as many as one.")
                 .solution(54, "They share the hub's batches, so they cost 54 messages, hardly more than one value.");
     }

@@ -41,6 +41,7 @@ final class HealedPartition implements Scenario {
         cluster.runFor(ofSeconds(5));
         narration
                 .observe(broadcasts.nodesWith(9))
+                .ask("Will 9 reach n2?", nodes -> nodes.contains("n2"))
                 .firstAttempt(List.of("n0", "n1"), "No node has a reason to send 9 again.")
                 .solution(cluster.nodeIds(), "n0 is still retrying, and now 9 gets through.");
 

@@ -44,6 +44,7 @@ final class HighWaterMark implements Scenario {
         cluster.runFor(ofSeconds(1));
         narration
                 .observe(broadcasts.nodesWith(7))
+                .ask("Will 7 reach n2?", nodes -> nodes.contains("n2"))
                 .firstAttempt(List.of("n0", "n1"), "n2 asks again for values above 9, so no peer sends it 7.")
                 .solution(cluster.nodeIds(), "The hub's timer fires, and its batch brings n2 up to date.");
 

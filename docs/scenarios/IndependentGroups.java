@@ -36,6 +36,7 @@ final class IndependentGroups implements Scenario {
         cluster.network().isolate(FIRST_THREE);
         narration
                 .observe(List.of(put(cluster, "n0", "0"), put(cluster, "n4", "1")))
+                .ask("Will both puts succeed?", results -> !results.contains(false))
                 .firstAttempt(List.of(false, true), "Only n4 replies, because three nodes of nine can commit nothing.")
                 .solution(List.of(true, true), "Both succeed, because each group still has its majority.");
 

@@ -1,5 +1,6 @@
 package scenarios;
 
+import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Optional;
 import node.Node;
@@ -19,6 +20,19 @@ record Inspector(Cluster<Node> cluster) {
     List<String> elements(String node, String name) {
         List<?> elements = (List<?>) latest(node, name).orElse(List.of());
         return elements.stream().map(Object::toString).toList();
+    }
+
+    /** Calls one of a node's own methods, which must only read. Returns the empty string if it has no such method. */
+    String resultOf(String node, String methodName) {
+        try {
+            Method method = cluster.node(node).getClass().getDeclaredMethod(methodName);
+            method.setAccessible(true);
+            return String.valueOf(method.invoke(cluster.node(node)));
+        } catch (NoSuchMethodException _) {
+            return "";
+        } catch (ReflectiveOperationException e) {
+            throw new AssertionError(methodName + "() failed on " + node, e);
+        }
     }
 
     List<String> nodesWith(String name, String value) {

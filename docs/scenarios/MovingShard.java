@@ -60,6 +60,7 @@ final class MovingShard implements Scenario {
         narration.step("A client gets key 0.");
         narration
                 .observe(client.call(new Shards.Get("0")).value())
+                .ask("Will the value have each append exactly once?", "ab"::equals)
                 .firstAttempt("aa", "It reads `aa`: one append was applied twice, and the other is lost.")
                 .solution("ab", "It reads `ab`. The session table came with the shard, so group 1 skipped the retry.");
     }

@@ -3,6 +3,8 @@ package scenarios;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
 import node.Node;
 import sim.Cluster;
 
@@ -15,6 +17,7 @@ public final class Narration {
     private final Design design;
     private final List<Recording.Step> steps = new ArrayList<>();
     private final List<String> outcomes = new ArrayList<>();
+    private Optional<Recording.Question> question = Optional.empty();
     private String action;
     private long fromMicros;
 
@@ -54,6 +57,12 @@ public final class Narration {
             this.actual = actual;
         }
 
+        /** Makes this the decisive step. The reader answers yes or no before it plays, and the value decides. */
+        public Observation<T> ask(String text, Predicate<T> isYes) {
+            question = Optional.of(new Recording.Question(text, isYes.test(actual)));
+            return this;
+        }
+
         public Observation<T> firstAttempt(T expected, String caption) {
             return design == Design.FIRST_ATTEMPT ? both(expected, caption) : this;
         }
@@ -90,7 +99,8 @@ public final class Narration {
         if (outcomes.isEmpty()) {
             throw new AssertionError("the step \"" + action + "\" asserts no outcome");
         }
-        steps.add(new Recording.Step(action, String.join(" ", outcomes), fromMicros, nowMicros()));
+        steps.add(new Recording.Step(action, String.join(" ", outcomes), fromMicros, nowMicros(), question));
+        question = Optional.empty();
         outcomes.clear();
     }
 

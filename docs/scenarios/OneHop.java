@@ -42,6 +42,7 @@ final class OneHop implements Scenario {
         cluster.runFor(ofSeconds(5));
         narration
                 .observe(broadcasts.nodesWith(9))
+                .ask("Will 9 reach n2?", nodes -> nodes.contains("n2"))
                 .firstAttempt(List.of("n0", "n1", "n4"), "No node passes 9 on, so the gaps remain.")
                 .solution(cluster.nodeIds(), "The nodes resend their sets, and n2 gains 9.");
 

@@ -58,6 +58,7 @@ final class OvertakenMessage implements Scenario {
         cluster.runFor(ofMillis(30));
         narration
                 .observe(clients.poll("n0"))
+                .ask("Will the consumer get 20?", polled -> polled.containsValue(20))
                 .firstAttempt(Map.of(), "It gets nothing. The consumer is past offset 1, and has skipped 20 for good.")
                 .solution(Map.of(2, 20), "It gets 20, which the owner has appended at offset 2.");
     }

@@ -1,6 +1,7 @@
 ///usr/bin/env jbang "$0" "$@" ; exit $?
 //JAVA 25+
 //SOURCES *.java
+//SOURCES ../puzzles/*.java
 // The simulator, the loader of nodes and the report, as `install` gives them to a test:
 //SOURCES ../../shared/tools/install/Install.java
 //RUNTIME_OPTIONS -XX:TieredStopAtLevel=1
@@ -8,16 +9,21 @@
 
 package scenarios;
 
+import bench.run.Limits;
+import bench.run.Stage;
 import bench.support.ExitCodes;
 import bench.support.Repository;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import puzzles.Puzzles;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Records the scenarios of all chapters into one JSON file, by class name. Building the book runs this script. */
+/** Writes all that the site needs from the simulator into one JSON file. Building the book runs this script. */
 public final class Scenarios {
     public static final List<Scenario> ALL = List.of(
             new OneHop(),
@@ -40,6 +46,10 @@ public final class Scenarios {
             new MovingShard(),
             new CrashedCoordinator());
 
+    /** Scenarios and puzzles are listed by class name, and the limits of official runs by stage. */
+    private record Output(
+            Map<String, Recording> scenarios, Map<String, Puzzles.Explored> puzzles, Map<String, Limits> limits) {}
+
     private Scenarios() {}
 
     public static void main(String[] arguments) throws IOException {
@@ -60,6 +70,26 @@ public final class Scenarios {
             System.err.println("Undo the change to the node, or update its scenario in docs/scenarios.");
             System.exit(ExitCodes.FAIL);
         }
-        Files.writeString(Path.of(arguments[0]), JsonMapper.shared().writeValueAsString(recordings));
+        var limits = new TreeMap<String, Limits>();
+        Stage.ALL.forEach(
+                stage -> limits.put(stage.id(), stage.runs().getFirst().limits()));
+        var output = new Output(recordings, exploreOrExit(), limits);
+        Files.writeString(Path.of(arguments[0]), JsonMapper.shared().writeValueAsString(output));
+    }
+
+    private static Map<String, Puzzles.Explored> exploreOrExit() {
+        var explored = new ConcurrentSkipListMap<String, Puzzles.Explored>();
+        Puzzles.ALL.parallelStream().forEach(puzzle -> {
+            try {
+                explored.put(puzzle.name(), Puzzles.explore(Repository.root(), puzzle));
+            } catch (IllegalStateException e) {
+                System.err.println(e.getMessage());
+            }
+        });
+        if (explored.size() < Puzzles.ALL.size()) {
+            System.err.println("Undo the change to the node, or update its puzzle.");
+            System.exit(ExitCodes.FAIL);
+        }
+        return explored;
     }
 }

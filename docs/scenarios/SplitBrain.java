@@ -53,6 +53,7 @@ final class SplitBrain implements Scenario {
                 () -> cluster.runUntil(() -> nodesWithALeader(inspector).containsAll(majority), ofSeconds(2)));
         narration
                 .observe(isSplit)
+                .ask("Will two nodes claim the same term?", Boolean::booleanValue)
                 .firstAttempt(
                         true, "It claims term 1 too. The invariant stops the run just before there are two leaders.");
         narration

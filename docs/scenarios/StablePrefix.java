@@ -25,6 +25,7 @@ final class StablePrefix implements Scenario {
         var clients = new LogClients(cluster);
         var inspector = new Inspector(cluster);
 
+        runShowingWatermarks(cluster, 1);
         narration.step("Producers send 10 to n0, 20 to n1, and 30 to n0.");
         narration
                 .observe(List.of(clients.send("n0", 10), clients.send("n1", 20), clients.send("n0", 30)))
@@ -32,19 +33,20 @@ final class StablePrefix implements Scenario {
 
         narration.step("The nodes exchange batches, but the network delays n1's messages.");
         HeldMessages delayed = cluster.network().hold(message -> message.src().equals("n1"));
-        cluster.runFor(ofMillis(180));
+        runShowingWatermarks(cluster, 180);
         narration.observe(inspector.field("n0", "logs[k1][3]")).both("", "n0 still lacks offset 3.");
 
         narration.step("A consumer polls n0.");
         narration
                 .observe(clients.poll("n0"))
+                .ask("Will the poll return offset 4?", polled -> polled.containsKey(4))
                 .firstAttempt(Map.of(2, 10, 4, 30), "n0 returns all that it has: offsets 2 and 4.")
                 .solution(
                         Map.of(), "n0 returns nothing. Without a promise from n1, no message is below the watermark.");
 
         narration.step("The delay ends. A little later, the consumer polls from where it stopped.");
         delayed.release();
-        cluster.runFor(ofMillis(180));
+        runShowingWatermarks(cluster, 180);
         narration.observe(inspector.field("n0", "logs[k1][3]")).both("[3,20]", "Offset 3 reaches n0.");
         narration
                 .observe(clients.poll("n0"))
@@ -52,5 +54,14 @@ final class StablePrefix implements Scenario {
                 .solution(
                         Map.of(2, 10, 3, 20, 4, 30),
                         "n1's promises raise the watermark, and the poll returns all three.");
+    }
+
+    /** The view draws this label into the log. The first attempt has no watermark, and so gets no label. */
+    private static void runShowingWatermarks(Cluster<Node> cluster, int millis) {
+        var inspector = new Inspector(cluster);
+        for (int i = 0; i < millis; i++) {
+            cluster.runFor(ofMillis(1));
+            cluster.nodeIds().forEach(node -> cluster.label(node, "watermark", inspector.resultOf(node, "watermark")));
+        }
     }
 }

@@ -46,6 +46,7 @@ final class StaleCandidate implements Scenario {
         cluster.runFor(ofMillis(26));
         narration
                 .observe(inspector.field("n2", "role"))
+                .ask("Will n2 become leader?", "LEADER"::equals)
                 .firstAttempt("LEADER", "n1 grants its vote, and n2 becomes leader without the committed write.")
                 .solution("CANDIDATE", "n1 refuses its vote, because its own log is more up to date.");
 

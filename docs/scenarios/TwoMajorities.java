@@ -47,6 +47,7 @@ final class TwoMajorities implements Scenario {
         cluster.runFor(ofMillis(60));
         narration
                 .observe(inspector.nodesWith("role", "LEADER"))
+                .ask("Will n2 win?", leaders -> leaders.contains("n2"))
                 .firstAttempt(List.of("n0", "n2"), "It wins with three votes of five, while n0 leads two of three.")
                 .solution(List.of("n0"), "It still has one vote of three.");
 

@@ -6,6 +6,7 @@ import bench.report.html.ReportPage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.jsoup.nodes.DataNode;
@@ -14,14 +15,15 @@ import org.jsoup.nodes.Element;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Puts a recording after each paragraph that has the role {@code scenario} and links to a file in {@code
- * docs/scenarios}. Only pages with such a paragraph load the player.
+ * Adds what the simulator has recorded to the pages. A paragraph with the role {@code scenario} or {@code puzzle} links
+ * to a file in {@code docs/scenarios} or {@code docs/puzzles}. Only pages with such a paragraph load the players.
  */
 final class EmbeddedScenarios {
     private static final String SCRIPT = "scenario.js";
     private static final String STYLE = "scenario.css";
 
     private final Path root;
+    private final Map<String, byte[]> puzzleFiles = new HashMap<>();
 
     /** Null until a page needs them. */
     private JsonNode recordings;
@@ -31,45 +33,75 @@ final class EmbeddedScenarios {
     }
 
     /** Adds the recordings to a page whose links have been resolved. */
-    void embed(Path source, Document page) throws IOException {
-        List<Element> paragraphs = page.select(".paragraph.scenario");
-        if (paragraphs.isEmpty()) {
+    void embed(Course.Entry entry, Document page) throws IOException {
+        if (page.select(".paragraph.scenario, .paragraph.puzzle").isEmpty()) {
             return;
         }
         if (recordings == null) {
             recordings = new ScenarioRecordings(root).load();
         }
-        for (Element paragraph : paragraphs) {
+        for (Element paragraph : page.select(".paragraph.scenario")) {
+            JsonNode recording = recordings.path("scenarios").get(linkedName(entry.source(), paragraph, "scenario"));
             // JSON has "<" only inside strings. Without that character, nothing can end the script element.
-            String json = linkedRecording(source, paragraph).toString().replace("<", "\\u003c");
             paragraph.after(new Element("script")
                     .attr("type", "application/json")
                     .addClass("recording")
-                    .appendChild(new DataNode(json)));
+                    .appendChild(new DataNode(recording.toString().replace("<", "\\u003c"))));
         }
+        for (Element paragraph : page.select(".paragraph.puzzle")) {
+            addPuzzle(paragraph, linkedName(entry.source(), paragraph, "puzzle"));
+        }
+        addLimits(page, recordings.path("limits").path(entry.name()));
         page.head().appendElement("link").attr("rel", "stylesheet").attr("href", STYLE);
         page.head().appendElement("script").attr("src", SCRIPT).attr("defer", true);
     }
 
-    private JsonNode linkedRecording(Path source, Element paragraph) {
-        List<String> targets = paragraph.select("a").eachAttr("href");
-        for (String name : recordings.propertyNames()) {
-            if (targets.contains(Links.sourcePage(Path.of("docs/scenarios", name + ".java")))) {
-                return recordings.get(name);
-            }
-        }
-        throw new BrokenBook(List.of(source + ":" + Press.lineWith("[.scenario]", root.resolve(source))
-                + ": this paragraph must link to a scenario that is listed in " + ScenarioRecordings.RECORDER));
+    private void addPuzzle(Element paragraph, String name) {
+        JsonNode data = recordings.path("puzzles").path(name).path("page");
+        String script = "document.currentScript.dispatchEvent(new CustomEvent(\"puzzle\", {detail: " + data + "}));\n";
+        puzzleFiles.put("puzzle-" + name + ".js", script.getBytes(UTF_8));
+        paragraph.attr("data-puzzle", name);
+        paragraph.appendElement("noscript").text("The puzzle needs JavaScript.");
     }
 
-    /** Returns the player's files by name, if any page needs them. */
+    /** Gives each column of a slider's table the stage's limit, if it has one. */
+    private static void addLimits(Document page, JsonNode limits) {
+        Map<String, String> namesByHeading = Map.of(
+                Figure.SERVERS.heading(), "serverMessagesPerOp",
+                Figure.P50.heading(), "medianMillis",
+                Figure.MAX.heading(), "maxMillis");
+        for (Element heading : page.select(".knob-runs th")) {
+            JsonNode limit = limits.path(namesByHeading.getOrDefault(heading.text(), ""));
+            if (limit.isNumber()) {
+                heading.attr("data-limit", limit.toString());
+            }
+        }
+    }
+
+    private String linkedName(Path source, Element paragraph, String role) {
+        List<String> targets = paragraph.select("a").eachAttr("href");
+        String folder = role + "s";
+        for (String name : recordings.path(folder).propertyNames()) {
+            if (targets.contains(Links.sourcePage(Path.of("docs", folder, name + ".java")))) {
+                return name;
+            }
+        }
+        throw new BrokenBook(List.of(source + ":" + Press.lineWith("[." + role, root.resolve(source))
+                + ": this paragraph must link to a " + role + " that is listed in ALL, in docs/" + folder));
+    }
+
+    /** Returns the players' files by name, if any page needs them. */
     Map<String, byte[]> files() throws IOException {
         if (recordings == null) {
             return Map.of();
         }
-        String script = "(() => {\n\"use strict\";\n" + ReportPage.viewScript(root) + theme(SCRIPT) + "})();\n";
-        String style = ReportPage.viewStyle(root) + theme(STYLE);
-        return Map.of(SCRIPT, script.getBytes(UTF_8), STYLE, style.getBytes(UTF_8));
+        String players = theme(SCRIPT) + theme("puzzle-graph.js") + theme("puzzle.js");
+        String script = "(() => {\n\"use strict\";\n" + ReportPage.viewScript(root) + players + "})();\n";
+        String style = ReportPage.viewStyle(root) + theme(STYLE) + theme("puzzle.css");
+        var files = new HashMap<>(puzzleFiles);
+        files.put(SCRIPT, script.getBytes(UTF_8));
+        files.put(STYLE, style.getBytes(UTF_8));
+        return files;
     }
 
     private String theme(String name) throws IOException {

@@ -55,7 +55,7 @@ final class Listings {
         page.select("table:has(th:eq(4))").forEach(Listings::foldable);
         page.select("table:has(th:eq(0):matches(^Anomaly$)) td:eq(0)").attr("data-column", "Anomaly");
         int explained = 0;
-        for (var row : page.select("tr:has(> .words:last-child, > [data-column=Anomaly])")) {
+        for (var row : page.select("tr:has(> td.words:last-child, > [data-column=Anomaly])")) {
             row.id("row-" + ++explained); // a search leads there
         }
     }
@@ -70,7 +70,9 @@ final class Listings {
             if (texts.stream().anyMatch(text -> text.length() > LONGEST_VALUE)) column.addClass("words");
             if (texts.stream().allMatch(text -> text.matches(FIGURES))) column.addClass("figures");
             if (column.hasClass("figures")) heading.addClass("figures");
+            if (column.hasClass("words")) heading.addClass("words");
         }
+        if (table.select("th.figures").size() > 1) table.addClass("metrics");
     }
 
     /** @param line as {@link SourceIncludes} writes it */

@@ -23,15 +23,15 @@ import tools.jackson.databind.node.MissingNode;
  * @param root the repository's top folder
  */
 record ScenarioRecordings(Path root) {
-    static final String RECORDER = "docs/scenarios/Scenarios.java";
+    private static final String RECORDER = "docs/scenarios/Scenarios.java";
 
     private static final String CACHE = "build/scenarios.json";
-    private static final int CACHE_VERSION = 1;
+    private static final int CACHE_VERSION = 2;
     private static final List<String> INPUTS =
-            List.of("challenges", "docs/scenarios", "shared", "tests/gallery", "tests/raft/nodes");
+            List.of("challenges", "docs/puzzles", "docs/scenarios", "shared", "tests/gallery", "tests/raft/nodes");
 
     /**
-     * Returns the recordings by the name of their scenario.
+     * Returns the recorder's output: the scenarios, the puzzles and the stages' limits.
      *
      * @throws BrokenBook if a scenario does not show what its captions say
      */

@@ -20,7 +20,8 @@ import org.jsoup.nodes.Document;
 
 /** All pages of the book, with their links checked. */
 public final class Site {
-    private static final List<String> THEME = List.of("pictures.css", "book.css", "book.js", "knob.js", "search.js");
+    private static final List<String> THEME =
+            List.of("pictures.css", "book.css", "book.js", "knob.js", "questions.js", "search.js");
 
     /** Folders that may have pictures and stories. */
     private static final List<String> MATERIAL = List.of("challenges", "docs");
@@ -87,7 +88,7 @@ public final class Site {
         var scenarios = new EmbeddedScenarios(root);
         for (var page : pages.entrySet()) {
             reports.link(page.getKey().source(), page.getValue());
-            scenarios.embed(page.getKey().source(), page.getValue());
+            scenarios.embed(page.getKey(), page.getValue());
         }
         files.putAll(Redirects.to(pages));
         files.putAll(reports.pages());

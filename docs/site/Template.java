@@ -21,6 +21,7 @@ final class Template {
         <link rel="stylesheet" href="pictures.css">
         <link rel="stylesheet" href="book.css">
         <script src="knob.js" defer></script>
+        <script src="questions.js" defer></script>
         <script src="book.js" defer></script>
         <script src="search.js" defer></script>
         </head>

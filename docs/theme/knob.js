@@ -49,6 +49,21 @@
     };
   };
 
+  /** The edges of a plot's bars, within a picture of 200 by 112. */
+  const PLOT = { left: 36, right: 196, top: 14, bottom: 82 };
+
+  /**
+   * @param {string} tag
+   * @param {Record<string, string | number>} attributes
+   * @param {...(Node | string)} children
+   */
+  const shape = (tag, attributes, ...children) => {
+    const created = document.createElementNS("http://www.w3.org/2000/svg", tag);
+    Object.entries(attributes).forEach(([name, value]) => created.setAttribute(name, String(value)));
+    created.append(...children);
+    return created;
+  };
+
   class Knob {
     /** @param {HTMLTableElement} table */
     constructor(table) {
@@ -56,6 +71,7 @@
       const headings = cellTexts(header);
       this.label = headings[1].replace(/\s\(ms\)$/, "");
       this.figureNames = headings.slice(2, -1);
+      this.limits = [...header.cells].slice(2, -1).map(cell => Number(cell.dataset.limit ?? 0));
       this.commandPattern = table.caption?.querySelector("code")?.textContent ?? "";
       this.runs = rows.map(readRun);
 
@@ -115,7 +131,8 @@
       this.command.textContent = this.commandPattern.replace("DESIGN MS", `${run.design} ${run.millis}`);
       const figures = this.figureNames.map((name, column) => element("div", {},
         element("dt", {}, name),
-        element("dd", {}, run.figures[column] || "none", this.bars(column, run))));
+        element("dd", {}, run.figures[column] || "none"),
+        element("dd", {}, this.plot(column, run))));
       this.results.replaceChildren(
         element("dl", {}, ...figures),
         element("p", {}, "verdict: ", element("b", { className: run.fails ? "fault" : "" }, run.verdict)));
@@ -125,18 +142,37 @@
      * Draws one bar per position of the slider. All designs share a scale, so that they can be compared.
      * @param {number} column
      * @param {KnobRun} selected
-     * @returns {HTMLElement}
+     * @returns {SVGElement}
      */
-    bars(column, selected) {
-      const highest = Math.max(...this.runs.map(run => Number(run.figures[column])));
-      const bars = this.runsOfDesign().map(run => {
-        const bar = element("span", { title: `${run.millis} ms: ${run.figures[column]}` });
-        bar.style.height = `${100 * Number(run.figures[column]) / highest}%`;
+    plot(column, selected) {
+      const { left, right, top, bottom } = PLOT;
+      const limit = this.limits[column];
+      const highest = Math.ceil(Math.max(1, limit, ...this.runs.map(run => Number(run.figures[column]))));
+      const pitch = (right - left) / this.runsOfDesign().length;
+      /** @param {number} value */
+      const yOf = value => bottom - (bottom - top) * value / highest;
+      const description = `${this.figureNames[column]} by ${this.label}${limit > 0 ? `, with the limit of ${limit}` : ""}`;
+      const plot = shape("svg", { class: "knob-plot", viewBox: "0 0 200 112", role: "img", "aria-label": description },
+        shape("path", { d: `M${left} ${top}V${bottom}H${right}` }),
+        ...[0, highest].map(value => shape("text", { x: left - 4, y: yOf(value) + 4, "text-anchor": "end" }, String(value))),
+        shape("text", { x: (left + right) / 2, y: bottom + 26, "text-anchor": "middle" }, `${this.label} (ms)`));
+      this.runsOfDesign().forEach((run, position) => {
+        const x = left + position * pitch;
+        const y = Math.min(bottom - 1, yOf(Number(run.figures[column])));
+        const bar = shape("rect", { x: x + 1, y, width: pitch - 2, height: bottom - y });
         bar.classList.toggle("selected", run === selected);
-        bar.classList.toggle("fault", run.fails);
-        return bar;
+        bar.classList.toggle("fails", run.fails);
+        plot.append(bar);
+        if (position % 2 === 0) {
+          plot.append(shape("text", { x: x + pitch / 2, y: bottom + 12, "text-anchor": "middle" }, run.millis));
+        }
       });
-      return element("div", { className: "knob-bars", ariaHidden: "true" }, ...bars);
+      if (limit > 0) {
+        plot.append(
+          shape("path", { class: "limit", d: `M${left} ${yOf(limit)}H${right}` }),
+          shape("text", { class: "limit", x: left + 4, y: yOf(limit) - 4 }, `limit ${limit}`));
+      }
+      return plot;
     }
   }
 

@@ -1,11 +1,10 @@
 // Plays a chapter's recorded scenario in the cluster view, one captioned step at a time.
 // EmbeddedScenarios.java joins this file to the view's script, and Recording.java describes the data.
 
-/** @typedef {{action: string, outcome: string, from: number, until: number}} RecordedStep */
+/** @typedef {{text: string, isYes: boolean}} RecordedQuestion */
+/** @typedef {{action: string, outcome: string, from: number, until: number, question: RecordedQuestion | null}} RecordedStep */
 /** @typedef {{label: string, file: string, steps: RecordedStep[], data: RunData}} RecordedRun */
 /** @typedef {{fields: string[], runs: RecordedRun[]}} Recording */
-
-const CAPTION_MILLIS = 3000;
 
 class ScenarioPlayer {
   #view;
@@ -13,6 +12,11 @@ class ScenarioPlayer {
   #stepButtons;
   /** @type {Map<RecordedStep, HTMLElement>} */
   #captions;
+  /** @type {Set<RecordedStep>} those whose question the reader has been shown */
+  #asked = new Set();
+  /** @type {number[]} the events at which one server sends a message to another */
+  #serverSends = [];
+  #counter = element("p", { class: "scenario-counter" });
   #next = button("", () => this.#playStep(this.#upcomingStep), { class: "scenario-next" });
 
   /**
@@ -24,38 +28,25 @@ class ScenarioPlayer {
     this.#run = runs[0];
     this.#stepButtons = this.#run.steps.map((_, index) =>
       button(String(index + 1), () => this.#skipToEndOf(index), { "aria-label": `Result of step ${index + 1}` }));
-    this.#captions = new Map(runs.flatMap(run => run.steps).map(step => [step, captionOf(step)]));
+    this.#captions = new Map(runs.flatMap(run => run.steps).map(step => [step, this.#captionOf(step)]));
     this.element = element("div", { class: "scenario-player" },
       element("div", { class: "scenario-bar" },
         element("div", { class: "scenario-switch", role: "radiogroup", "aria-label": "Node to run" },
           runs.map(run => this.#option(run, `scenario-${number}`))),
         element("div", { class: "scenario-steps" }, this.#next, this.#stepButtons)),
       element("div", { class: "scenario-captions", "aria-live": "polite" }, [...this.#captions.values()]),
+      this.#counter,
       this.#view.element);
     this.#view.player.addEventListener("move", () => this.#draw());
     this.#show(this.#run);
   }
 
-  /** Plays the steps in a loop, with time to read each caption, until the reader uses a control. */
-  autoplay() {
-    const player = this.#view.player;
-    const captions = this.element.querySelector(".scenario-captions");
-    let timer = 0;
-    const scheduleNextStep = () => {
-      clearTimeout(timer);
-      if (!player.isPlaying) {
-        timer = setTimeout(() => this.#playStep(this.#upcomingStep), CAPTION_MILLIS);
-      }
-    };
-    const stop = () => {
-      clearTimeout(timer);
-      player.removeEventListener("move", scheduleNextStep);
-      captions?.setAttribute("aria-live", "polite");
-    };
-    captions?.setAttribute("aria-live", "off");
-    player.addEventListener("move", scheduleNextStep);
-    ["click", "focusin", "input"].forEach(type => this.element.addEventListener(type, stop));
-    this.#playStep(0);
+  /** Shows the result of the decisive step until the page has been printed. */
+  prepareToPrint() {
+    const { time } = this.#view.player;
+    const decisive = this.#run.steps.findIndex(step => step.question);
+    this.#skipToEndOf(decisive >= 0 ? decisive : this.#run.steps.length - 1);
+    addEventListener("afterprint", () => this.#view.player.seekTime(time), { once: true });
   }
 
   get #currentStep() {
@@ -98,14 +89,42 @@ class ScenarioPlayer {
   /** @param {RecordedRun} run */
   #show(run) {
     this.#run = run;
-    this.#view.show(new Run(run.data), { from: run.steps[0].from, until: run.steps[run.steps.length - 1].until });
+    const shown = new Run(run.data);
+    this.#serverSends = shown.messages.filter(message => !shown.involvesClient(message)).map(message => message.sent);
+    this.#view.show(shown, { from: run.steps[0].from, until: run.steps[run.steps.length - 1].until });
   }
 
-  /** @param {number} index */
+  /** @param {RecordedStep} step */
+  #captionOf(step) {
+    const { action, outcome, question } = step;
+    const result = element("span");
+    /** @param {boolean} isYes */
+    const answer = isYes => {
+      result.textContent = isYes === question?.isYes ? "You were right. " : "Not as you predicted. ";
+      this.#asked.add(step);
+      this.#next.focus({ preventScroll: true });
+      this.#playStep(this.#run.steps.indexOf(step));
+    };
+    return element("p", {},
+      element("span", {}, withCode(action), " "),
+      element("b", {}, result, withCode(outcome)),
+      question && element("span", { class: "choices" },
+        element("strong", {}, question.text), button("Yes", () => answer(true)), button("No", () => answer(false))));
+  }
+
+  /**
+   * The first time, it stops before a step that has a question.
+   * @param {number} index
+   */
   #playStep(index) {
-    const { from, until } = this.#run.steps[index];
-    this.#view.player.seekTime(from);
-    this.#view.player.play(until);
+    const step = this.#run.steps[index];
+    this.#view.player.pause();
+    this.#view.player.seekTime(step.from);
+    if (step.question && !this.#asked.has(step)) {
+      this.#asked.add(step);
+    } else {
+      this.#view.player.play(step.until);
+    }
   }
 
   /** @param {number} index */
@@ -119,24 +138,15 @@ class ScenarioPlayer {
     this.#stepButtons.forEach((each, index) => each.setAttribute("aria-current", index === current ? "step" : "false"));
     this.#captions.forEach((caption, step) => caption.classList.toggle("current", step === this.#run.steps[current]));
     this.element.classList.toggle("step-over", this.#isStepOver);
+    const { index, time, isPlaying } = this.#view.player;
+    this.element.classList.toggle("step-ahead", !isPlaying && time === this.#run.steps[current].from);
+    announce(this.#counter, `Server messages so far: ${formatCount(this.#serverSends.filter(sent => sent <= index).length)}`);
     announce(this.#next, `Play step ${this.#upcomingStep + 1}`);
   }
 }
 
-/** @param {RecordedStep} step */
-function captionOf({ action, outcome }) {
-  return element("p", {}, withCode(action), " ", element("b", {}, withCode(outcome)));
-}
-
 document.querySelectorAll("script.recording").forEach((script, index) => {
   const player = new ScenarioPlayer(JSON.parse(script.textContent ?? ""), index + 1);
-  const paragraph = script.previousElementSibling;
-  if (paragraph?.matches(".autoplay")) {
-    paragraph.before(player.element);
-    if (!matchMedia("(prefers-reduced-motion)").matches) {
-      player.autoplay();
-    }
-  } else {
-    script.after(player.element);
-  }
+  script.after(player.element);
+  addEventListener("beforeprint", () => player.prepareToPrint());
 });

@@ -31,7 +31,7 @@ class EmbeddedScenariosTest extends WithPress {
     @BeforeEach
     void createBook() throws IOException {
         SmallBook.in(root, PARAGRAPH);
-        for (String folder : List.of("docs/scenarios", "tests/gallery", "tests/raft/nodes", VIEW)) {
+        for (String folder : List.of("docs/puzzles", "docs/scenarios", "tests/gallery", "tests/raft/nodes", VIEW)) {
             Files.createDirectories(root.resolve(folder));
         }
         try (DirectoryStream<Path> files = Files.newDirectoryStream(ROOT.resolve(VIEW))) {
@@ -39,8 +39,9 @@ class EmbeddedScenariosTest extends WithPress {
                 Files.copy(file, root.resolve(VIEW).resolve(file.getFileName()));
             }
         }
-        Files.createFile(root.resolve("docs/theme/scenario.js"));
-        Files.createFile(root.resolve("docs/theme/scenario.css"));
+        for (String file : List.of("scenario.js", "scenario.css", "puzzle-graph.js", "puzzle.js", "puzzle.css")) {
+            Files.createFile(root.resolve("docs/theme", file));
+        }
         Files.writeString(root.resolve("docs/scenarios/Echo.java"), "class Echo {}");
     }
 
@@ -50,7 +51,7 @@ class EmbeddedScenariosTest extends WithPress {
     }
 
     private void willRecord(String scenario, String text) throws IOException {
-        useRecorder("echo '{\"%s\": \"%s\"}' > \"$3\"".formatted(scenario, text));
+        useRecorder("echo '{\"scenarios\": {\"%s\": \"%s\"}}' > \"$3\"".formatted(scenario, text));
     }
 
     private String embedded() throws IOException {

@@ -40,12 +40,11 @@ public final class StepJudge implements NodeObserver {
     private boolean isLooking;
 
     /** @param onViolation runs once, within the step that breaks a rule */
-    public StepJudge(Engine engine, String stage, Runnable onViolation) {
+    public StepJudge(Engine engine, String stage, List<StepRule> rules, Runnable onViolation) {
         this.engine = engine;
         this.stage = stage;
         this.firstNodes = new TreeSet<>(engine.nodeIds());
-        this.referee =
-                new Referee(StepRule.upTo(stage), new Story(engine.recorder().isRecording()), onViolation);
+        this.referee = new Referee(rules, new Story(engine.recorder().isRecording()), onViolation);
         this.commands = stage.startsWith("9") ? Optional.of(new CommandSteps(referee)) : Optional.empty();
     }
 

@@ -41,8 +41,26 @@ class ModelsPageTest {
                 .results()
                 .forEach(found -> histories.put(found.group(1), found.group(2)));
         assertTrue(histories.containsKey(history), () -> history + " is none of " + histories.keySet());
+        return ruledOutByLines(histories.get(history));
+    }
+
+    @Test
+    void theAnswersOfTheQuizAreTheCheckers() throws IOException {
+        var questions = Pattern.compile("(?s)Does `([\\w-]+)` allow this.*?----\n(.*?)\n----.*?====\n(\\w+)")
+                .matcher(Files.readString(PAGE))
+                .results()
+                .toList();
+        assertFalse(questions.isEmpty());
+        for (var question : questions) {
+            assertTrue(ConsistencyModels.reported().contains(question.group(1)), question.group(1));
+            boolean isRuledOut = ruledOutByLines(question.group(2)).contains(question.group(1));
+            assertEquals(isRuledOut ? "No" : "Yes", question.group(3), question.group(2));
+        }
+    }
+
+    private static Set<String> ruledOutByLines(String history) {
         var written = new TxnHistory();
-        for (var together : histories.get(history).split("\n\n")) {
+        for (var together : history.split("\n\n")) {
             var lines = together.lines().map(line -> line.split(": ")).toList();
             for (var line : lines) if (!isAborted(line)) written.begin(client(line), line[1]);
             for (var line : lines) {

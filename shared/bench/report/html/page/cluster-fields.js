@@ -23,7 +23,7 @@ const BEATS_HIGHLIGHTED = 1;
 
 /**
  * A node or a service at one time. One that is down has no fields.
- * @typedef {{name: string, time: number, condition: string, caption: string, fields: NamedField[]}} ServerState
+ * @typedef {{name: string, time: number, condition: string, caption: string, watermark: number, fields: NamedField[]}} ServerState
  */
 
 /**
@@ -230,7 +230,8 @@ class ClusterFields {
     const name = this.run.name(server);
     const condition = conditionOf(name, this.run.faultsAt(moment));
     const fields = condition === "down" ? [] : this.#fieldsOf(server, moment);
-    return { name, time: this.run.time(moment), condition, caption: this.members.captionAt(server, moment), fields };
+    const watermark = Number(this.members.labelsAt(server, moment).get("watermark") || Infinity);
+    return { name, time: this.run.time(moment), condition, caption: this.members.captionAt(server, moment), watermark, fields };
   }
 
   /**

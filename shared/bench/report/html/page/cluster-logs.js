@@ -55,7 +55,8 @@ class ClusterLogs {
     }
     const hasCommits = copies.some(copy => copy.commitIndex !== NONE);
     return element("table", { class: hasCommits ? "log-table with-commits" : "log-table" },
-      element("caption", {}, group !== "" && `group ${group}: `, name, hasCommits && " (underlined if committed)"),
+      element("caption", {}, group !== "" && `group ${group}: `, name, hasCommits && " (underlined if committed)",
+        nodes.some(node => Number.isFinite(node.watermark)) && " (the bar is the watermark)"),
       element("tr", {}, ["index", ...indexes].map(heading => element("th", { scope: "col" }, String(heading)))),
       copies.map(copy => element("tr", {},
         element("th", { scope: "row" }, copy.server.name),
@@ -108,7 +109,9 @@ class ClusterLogs {
     }
     const cells = indexes.filter(index => index >= firstIndex).map(index => {
       const entry = entries.findLast(each => each.index === index);
-      return entry ? this.#entry(server, entry, index <= commitIndex) : element("td");
+      const cell = entry ? this.#entry(server, entry, index <= commitIndex) : element("td");
+      cell.classList.toggle("beyond-watermark", index >= server.watermark);
+      return cell;
     });
     return cells.length < indexes.length ? [note("snapshot", indexes.length - cells.length), ...cells] : cells;
   }

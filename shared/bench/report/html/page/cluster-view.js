@@ -28,12 +28,13 @@ class ClusterView {
    * @param {string[]} [options.fields] the fields to show, each with its entries and parts
    * @param {TimerListener} [options.onFireTimer] turns the timers into buttons
    * @param {NodeListener} [options.onPressNode] turns the nodes into buttons
+   * @param {boolean} [options.isStill] shows only the picture and the fields, for a page that sets the time itself
    */
-  constructor({ label, fields, onFireTimer, onPressNode }) {
+  constructor({ label, fields, onFireTimer, onPressNode, isStill }) {
     this.#nodeButtons = onPressNode && new NodeButtons(onPressNode);
     this.#timers = new ClusterTimers(onFireTimer);
     this.#chosenFields = fields;
-    this.element = element("div", { class: "cluster", role: "group", "aria-label": label },
+    this.element = element("div", { class: isStill ? "cluster still" : "cluster", role: "group", "aria-label": label },
       playerControls(this.player),
       this.#latest,
       element("div", { class: "cluster-body" },

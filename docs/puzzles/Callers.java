@@ -1,0 +1,130 @@
+package puzzles;
+
+import bench.checker.Anomaly;
+import bench.edn.JsonActions;
+import bench.history.History;
+import bench.history.Op;
+import bench.workload.Client;
+import bench.workload.Options;
+import bench.workload.Workload;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import node.Message;
+import node.RpcError;
+import sim.engine.Engine;
+
+/** The judge's clients in one game, and their history. */
+final class Callers<A> {
+    /** One client. Its number is its process in the history. */
+    final class Session {
+        private final Puzzle.Caller caller;
+        private final int number = sessions.size();
+        private final Client<A> client = workload.client(options);
+        private final List<String> results = new ArrayList<>();
+        private boolean isWaiting;
+
+        private Session(Puzzle.Caller caller) {
+            this.caller = caller;
+            engine.clients().open("c" + (options.nodeCount() + number), client);
+        }
+
+        String name() {
+            return caller.name() + " at " + caller.node();
+        }
+
+        Optional<String> nextRequest() {
+            return isWaiting
+                    ? Optional.empty()
+                    : caller.requests().stream().skip(results.size()).findFirst();
+        }
+
+        void sendNext() {
+            String request = nextRequest().orElseThrow();
+            String[] nameAndValue = (request + " ").split(" ", 2);
+            A action = JsonActions.read(workload.notation(), nameAndValue[0], nameAndValue[1]);
+            String line = name() + ": " + label(request) + " ⇒ ";
+            int repliesBefore = network.receivedBy(client.id()).size();
+            isWaiting = true;
+            results.add(line + "waiting");
+            engine.loop().after(0, () -> {
+                perform(action);
+                isWaiting = false;
+                Optional<Message> reply = network.receivedBy(client.id()).stream()
+                        .skip(repliesBefore)
+                        .findFirst();
+                results.set(
+                        results.size() - 1,
+                        line + reply.map(HeldNetwork::describe).orElse("no reply"));
+            });
+        }
+
+        private void perform(A action) {
+            record(Op.Type.INVOKE, action, null);
+            try {
+                record(Op.Type.OK, client.invoke(caller.node(), action), null);
+            } catch (RpcError e) {
+                boolean hadNoEffect = (e.isDefinite() && client.believesErrors()) || client.changesNothing(action);
+                record(hadNoEffect ? Op.Type.FAIL : Op.Type.INFO, action, Op.error(e));
+            }
+        }
+
+        private void record(Op.Type type, A action, String error) {
+            ops.add(new Op<>(ops.size(), engine.loop().nanoTime(), number, type, action, error, client.id()));
+        }
+    }
+
+    private final Engine engine;
+    private final HeldNetwork network;
+    private final Workload<A> workload;
+    private final Options options;
+    private final List<Session> sessions = new ArrayList<>();
+    private final List<Op<A>> ops = new ArrayList<>();
+    private int finalPhase = Integer.MAX_VALUE;
+
+    Callers(Engine engine, HeldNetwork network, Workload<A> workload, Options options) {
+        this.engine = engine;
+        this.network = network;
+        this.workload = workload;
+        this.options = options;
+    }
+
+    /** Shortens {@code send [["send","k1",10]]} to "send k1 10". */
+    static String label(String request) {
+        return request.replaceAll("[\\[\\]\", ]+|null", " ").strip().replaceFirst("^(\\w+) \\1", "$1");
+    }
+
+    Session connect(Puzzle.Caller caller) {
+        sessions.add(new Session(caller));
+        return sessions.getLast();
+    }
+
+    List<Session> sessions() {
+        return sessions;
+    }
+
+    void beginFinalPhase() {
+        finalPhase = ops.size();
+    }
+
+    List<String> results() {
+        return sessions.stream().flatMap(session -> session.results.stream()).toList();
+    }
+
+    List<Anomaly> anomalies() {
+        var history = new History<>(List.copyOf(ops), Math.min(finalPhase, ops.size()), List.of());
+        return workload.checker(options).check(history).anomalies();
+    }
+
+    /** Puts the judge's sentence in the page's terms, where clients have names and the clock does not run. */
+    String reword(String evidence) {
+        String text = evidence.replaceAll(" at \\d+\\.\\d{3} s", "");
+        for (Session session : sessions) {
+            text = text.replaceAll(
+                    "\\b(client )?" + session.client.id() + "\\b",
+                    "the " + session.name().toLowerCase(Locale.ROOT));
+        }
+        return text;
+    }
+}

@@ -1,0 +1,179 @@
+// Walks through the positions that the site's build has explored. Exploration.java and Puzzles.java describe the data.
+
+/** @typedef {{kind: string, subject: string, action: string}} PuzzleMove */
+/** @typedef {{server: string, name: string, elements: string[], isCollection: boolean}} PuzzleField */
+/** @typedef {{name: string, from: string, to: string, type: string}} PuzzleFlight */
+/** @typedef {{rule: string, evidence: string}} PuzzleVerdict */
+/** @typedef {Record<"fields" | "flights" | "results" | "moves" | "next", number[]> & {verdict: PuzzleVerdict | null}} Vertex */
+
+/**
+ * @typedef {object} PuzzleGraph
+ * @property {string} file
+ * @property {PuzzleField[]} fields
+ * @property {PuzzleFlight[]} flights
+ * @property {string[]} results
+ * @property {PuzzleMove[]} moves
+ * @property {Vertex[]} positions
+ */
+
+/** The moves so far. A choice is the index of a move among those of its position. */
+class PuzzleWalk {
+  /** @type {number[]} */
+  choices = [];
+  /** @type {PuzzleMove[]} */
+  moves = [];
+
+  /**
+   * Stops at the first choice that is not possible.
+   * @param {PuzzleGraph} graph
+   * @param {number[]} choices
+   */
+  constructor(graph, choices) {
+    this.graph = graph;
+    this.visited = [graph.positions[0]];
+    for (const choice of choices) {
+      if (this.position.next[choice] === undefined) {
+        break;
+      }
+      this.choices.push(choice);
+      this.moves.push(graph.moves[this.position.moves[choice]]);
+      this.visited.push(graph.positions[this.position.next[choice]]);
+    }
+  }
+
+  get position() {
+    return this.visited[this.visited.length - 1];
+  }
+
+  /** Returns the fewest further choices that lead to a verdict, or null. */
+  shortestWin() {
+    /** @type {Map<Vertex, number[]>} */
+    const ways = new Map([[this.position, []]]);
+    for (const [position, way] of ways) { // The loop also visits the entries that it adds.
+      if (position.verdict) {
+        return way;
+      }
+      position.next.map(index => this.graph.positions[index]).forEach((next, choice) => {
+        if (!ways.has(next)) {
+          ways.set(next, [...way, choice]);
+        }
+      });
+    }
+    return null;
+  }
+}
+
+/** Writes a walk as a run for the cluster view, with one beat for each move. */
+class WalkEncoder {
+  /** @type {RunData} */
+  data = {
+    version: DATA_VERSION,
+    kinds: ["SEND", "RECEIVE", "DROP", "CHANGE", "TIMER"],
+    texts: [],
+    endpoints: [],
+    events: [],
+    messages: [],
+    changes: [],
+    operations: [],
+    faults: [],
+    anomalies: [],
+    explanation: null,
+  };
+  time = 0;
+  /** @type {Map<number, number>} the message of each flight */
+  #messages = new Map();
+
+  /**
+   * @param {PuzzleWalk} walk
+   * @param {PuzzleData} puzzle
+   */
+  constructor({ graph, visited, moves }, { nodes, cutLink: [node, other] }) {
+    if (node) {
+      this.data.faults.push({ description: "", recovery: "", nodes: [], erasesState: false, cuts: { [node]: [other], [other]: [node] } });
+    }
+    this.graph = graph;
+    const servers = new Set([...nodes, ...graph.fields.map(field => field.server)]);
+    this.data.endpoints = [...servers].map(name => ({ name, role: nodes.includes(name) ? "node" : "service" }));
+    this.#introduceEverything(visited[0]);
+    visited.forEach((position, number) => {
+      this.#addEvent("TIMER", nodes[0], NONE); // The view needs an event at each position.
+      this.#moveFlights(position.flights, moves[number - 1]?.kind === "DROP" ? "DROP" : "RECEIVE");
+      this.#changeFields((visited[number - 1] ?? position).fields, position.fields);
+      this.time += MICROS_PER_BEAT;
+    });
+  }
+
+  /**
+   * The view chooses its links and colours from the whole run. They stay the same from move to move if every run
+   * begins with all the messages and values that the puzzle can have.
+   * @param {Vertex} start
+   */
+  #introduceEverything(start) {
+    const { fields, flights } = this.graph;
+    this.data.initialFields = [[NONE, this.#text("role"), [this.#text("FOLLOWER")], false]]; // so that it gets no colour
+    this.#moveFlights([...flights.keys()], "RECEIVE");
+    this.#moveFlights([], "RECEIVE");
+    this.#changeFields([], [...fields.keys()]);
+    this.#changeFields([...fields.keys()], []);
+    this.#changeFields([], start.fields);
+    this.time += MICROS_PER_BEAT;
+  }
+
+  /**
+   * @param {number[]} flights those that are in the air now
+   * @param {EventKind} fate of the others
+   */
+  #moveFlights(flights, fate) {
+    for (const [flight, message] of this.#messages) {
+      if (!flights.includes(flight)) {
+        this.#addEvent(fate, this.graph.flights[flight].to, message);
+        this.#messages.delete(flight);
+      }
+    }
+    for (const flight of flights.filter(each => !this.#messages.has(each))) {
+      const { from, to, type } = this.graph.flights[flight];
+      this.#messages.set(flight, this.data.messages.length);
+      this.#addEvent("SEND", from, this.data.messages.length);
+      this.data.messages.push([this.#endpoint(from), this.#endpoint(to), this.#text(type), this.#text("{}"), NONE, NONE]);
+    }
+  }
+
+  /**
+   * @param {number[]} before
+   * @param {number[]} after
+   */
+  #changeFields(before, after) {
+    const { fields } = this.graph;
+    const gone = before.filter(index => !after.includes(index)).map(index => ({ ...fields[index], elements: [], isCollection: false }));
+    const added = after.filter(index => !before.includes(index)).map(index => fields[index]);
+    for (const { server, name, elements, isCollection } of [...gone, ...added]) {
+      const texts = elements.map(each => this.#text(each));
+      this.#addEvent("CHANGE", server, this.data.changes.length);
+      this.data.changes.push(isCollection
+        ? [this.#text(name), [], NONE, [[], [...texts.entries()]]]
+        : [this.#text(name), null, texts[0] ?? NONE, null]);
+    }
+  }
+
+  /**
+   * @param {EventKind} kind
+   * @param {string} server
+   * @param {number} subject
+   */
+  #addEvent(kind, server, subject) {
+    this.data.events.push([this.data.kinds.indexOf(kind), this.time, this.#endpoint(server), subject, NONE]);
+  }
+
+  /** @param {string} name */
+  #endpoint(name) {
+    return this.data.endpoints.findIndex(endpoint => endpoint.name === name);
+  }
+
+  /** @param {string} text */
+  #text(text) {
+    if (!this.data.texts.includes(text)) {
+      this.data.texts.push(text);
+    }
+    return this.data.texts.indexOf(text);
+  }
+}
