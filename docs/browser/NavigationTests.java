@@ -140,7 +140,7 @@ record NavigationTests(Visitor visitor, Exhibition exhibition) {
         var missing = new ArrayList<String>();
         page.route(_ -> true, route -> serve(route, missing));
         page.navigate(SITE);
-        page.locator(".scenario-player").waitFor();
+        page.locator(".puzzle-goal").waitFor();
         page.getByText("Read chapter 1").click();
         page.waitForURL(SITE + "1.html");
         page.locator(".facts a").click();

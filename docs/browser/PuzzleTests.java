@@ -64,7 +64,7 @@ record PuzzleTests(Visitor visitor, Exhibition exhibition, Path root) {
     private void replay(Page page, String chapter, JsonNode recorded, int games) throws Visitor.Wrong {
         page.navigate(exhibition.address(chapter + ".html"));
         String name = page.getAttribute("[data-puzzle]", "data-puzzle");
-        int bytes = compressedSizeOf("puzzle-" + name + ".js", "scenario.js", "scenario.css");
+        int bytes = compressedSizeOf("puzzle-" + name + ".js", "puzzle.js", "scenario.css");
         require(bytes <= MAX_COMPRESSED_BYTES, "loads " + bytes + " compressed bytes");
         require(page.locator("script[src^=puzzle-]").count() == 0, "loads before it is reached");
         Locator puzzle = page.locator(".puzzle-player");

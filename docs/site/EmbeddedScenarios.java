@@ -20,6 +20,10 @@ import tools.jackson.databind.JsonNode;
  */
 final class EmbeddedScenarios {
     private static final String SCRIPT = "scenario.js";
+
+    /** Has both players, so that a page without a puzzle does not load the code for one. */
+    private static final String SCRIPT_WITH_PUZZLES = "puzzle.js";
+
     private static final String STYLE = "scenario.css";
 
     private final Path root;
@@ -53,7 +57,8 @@ final class EmbeddedScenarios {
         }
         addLimits(page, recordings.path("limits").path(entry.name()));
         page.head().appendElement("link").attr("rel", "stylesheet").attr("href", STYLE);
-        page.head().appendElement("script").attr("src", SCRIPT).attr("defer", true);
+        String script = page.select(".paragraph.puzzle").isEmpty() ? SCRIPT : SCRIPT_WITH_PUZZLES;
+        page.head().appendElement("script").attr("src", script).attr("defer", true);
     }
 
     private void addPuzzle(Element paragraph, String name) {
@@ -95,13 +100,18 @@ final class EmbeddedScenarios {
         if (recordings == null) {
             return Map.of();
         }
-        String players = theme(SCRIPT) + theme("puzzle-graph.js") + theme("puzzle.js");
-        String script = "(() => {\n\"use strict\";\n" + ReportPage.viewScript(root) + players + "})();\n";
         String style = ReportPage.viewStyle(root) + theme(STYLE) + theme("puzzle.css");
         var files = new HashMap<>(puzzleFiles);
-        files.put(SCRIPT, script.getBytes(UTF_8));
+        files.put(SCRIPT, withView(theme(SCRIPT)));
+        if (!puzzleFiles.isEmpty()) {
+            files.put(SCRIPT_WITH_PUZZLES, withView(theme(SCRIPT) + theme("puzzle-graph.js") + theme("puzzle.js")));
+        }
         files.put(STYLE, style.getBytes(UTF_8));
         return files;
+    }
+
+    private byte[] withView(String players) throws IOException {
+        return ("(() => {\n\"use strict\";\n" + ReportPage.viewScript(root) + players + "})();\n").getBytes(UTF_8);
     }
 
     private String theme(String name) throws IOException {
