@@ -6,6 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import bench.run.Stage;
+import bench.source.Compilation;
+import bench.source.NodeSource;
+import bench.source.SourceProblem;
 import cli.Check;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -43,6 +46,14 @@ class CompletedStartersTest {
         assertEquals(
                 Stage.ALL.stream().map(Stage::id).toList(),
                 starters.stream().map(starter -> starter.exercise().id()).toList());
+    }
+
+    @Test
+    void everyCompletionCompiles() throws SourceProblem {
+        for (Solution starter : starters) {
+            assertNotEquals(
+                    0, Compilation.of(NodeSource.read(starter.target().file())).size());
+        }
     }
 
     @Test
