@@ -129,10 +129,23 @@ choose_builder() {
   fi
 }
 
-build_with_jbang() {
-  run compile --verbose run -R=--dry-run "--build-dir=$work" "$source"
+# Sets $words to the java command line of the build, or fails.
+try_jbang() {
+  run compile --verbose run -R=--dry-run "--build-dir=$work" "$@" "$source"
   words=$(plain_log | sed -n 's/^\[jbang\] \[[0-9:]*\] run: //p')
-  [ -n "$words" ] || explain_failure
+  [ -n "$words" ]
+}
+
+build_with_jbang() {
+  remove_sidecars
+  if ! try_jbang; then
+    remove_login_pages || explain_failure
+    # JBang remembers which libraries it has resolved, and a missing POM leaves that list incomplete.
+    if ! try_jbang --fresh; then
+      refuse_login_pages
+      explain_failure
+    fi
+  fi
   eval "keep $words" || fail "cannot write to $builds. Is the disk full?"
 }
 

@@ -111,3 +111,17 @@ add_matches() {
   done
   set -f
 }
+
+# On a USB drive or in a tar file, macOS keeps the Finder's data about Node.java in ._Node.java, which JBang's
+# wildcards would compile. Removes such files beside the sources, if they begin with AppleDouble's magic number.
+remove_sidecars() {
+  magic=$(printf '\000\005\026\007' | cksum)
+  removed=$(checksum_sources | sed -e 's/^[0-9]* [0-9]* //' -e 's|/[^/]*$||' | sort -u | while IFS= read -r folder; do
+    for sidecar in "$folder"/._*.java; do
+      if [ -f "$sidecar" ] && [ "$(head -c 4 "$sidecar" | cksum)" = "$magic" ]; then
+        rm -f "$sidecar" && printf '%s\n' "$sidecar"
+      fi
+    done
+  done)
+  [ -z "$removed" ] || say "removed macOS metadata files that are named like sources, such as ${removed%%"$newline"*}"
+}

@@ -184,6 +184,11 @@ public final class Bench {
             err.println("See ./jbang " + command.getCommandName() + " --help");
             return ExitCodes.USAGE;
         }
+        if (arguments.length > 0 && arguments[0].equals("reset")) {
+            err.println("there is no verb \"reset\". To get a starter back, move the exercise's file out of src, and"
+                    + " run ./jbang start in your workspace. Your other files and your progress stay as they are.");
+            return ExitCodes.USAGE;
+        }
         var known = Repository.verbsAndStages();
         err.println(
                 arguments.length == 0

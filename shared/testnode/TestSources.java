@@ -71,6 +71,7 @@ final class TestSources {
         }
         try (Stream<Path> paths = Files.walk(folder, depth)) {
             return paths.filter(path -> path.toString().endsWith(".java") && Files.isRegularFile(path))
+                    .filter(path -> !path.getFileName().toString().startsWith("."))
                     .sorted()
                     .toList();
         } catch (UncheckedIOException e) {

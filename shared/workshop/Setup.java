@@ -89,6 +89,7 @@ public final class Setup {
         for (var given : ExerciseSource.given(workspace.catalog()).entrySet()) {
             createIfMissing(folder.resolve(given.getKey()), given.getValue());
         }
+        createIfMissing(folder.resolve("given").resolve("README.txt"), template("given-map.template"));
         createIfMissing(folder.resolve("pom.xml"), template("pom.xml"));
         createIfMissing(folder.resolve("test").resolve("ExampleTest.java"), template("example-test.template"));
         createIfMissing(folder.resolve(".gitignore"), template("gitignore"));

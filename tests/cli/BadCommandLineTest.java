@@ -88,6 +88,11 @@ final class BadCommandLineTest {
     }
 
     @Test
+    void resetSaysHowToGetAStarterBack() {
+        Check.run("reset", "3c").isRefusedWith("To get a starter back", "./jbang start");
+    }
+
+    @Test
     void noVerb() {
         var check = Check.run();
         check.isRefusedWith("a verb is missing", "Choose one of start, ", "Run ./jbang --all to see");

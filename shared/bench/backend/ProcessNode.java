@@ -228,6 +228,13 @@ public final class ProcessNode implements Server, Endpoint {
         return incarnations.isEmpty() ? Duration.ZERO : current().cpu();
     }
 
+    /** Returns how long the latest process and its descendants have waited for a core, where the system records it. */
+    public Duration timeWithoutCore() {
+        return incarnations.isEmpty()
+                ? Duration.ZERO
+                : RunQueue.waitOf(current().process());
+    }
+
     /** Kills the nodes' processes, and waits for the rest of their logs. Call it after the event loop has ended. */
     public static void shutDown(List<ProcessNode> nodes) {
         Children.kill(nodes.stream()

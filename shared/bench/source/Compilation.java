@@ -115,9 +115,7 @@ public final class Compilation {
                 MissingSources.unresolvedName(diagnostic, text.source).ifPresent(names::add);
             }
         }
-        return MissingSources.advice(names, sources).stream()
-                .map(paragraph -> paragraph + "\n\n")
-                .collect(Collectors.joining());
+        return MissingSources.advice(names, sources);
     }
 
     private static String errors(

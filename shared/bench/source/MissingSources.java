@@ -10,11 +10,26 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.tools.Diagnostic;
 
-/** Finds the files beside a node that declare what the compiler could not find, and says how to include them. */
+/** Finds the files, beside a node or given to it, that declare what the compiler could not find. */
 final class MissingSources {
     private static final Pattern QUALIFIED_NAME = Pattern.compile("\\w+(\\.\\w+)*", Pattern.UNICODE_CHARACTER_CLASS);
 
+    private static final Pattern REFORMATTED_DIRECTIVE =
+            Pattern.compile("(?m)^(\\h*//\\h+|\\h+//)SOURCES\\h+(\\S+\\.java)");
+
     private MissingSources() {}
+
+    /** Explains the errors of a file in which a formatter has turned a needed directive into a plain comment. */
+    private static Optional<String> reformattedHeader(NodeSource source) {
+        return REFORMATTED_DIRECTIVE
+                .matcher(source.text())
+                .results()
+                .filter(directive -> !directive.group(2).matches(".*shared/(node|kv)/.*"))
+                .findFirst()
+                .map(directive -> source.file() + ": \"" + directive.group() + "\" is a plain comment, so that file is"
+                        + " not compiled.\nWrite every //SOURCES line without a space before or after the slashes. If"
+                        + " your editor adds one, turn off its formatting of comments.");
+    }
 
     /** Returns the name that an error in {@code source} could not resolve, if it is an error of that kind. */
     static Optional<String> unresolvedName(Diagnostic<?> error, NodeSource source) {
@@ -28,24 +43,37 @@ final class MissingSources {
     }
 
     /**
-     * Returns a paragraph for each file that should be included.
+     * Returns a paragraph on the files that should be included, or the empty string.
      *
      * @param compiled the node's file, followed by those that it includes already
      */
-    static List<String> advice(List<String> unresolvedNames, List<NodeSource> compiled) {
+    static String advice(List<String> unresolvedNames, List<NodeSource> compiled) {
+        Optional<String> reformatted = compiled.stream()
+                .flatMap(source -> reformattedHeader(source).stream())
+                .findFirst();
+        if (reformatted.isPresent() && !unresolvedNames.isEmpty()) {
+            return reformatted.get() + "\n\n";
+        }
         List<Path> included = compiled.stream()
                 .map(source -> source.file().toAbsolutePath().normalize())
                 .toList();
         Path node = included.getFirst();
-        return unresolvedNames.stream()
+        Path given = node.getParent().resolveSibling("given");
+        List<String> files = unresolvedNames.stream()
                 .distinct()
-                .flatMap(name -> fileDeclaring(name, node.getParent()).stream())
+                .flatMap(name -> fileDeclaring(name, node.getParent()).or(() -> fileDeclaring(name, given)).stream())
                 .filter(file -> !included.contains(file))
                 .distinct()
                 .map(file -> node.getParent().relativize(file).toString().replace('\\', '/'))
-                .map(file -> file + " is not compiled with your node. Add this line to the header of "
-                        + node.getFileName() + ", above the imports and not indented:\n//SOURCES " + file)
                 .toList();
+        if (files.isEmpty()) {
+            return "";
+        }
+        String request = files.size() == 1
+                ? " is not compiled with your node. Add this line"
+                : " are not compiled with your node. Add these lines";
+        return String.join(", ", files) + request + " to the header of " + node.getFileName()
+                + ", above the imports and not indented:\n//SOURCES " + String.join("\n//SOURCES ", files) + "\n\n";
     }
 
     /** The name may be {@code Outbox}, {@code Outbox.Entry} or {@code util.Outbox}. */

@@ -27,6 +27,7 @@ final class Keyboard {
         ENTER,
         BACK,
         REDRAW,
+        SUSPEND,
         /** Ctrl-C, Ctrl-D, or the end of the input. */
         INTERRUPT
     }
@@ -48,6 +49,7 @@ final class Keyboard {
             Map.entry("\n", Control.ENTER),
             Map.entry("\033", Control.BACK),
             Map.entry("\014", Control.REDRAW),
+            Map.entry("\032", Control.SUSPEND),
             Map.entry("\003", Control.INTERRUPT),
             Map.entry("\004", Control.INTERRUPT));
 

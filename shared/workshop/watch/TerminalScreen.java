@@ -72,6 +72,11 @@ final class TerminalScreen implements Screen {
         terminal.handle(Terminal.Signal.INT, _ -> session.execute(() -> onKey(Control.INTERRUPT)));
         terminal.handle(Terminal.Signal.QUIT, _ -> session.execute(() -> onKey(Control.INTERRUPT)));
         terminal.handle(Terminal.Signal.WINCH, _ -> session.execute(() -> onKey(Control.REDRAW)));
+        takeTerminal();
+        Thread.ofPlatform().daemon().name("keys").start(() -> readKeys(session));
+    }
+
+    private void takeTerminal() {
         terminal.enterRawMode();
         // Ctrl-C arrives as a key. As a signal it would reach the judge's worker too, and look like a crash.
         Attributes attributes = terminal.getAttributes();
@@ -80,7 +85,24 @@ final class TerminalScreen implements Screen {
         terminal.puts(Capability.enter_ca_mode);
         terminal.puts(Capability.cursor_invisible);
         measure();
-        Thread.ofPlatform().daemon().name("keys").start(() -> readKeys(session));
+    }
+
+    private void releaseTerminal() {
+        terminal.puts(Capability.cursor_normal);
+        terminal.puts(Capability.exit_ca_mode);
+        terminal.flush();
+        terminal.setAttributes(originalAttributes);
+    }
+
+    /** Stops the process group, as the terminal would for Ctrl-Z, and returns when the shell resumes it. */
+    private void suspend() {
+        releaseTerminal();
+        try {
+            new ProcessBuilder("sh", "-c", "kill -s TSTP 0").start().onExit().join();
+        } catch (IOException e) {
+            // A system without sh has no job control either.
+        }
+        takeTerminal();
     }
 
     private void readKeys(Executor session) {
@@ -106,6 +128,7 @@ final class TerminalScreen implements Screen {
             case Control.ENTER -> onEnter();
             case Control.BACK -> onTyped(Action.RESULT.key());
             case Control.REDRAW -> measure();
+            case Control.SUSPEND -> suspend();
             case Control.INTERRUPT -> listener.onAction(Action.QUIT);
         }
         draw();
@@ -226,10 +249,7 @@ final class TerminalScreen implements Screen {
         }
         isClosed = true;
         try {
-            terminal.puts(Capability.cursor_normal);
-            terminal.puts(Capability.exit_ca_mode);
-            terminal.flush();
-            terminal.setAttributes(originalAttributes);
+            releaseTerminal();
             terminal.close();
         } catch (IOException | IOError e) {
             // The terminal has gone, so there is nothing to restore.

@@ -44,6 +44,15 @@ class MissingSourcesTest {
     }
 
     @Test
+    void aReformattedDirectiveIsNamed() {
+        String node = "// SOURCES ../given/Base.java\nclass A extends Base {}";
+
+        String message = assertThrows(SourceProblem.class, () -> compile(node)).getMessage();
+
+        assertTrue(message.contains("\"// SOURCES ../given/Base.java\" is a plain comment"), message);
+    }
+
+    @Test
     void typoGetsNoAdvice() throws IOException {
         Files.writeString(folder.resolve("Outbox.java"), "class Outbox {}");
         String node = "//SOURCES Outbox.java\nclass A { Outbx a; int size = Outbox.size; }";
