@@ -13,6 +13,7 @@
 //SOURCES PlayPage.java
 //SOURCES PlayTests.java
 //SOURCES PuzzleTests.java
+//SOURCES TeachingTests.java
 //SOURCES Reports.java
 //SOURCES ReportTests.java
 //SOURCES ScenarioTests.java
@@ -120,6 +121,7 @@ public final class BookInBrowser implements Callable<Integer> {
         jobs.add(visitor -> new PlayTests(visitor, root).run(isFullRun()));
         jobs.add(visitor -> new ScenarioTests(visitor, visitor.exhibition()).run(isFullRun()));
         jobs.add(visitor -> new ReportTests(visitor, visitor.exhibition(), samples).run());
+        jobs.add(visitor -> new TeachingTests(visitor, visitor.exhibition()).run());
         jobs.add(visitor -> new PuzzleTests(visitor, visitor.exhibition(), root).run(isFullRun()));
         jobs.add(visitor -> new ChapterTests(visitor, visitor.exhibition()).run());
         jobs.add(visitor -> new NavigationTests(visitor, visitor.exhibition()).run());

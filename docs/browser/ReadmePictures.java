@@ -8,18 +8,15 @@
 
 package browser;
 
-import bench.process.Children;
-import bench.process.Launcher;
 import com.microsoft.playwright.Browser;
-import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.ColorScheme;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 
 /**
- * Takes the pictures that README.adoc shows, of the book, a terminal and play, and leaves them in {@code docs/images/}:
+ * Takes the pictures that README.adoc shows, of the book, a puzzle and play, and leaves them in {@code docs/images/}:
  * {@code ./jbang run docs/browser/ReadmePictures.java}, in the clone's top folder. It needs a Chromium, as {@code test-book}
  * does.
  */
@@ -27,14 +24,6 @@ final class ReadmePictures {
     private static final int WIDTH = 1080;
     private static final int HEIGHT = 660;
     private static final double SHARPNESS = 1.5; // pixels of the picture a pixel of the page
-
-    private static final List<String> COMMAND = List.of("check", "3c", "challenges/exercises/3c-broadcast.java");
-
-    private static final String TERMINAL = """
-        <!DOCTYPE html><meta charset="utf-8">
-        <body style="margin:0; padding:18px 22px; width:max-content; background:#16191d; color:#d9dce1">
-        <pre style="margin:0; font:13px/1.5 'DejaVu Sans Mono','Liberation Mono',monospace"></pre>
-        """;
 
     private final Path root = Path.of("").toAbsolutePath();
 
@@ -46,16 +35,14 @@ final class ReadmePictures {
         try (var exhibition = Exhibition.open(root)) {
             var chapter = page(exhibition, ColorScheme.LIGHT);
             chapter.navigate(exhibition.address("3d.html"));
-            save(chapter, "readme-chapter.png", false);
+            save(chapter.screenshot(), "readme-chapter.png");
 
-            var failure = page(exhibition, ColorScheme.DARK);
-            failure.navigate(exhibition.address("3c.html") + "#send-along-every-path");
-            save(failure, "readme-failure.png", false);
-
-            var terminal = page(exhibition, ColorScheme.DARK);
-            terminal.setContent(TERMINAL);
-            terminal.locator("pre").evaluate("(pre, text) => pre.textContent = text", console());
-            save(terminal, "readme-terminal.png", true);
+            var puzzle = page(exhibition, ColorScheme.LIGHT);
+            puzzle.navigate(exhibition.address("index.html"));
+            puzzle.getByText("Deliver", new Page.GetByTextOptions().setExact(true))
+                    .first()
+                    .click();
+            save(puzzle.locator(".puzzle-player").screenshot(), "readme-puzzle.png");
 
             takePlay(page(exhibition, ColorScheme.LIGHT));
         } catch (Exhibition.Closed e) {
@@ -65,7 +52,7 @@ final class ReadmePictures {
     }
 
     /** Raft's old leader is cut off, and its log has diverged from the new leader's. */
-    private void takePlay(Page page) {
+    private void takePlay(Page page) throws IOException {
         page.setViewportSize(1366, HEIGHT);
         try (var play = new PlayPage(root, page, "8c")) {
             play.press("Pause", "Start over", "Skip 1 s");
@@ -75,7 +62,7 @@ final class ReadmePictures {
             play.press("Send", "Skip 1 s", "Act on " + oldLeader, "Isolate " + oldLeader, "Send", "Skip 1 s");
             page.getByLabel("Node that gets the request").selectOption(oldLeader.equals("n0") ? "n1" : "n0");
             play.press("Send", "Skip 1 s", "Next event");
-            save(page, "readme-play.png", false);
+            save(page.screenshot(), "readme-play.png");
         }
     }
 
@@ -89,17 +76,8 @@ final class ReadmePictures {
                 .newPage();
     }
 
-    /** @param isWhole the body, however large; else what the window shows */
-    private void save(Page page, String name, boolean isWhole) {
-        var file = root.resolve("docs/images").resolve(name);
-        if (isWhole) page.locator("body").screenshot(new Locator.ScreenshotOptions().setPath(file));
-        else page.screenshot(new Page.ScreenshotOptions().setPath(file));
+    private void save(byte[] picture, String name) throws IOException {
+        Path file = Files.write(root.resolve("docs/images").resolve(name), picture);
         System.out.println(root.relativize(file));
-    }
-
-    /** What a reader sees who types it. */
-    private String console() throws IOException, InterruptedException {
-        String output = Children.run(new Launcher(root).builder(COMMAND)).output();
-        return "$ ./jbang " + String.join(" ", COMMAND) + "\n" + output.stripTrailing();
     }
 }

@@ -60,6 +60,7 @@ public final class Course {
                             page("index", "Introduction"),
                             page("setup", "Setup"),
                             page("workshop", "The workshop"),
+                            page("cheat-sheet", "Cheat sheet"),
                             page("reading-a-run", "Reading and debugging a run"),
                             page("play", "Breaking a cluster by hand"))),
             new Part(
@@ -211,7 +212,8 @@ public final class Course {
             new Part(
                     "Reference",
                     List.of(
-                            page("commands", "Commands and formats"),
+                            page("commands", "Commands"),
+                            page("formats", "File formats"),
                             page("how-the-judge-works", "How the judge works"),
                             page("measured/scores", "Scores"),
                             page("measured/figures", "Speed and accuracy"),

@@ -29,7 +29,8 @@ final class FigureTable {
     String adoc() throws IOException {
         List<Figure> columns = Stream.of(Figure.values()).filter(this::isShown).toList();
         var table = new StringBuilder("// written by ./jbang book --measure\n");
-        table.append(".The official run, simulated with %d seeds.".formatted(compared.seeds()));
+        table.append(".Figures are from the official run, simulated with %d seeds. A verdict may rest on more runs."
+                .formatted(compared.seeds()));
         table.append(" The xref:../docs/measured/scores.adoc#stage-%s[full scores]".formatted(compared.stage()));
         table.append(" include every variant and the faults that break it.\n");
         table.append("[caption=\"\",cols=\"<8,<3%s\",options=\"header\"]\n".formatted(",>2".repeat(columns.size())));

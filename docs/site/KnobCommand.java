@@ -17,7 +17,7 @@ public final class KnobCommand {
     /** {@code knob.js} starts at the solution's value, which is in bold, and fills in the caption's command. */
     private static final String TABLE = """
         // written by ./jbang book --knob %1$s, with %2$s
-        .To repeat a row, or to try another value: `./jbang book --knob %1$s DESIGN MS`
+        .In a clone of the repository, repeat a row or try another value: `./jbang book --knob %1$s DESIGN MS`
         [.knob-runs,caption="",cols="<,%3$d*>,<",options="header"]
         |===
         |design |%4$s (ms) |%5$s |verdict

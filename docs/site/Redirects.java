@@ -15,12 +15,12 @@ final class Redirects {
             entry("bibliography", new Target("index", "further-reading")),
             entry("capacity", new Target("figures", "capacity")),
             entry("debugging", new Target("reading-a-run", "debug")),
-            entry("histories", new Target("commands", "judging-a-history")),
+            entry("histories", new Target("formats", "judging-a-history")),
             entry("judging-the-broker", new Target("broker", "check-7")),
             entry("launcher", new Target("setup", "build-cache")),
             entry("options", new Target("commands", "options")),
             entry("report", new Target("reading-a-run", "report")),
-            entry("results", new Target("commands", "results")),
+            entry("results", new Target("formats", "results")),
             entry("runs", new Target("how-the-judge-works", "seeds")),
             entry("three-judges", new Target("figures", "three-judges")),
             entry("workspace", new Target("workshop", "files")));
@@ -35,7 +35,7 @@ final class Redirects {
                     Map.of(
                             "failover", new Target("how-the-judge-works", "failover"),
                             "liveness", new Target("how-the-judge-works", "liveness"),
-                            "progress", new Target("commands", "progress-json")));
+                            "progress", new Target("formats", "progress-json")));
 
     private static final String PAGE = """
         <!DOCTYPE html>

@@ -21,7 +21,7 @@ import org.jsoup.nodes.Document;
 /** All pages of the book, with their links checked. */
 public final class Site {
     private static final List<String> THEME =
-            List.of("pictures.css", "book.css", "book.js", "knob.js", "questions.js", "search.js");
+            List.of("pictures.css", "book.css", "book.js", "knob.js", "questions.js", "search.js", "slides.js");
 
     /** Folders that may have pictures and stories. */
     private static final List<String> MATERIAL = List.of("challenges", "docs");

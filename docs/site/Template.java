@@ -24,6 +24,7 @@ final class Template {
         <script src="questions.js" defer></script>
         <script src="book.js" defer></script>
         <script src="search.js" defer></script>
+        <script src="slides.js" defer></script>
         </head>
         <body>
         <a class="skip" href="#text">Skip to the content</a>

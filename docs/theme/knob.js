@@ -99,7 +99,7 @@
       this.update();
       const copy = element("button", { type: "button", className: "copy" }, "Copy");
       const listing = element("div", { className: "content" },
-        element("div", { className: "bar" }, "Repeat this run", copy),
+        element("div", { className: "bar" }, "Repeat this run (needs a clone)", copy),
         element("pre", {}, this.command));
       return element("form", { className: "knob", autocomplete: "off", onsubmit: event => event.preventDefault() },
         this.designChoice(),

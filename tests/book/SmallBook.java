@@ -29,7 +29,8 @@ final class SmallBook {
         }
         Files.writeString(folder.resolve("challenges/" + Course.CAPSTONE + ".java"), "");
         Files.createDirectories(folder.resolve("docs/theme"));
-        for (var file : List.of("pictures.css", "book.css", "book.js", "knob.js", "questions.js", "search.js"))
+        for (var file :
+                List.of("pictures.css", "book.css", "book.js", "knob.js", "questions.js", "search.js", "slides.js"))
             Files.createFile(folder.resolve("docs/theme").resolve(file));
         return folder;
     }

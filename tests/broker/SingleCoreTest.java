@@ -93,7 +93,7 @@ class SingleCoreTest {
             String sealed = "s".repeat(20_000);
             cluster.append(EVENTS, "p", 1, sealed);
             cluster.append(EVENTS, "p", 2, "acknowledged");
-            // A crash in the middle of a write comes before the high-water mark is raised.
+            // A crash in the middle of a write comes before the acknowledgement mark is raised.
             var marks = new HashMap<Path, byte[]>();
             for (Path mark : Disk.list(cluster.directory("n0").resolve("marks"))) {
                 marks.put(mark, Files.readAllBytes(mark));

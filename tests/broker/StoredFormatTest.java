@@ -13,11 +13,11 @@ import broker.api.ProducerSequence;
 import broker.api.TopicSettings;
 import broker.metadata.ClusterMetadata;
 import broker.metadata.Command;
+import broker.storage.AcknowledgementMark;
 import broker.storage.AppendEntry;
 import broker.storage.AppendEntry.Append;
 import broker.storage.Checkpoint;
 import broker.storage.Disk;
-import broker.storage.HighWaterMark;
 import broker.storage.PartitionLog;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -114,8 +114,8 @@ class StoredFormatTest {
     }
 
     @Test
-    void aHighWaterMark() throws IOException {
-        try (var mark = new HighWaterMark(directory.resolve("groups/g"))) {
+    void aAcknowledgementMark() throws IOException {
+        try (var mark = new AcknowledgementMark(directory.resolve("groups/g"))) {
             mark.raiseTo(7);
         }
         byte[] stored = Files.readAllBytes(directory.resolve("marks/g"));

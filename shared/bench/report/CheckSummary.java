@@ -25,7 +25,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A check as the table shows it and {@code --json} writes it. {@code docs/commands.adoc} lists each key. A figure that
+ * A check as the table shows it and {@code --json} writes it. {@code docs/formats.adoc} lists each key. A figure that
  * does not apply is null.
  */
 public record CheckSummary(

@@ -1,6 +1,6 @@
 package broker.raft;
 
-import broker.storage.HighWaterMark;
+import broker.storage.AcknowledgementMark;
 import broker.storage.RaftLogDirectory;
 import broker.testhook.TestHook;
 import java.io.IOException;
@@ -17,7 +17,7 @@ import org.apache.ratis.util.function.CheckedRunnable;
 
 /**
  * Uses the callbacks that Ratis gives a state machine to protect the group's Raft log: it forces the log's directory,
- * and keeps the {@link HighWaterMark} in step with the log.
+ * and keeps the {@link AcknowledgementMark} in step with the log.
  */
 public abstract class DurableStateMachine extends BaseStateMachine {
     /** How a state machine calls back into the broker. Neither method may block. */
@@ -31,7 +31,7 @@ public abstract class DurableStateMachine extends BaseStateMachine {
 
     private final Listener listener;
     private volatile RaftLogDirectory logDirectory;
-    private volatile HighWaterMark mark;
+    private volatile AcknowledgementMark mark;
     private volatile boolean isClosing;
 
     DurableStateMachine(Listener listener) {
@@ -43,7 +43,7 @@ public abstract class DurableStateMachine extends BaseStateMachine {
         super.initialize(server, id, storage);
         Path group = storage.getStorageDir().getRoot().toPath();
         logDirectory = new RaftLogDirectory(group);
-        mark = new HighWaterMark(group);
+        mark = new AcknowledgementMark(group);
     }
 
     /** Ratis calls this before it forces new entries to disk, and acknowledges none of them if it fails. */

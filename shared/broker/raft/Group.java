@@ -164,7 +164,7 @@ public final class Group {
                 .anyMatch(follower -> follower.peer().equals(peer) && follower.silentMillis() > time.toMillis());
     }
 
-    /** Forces the high-water mark, frees memory, and lets a group without a leader notice that a member is back. */
+    /** Forces the acknowledgement mark, frees memory, and lets a group without a leader notice that a member is back. */
     void maintain() throws IOException, ReflectiveOperationException {
         replicaOf(division).forceMark();
         // Ratis evicts when it starts a new log file. The old file is not yet on disk then, so it would stay cached.

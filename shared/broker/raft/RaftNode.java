@@ -60,7 +60,7 @@ public final class RaftNode implements Closeable {
 
     private static final Logger LOG = LoggerFactory.getLogger(RaftNode.class);
 
-    /** After a power failure, a high-water mark lags by this much, plus the time that its fsync takes. */
+    /** After a power failure, an acknowledgement mark lags by this much, plus the time that its fsync takes. */
     private static final long MAINTENANCE_INTERVAL_MILLIS = 500;
 
     private final ScheduledExecutorService timer;

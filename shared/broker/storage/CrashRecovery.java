@@ -21,7 +21,7 @@ public final class CrashRecovery {
 
     /** Does nothing for a group that has never existed. */
     public static void recover(Path group) throws IOException {
-        if (HighWaterMark.read(group).isPresent()) {
+        if (AcknowledgementMark.read(group).isPresent()) {
             requireExists(group);
             requireExists(group.resolve("current", "raft-meta")); // the term and the vote
         }

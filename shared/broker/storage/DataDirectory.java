@@ -29,7 +29,7 @@ import tools.jackson.databind.json.JsonMapper;
  * lock           locked by the running broker
  * joining        exists until the first start has completed
  * groups/UUID/   one Raft group: its log in current/, its checkpoint and segments in sm/
- * marks/UUID     the group's {@link HighWaterMark}, which also records that the group exists
+ * marks/UUID     the group's {@link AcknowledgementMark}, which also records that the group exists
  * </pre>
  */
 public final class DataDirectory implements Closeable {
@@ -200,7 +200,7 @@ public final class DataDirectory implements Closeable {
     /** Deletes a closed group. It is renamed first, so that a crash cannot leave half a replica behind. */
     public void deleteGroup(UUID id) throws IOException {
         Path deleted = groups().resolve(id + DELETED);
-        HighWaterMark.delete(group(id));
+        AcknowledgementMark.delete(group(id));
         Disk.rename(group(id), deleted);
         Disk.deleteRecursively(deleted);
     }
@@ -228,7 +228,7 @@ public final class DataDirectory implements Closeable {
     }
 
     private Path marks() {
-        return root.resolve(HighWaterMark.DIRECTORY);
+        return root.resolve(AcknowledgementMark.DIRECTORY);
     }
 
     private Path identityFile() {

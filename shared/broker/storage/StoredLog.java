@@ -11,12 +11,12 @@ public final class StoredLog {
     /**
      * Visits the entries after the group's checkpoint, in order.
      *
-     * @throws FatalException if the log has a bad entry or a gap, or ends below its {@link HighWaterMark}
+     * @throws FatalException if the log has a bad entry or a gap, or ends below its {@link AcknowledgementMark}
      */
     public static void replay(Path group, RaftLogFile.EntryVisitor visitor) throws IOException {
         long last = Checkpoint.readLatest(group.resolve("sm"), JsonNode.class)
                 .map(Checkpoint::index)
-                .orElse(HighWaterMark.NO_ENTRY);
+                .orElse(AcknowledgementMark.NO_ENTRY);
         for (RaftLogFile file : RaftLogFile.list(group)) {
             if (file.firstIndex() > last + 1) {
                 throw new DamageException(
@@ -30,7 +30,7 @@ public final class StoredLog {
             });
             last = Math.max(last, end.index());
         }
-        long promised = HighWaterMark.read(group).orElse(HighWaterMark.NO_ENTRY);
+        long promised = AcknowledgementMark.read(group).orElse(AcknowledgementMark.NO_ENTRY);
         if (last < promised) {
             throw new DamageException(group, "has lost the Raft entries " + (last + 1) + " to " + promised);
         }

@@ -21,7 +21,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * mark = version:int32 index:int64 crc32c:int32
  * </pre>
  */
-public final class HighWaterMark implements Closeable {
+public final class AcknowledgementMark implements Closeable {
     static final String DIRECTORY = "marks";
     static final long NO_ENTRY = -1;
 
@@ -34,7 +34,7 @@ public final class HighWaterMark implements Closeable {
     private long index;
 
     /** Opens the mark of the group with this directory, or creates it. */
-    public HighWaterMark(Path group) throws IOException {
+    public AcknowledgementMark(Path group) throws IOException {
         path = pathOf(group);
         if (!Files.exists(path)) {
             Disk.createDirectories(path.getParent());
