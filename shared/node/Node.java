@@ -36,7 +36,9 @@ public abstract class Node {
 
     public record InitOk() {}
 
+    @SuppressWarnings("this-escape") // The context only stores the reference until the node starts.
     private final NodeContext context = new NodeContext(this);
+
     private final FailureReports failures = new FailureReports(context);
     private final Timers timers = new Timers(context, failures);
     private final Dispatcher dispatcher = new Dispatcher(context, failures);
