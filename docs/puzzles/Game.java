@@ -197,7 +197,11 @@ final class Game {
         List<Move> moves = isFinished || verdict.isPresent()
                 ? List.of()
                 : List.copyOf(choices().keySet());
-        return new Position(fields, flights, callers.results(), verdict, moves);
+        var results = new ArrayList<>(callers.results());
+        if (!isFinished) {
+            engine.nodeIds().forEach(node -> network.lastUnheldReplyTo(node).ifPresent(results::add));
+        }
+        return new Position(fields, flights, results, verdict, moves);
     }
 
     /** It includes the verdict, which may depend on the order of moves that no node can tell apart. */

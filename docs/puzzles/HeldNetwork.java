@@ -126,6 +126,16 @@ final class HeldNetwork implements Transport {
         return received.getOrDefault(endpoint, List.of());
     }
 
+    /** Describes the last reply that reached a node without waiting for the reader, who would otherwise miss it. */
+    Optional<String> lastUnheldReplyTo(String node) {
+        return receivedBy(node).reversed().stream()
+                .filter(message ->
+                        message.body().has("in_reply_to") || message.type().endsWith("_reply"))
+                .filter(reply -> !heldTypes.contains(reply.type()))
+                .findFirst()
+                .map(reply -> "Last reply to " + node + ", from " + reply.src() + ": " + describe(reply));
+    }
+
     void noteInput(String endpoint, String input) {
         inputs.computeIfAbsent(endpoint, _ -> new StringBuilder()).append(input).append(' ');
     }

@@ -6,6 +6,7 @@ final class LoseAValue extends Puzzle {
         super("3c-flood-once.java", 3);
         goal("Make a node miss the value 7 for good.", "No value is lost", "The final reads of all nodes");
         hint("A node passes a value on only once. How many copies can ever be sent to n2?");
+        defence("The solution sends a value again and again, until the peer acknowledges it.");
         show("seen");
         hold("deliver", "gossip", "gossip_ok");
         client("Client", "n0", "broadcast 7");

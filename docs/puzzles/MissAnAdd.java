@@ -7,6 +7,7 @@ final class MissAnAdd extends Puzzle {
         goal("Make the final read at n1 miss an add.", "Each final read equals");
         hint("The store must show n1 everything up to n1's own last write, and nothing more. Which node should"
                 + " write last?");
+        defence("The solution writes to the store before each refresh, and so must be shown the latest sums.");
         show("sums");
         hold("read", "cas");
         client("Client", "n0", "add 3");

@@ -6,6 +6,7 @@ final class OvertakeACopy extends Puzzle {
         super("5b-offsets-replicated.java", 2);
         goal("Make the consumer skip a message.", "A poll begins with");
         hint("You need not deliver messages in order. Let the consumer poll while n0's log has a hole in the middle.");
+        defence("In the solution, one node owns the log, and stores a message as it assigns the offset.");
         show("logs");
         hold("replicate", "forward");
         client("Producer A", "n1", "send [[\"send\", \"k1\", 10]]", "send [[\"send\", \"k1\", 30]]");

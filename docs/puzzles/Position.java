@@ -7,7 +7,7 @@ import java.util.Optional;
  * All that the page shows after some moves.
  *
  * @param flights the messages that wait for the reader
- * @param results a line for each request that a client has made
+ * @param results a line for each request that a client has made, and for the last reply to each node
  */
 public record Position(
         List<Field> fields, List<Flight> flights, List<String> results, Optional<Verdict> verdict, List<Move> moves) {

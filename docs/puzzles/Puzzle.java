@@ -23,6 +23,7 @@ public abstract class Puzzle {
     final Map<Move.Kind, Integer> budget = new EnumMap<>(Move.Kind.class);
     String goal;
     String hint;
+    String defence = "";
     List<String> ruleBeginnings = List.of();
     List<String> fields = List.of();
     Set<String> heldTypes = Set.of();
@@ -47,6 +48,11 @@ public abstract class Puzzle {
 
     final void hint(String sentence) {
         hint = sentence;
+    }
+
+    /** Says why the solution withstands the moves that break the first attempt. */
+    final void defence(String sentence) {
+        defence = sentence;
     }
 
     /** Names the fields that the picture shows. */

@@ -6,6 +6,7 @@ final class SkipAMessage extends Puzzle {
         super("5c-unstable.java", 2);
         goal("Make the consumer skip a message.", "A poll begins with");
         hint("Get n1 to use an offset between two of n0's, and poll before n0 knows of it.");
+        defence("A poll of the solution holds a message back until the peer promises to use no lower offset.");
         show("clock", "logs", "peersByName[n0].promisedTime", "peersByName[n1].promisedTime");
         hold("news", "sync");
         client("Producer", "n0", "send [[\"send\", \"k1\", 10]]", "send [[\"send\", \"k1\", 30]]");

@@ -6,6 +6,7 @@ final class SplitTheReplicas extends Puzzle {
         super("6b-in-place.java", 2);
         goal("Make the replicas disagree for good, without dropping a message.", "The nodes share their writes");
         hint("Each replica keeps the write that reaches it last. Can that be a different write for each?");
+        defence("The solution keeps the write with the higher timestamp, whichever arrives last.");
         show("clock", "store");
         hold("write", "replicate");
         client("Client", "n0", "txn [[\"w\", 1, 10]]");

@@ -6,6 +6,7 @@ final class VoteTwice extends Puzzle {
         super("8c-forgets-vote.java", 3);
         goal("Make a node vote twice in one term.", "A node votes for one candidate");
         hint("Watch `votedFor` when a node that has voted restarts.");
+        defence("The solution has a vote on the disk before it replies.");
         show("currentTerm", "votedFor");
         hold("request_vote", "request_vote_reply", "append_entries");
         allowTimers(0, "n[02] electionTimer", "Time out");

@@ -5,6 +5,7 @@
  * @property {number} version
  * @property {string} goal
  * @property {string} hint
+ * @property {string} defence
  * @property {string[]} nodes
  * @property {string[]} cutLink two nodes, or none
  * @property {string[]} fields
@@ -27,13 +28,13 @@ class PuzzlePlayer {
   #walk;
   #radios;
   #design = FIRST_ATTEMPT;
-  #solved = element("span", { class: "puzzle-solved", hidden: "" }, "✓ Solved");
+  #solved = element("span", { class: "puzzle-solved", hidden: "" }, "✓ First attempt broken");
   #scope = element("p", { class: "puzzle-scope" });
   #moves = element("div", { class: "puzzle-moves", role: "group", "aria-label": "Your moves" });
-  #results = element("ul", { class: "puzzle-results", "aria-label": "What the clients saw" });
+  #results = element("ul", { class: "puzzle-results", "aria-label": "Replies, by recipient" });
   #status = element("div", { class: "puzzle-status", role: "status" });
   #undo = button("Undo", () => this.#go(this.#design, this.#walk.choices.slice(0, -1)));
-  #help = element("span", {}, button("Hint", () => this.#drawStatus(this.#data.hint)), button("Show me", () => this.#showNextMove()));
+  #help = element("span", {}, button("Hint", () => this.#showHint()), button("Show me", () => this.#showNextMove()));
 
   /**
    * @param {string} name
@@ -114,11 +115,15 @@ class PuzzlePlayer {
     }
   }
 
+  #showHint() {
+    this.#drawStatus(`${this.#walk.shortestWin() ? "" : "You cannot win from here, so undo or start again. "}${this.#data.hint}`);
+  }
+
   #showNextMove() {
     const choice = this.#walk.shortestWin()?.[0];
     this.#go(this.#design, choice === undefined ? [] : [...this.#walk.choices, choice]);
     if (!this.#walk.position.verdict) {
-      this.#drawStatus(`${choice === undefined ? "We are back at the start. " : ""}Press "Show me" again for the next move.`);
+      this.#drawStatus(`${choice === undefined ? "No further move wins, so we are back at the start. " : ""}Press "Show me" again for the next move.`);
     }
   }
 
@@ -132,7 +137,7 @@ class PuzzlePlayer {
     const shortest = new PuzzleWalk(graph, []).shortestWin();
     announce(this.#scope, shortest
       ? `The shortest win has ${counted(shortest.length, "move")}.`
-      : `We explored all ${formatCount(graph.positions.length)} positions, and none wins. That proves nothing beyond this budget of moves.`);
+      : `${this.#data.defence} We explored all ${formatCount(graph.positions.length)} positions, and none wins. That proves nothing beyond this budget of moves.`);
     setChildren(this.#results, position.results.map(index => element("li", {}, graph.results[index])));
     this.#drawMoves();
     this.#drawStatus("");
@@ -177,6 +182,7 @@ class PuzzlePlayer {
       verdict && element("div", { class: "puzzle-verdict" },
         element("p", {}, element("b", {}, `In ${counted(moves.length, "move")}, you broke this rule: `), withCode(verdict.rule)),
         element("p", {}, "The judge: ", verdict.evidence)),
+      verdict && element("p", { class: "puzzle-heading" }, "To share these moves, copy this page's address."),
       !verdict && next.length === 0 && element("p", { class: "puzzle-note" }, "The run is over, and the rule holds. Undo, or start again."),
       note !== "" && element("p", { class: "puzzle-note" }, withCode(note)),
       last !== undefined && element("p", { class: "puzzle-heading" }, `Move ${moves.length}: ${last.action} (${last.subject})`),
