@@ -14,7 +14,8 @@ proxy_for() {
   address=${2#http://}
   address=${address%/}
   case $address in
-    '' | *[!A-Za-z0-9.:_-]*) ;;
+    '') ;;
+    *[!A-Za-z0-9.:_-]*) say "$1_proxy is not http://HOST:PORT, so only a proxy in Maven's settings.xml is used" ;;
     *:*) printf ' %s' "-D$1.proxyHost=${address%:*}" "-D$1.proxyPort=${address##*:}" ;;
     *) printf ' %s' "-D$1.proxyHost=$address" "-D$1.proxyPort=80" ;;
   esac

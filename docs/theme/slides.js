@@ -78,7 +78,9 @@
     /** Goes on at the slide that was shown last. */
     open() {
       this.#dialog.showModal();
-      this.#draw();
+      if (!this.#stage.hasChildNodes()) {
+        this.#draw();
+      }
     }
 
     /**

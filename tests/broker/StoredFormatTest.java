@@ -114,7 +114,7 @@ class StoredFormatTest {
     }
 
     @Test
-    void aAcknowledgementMark() throws IOException {
+    void anAcknowledgementMark() throws IOException {
         try (var mark = new AcknowledgementMark(directory.resolve("groups/g"))) {
             mark.raiseTo(7);
         }
