@@ -33,8 +33,7 @@ final class BadSourceTest {
     void answersWithTheWrongRecord() throws IOException {
         var file = Check.echoNode(folder, "return m;");
         var line = Check.HANDLER_LINE - 1; // the compiler names the beginning of the statement
-        Check.shortly(file.toString())
-                .hasNoNodeWith(file + ":" + line + ": ", "EchoNode.Echo cannot be converted to EchoNode.EchoOk");
+        Check.shortly(file.toString()).hasNoNodeWith(file + ":" + line + ": ", "end it with `return new EchoOk(...);`");
     }
 
     /** What was compiled before says nothing of what is there now. */

@@ -1,5 +1,6 @@
 package workshop.watch;
 
+import bench.process.Children;
 import java.io.IOError;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -98,7 +99,7 @@ final class TerminalScreen implements Screen {
     private void suspend() {
         releaseTerminal();
         try {
-            new ProcessBuilder("sh", "-c", "kill -s TSTP 0").start().onExit().join();
+            Children.run(new ProcessBuilder("sh", "-c", "kill -s TSTP 0"));
         } catch (IOException e) {
             // A system without sh has no job control either.
         }
