@@ -156,6 +156,7 @@ public final class Watchdog {
     static Seen look(Loop loop, Seen before) {
         if (loop.turns() != before.turns) return Seen.at(loop.turns());
         var runner = loop.runner();
+        if (runner.filter(Starvation::holdsUp).isPresent()) return before;
         State state = runner.map(Thread::getState).orElse(State.NEW);
         if (runner.isEmpty() || !isOverdue(before, runner.get(), state) || isDebugged()) return before.again();
         if (before.wasStopped) {

@@ -13,7 +13,9 @@ import java.util.Optional;
 import java.util.PrimitiveIterator;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
+import node.Json;
 import node.Request;
+import tools.jackson.core.JacksonException;
 
 /**
  * A workload that sends generated requests, and requires the replies to be linearizable for a state machine.
@@ -68,6 +70,7 @@ public class MachineWorkload<Q> implements Workload<Exchange> {
                             + lastRequest.getClass().getName()
                             + "; give each request arrays and collections of its own");
                 }
+                requireSendable(request);
                 lastRequest = request;
                 lastFingerprint = Values.fingerprint(request);
                 return Exchange.of(request);
@@ -84,5 +87,15 @@ public class MachineWorkload<Q> implements Workload<Exchange> {
                         op.process() % options.concurrency(), op.action().reply());
             }
         };
+    }
+
+    private void requireSendable(Q request) {
+        try {
+            Json.MAPPER.writeValueAsString(request);
+        } catch (JacksonException e) {
+            throw new IllegalArgumentException(
+                    "the generator of " + name + " returned a request that cannot be sent: " + e.getOriginalMessage(),
+                    e);
+        }
     }
 }
