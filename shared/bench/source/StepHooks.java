@@ -5,60 +5,55 @@ public final class StepHooks {
     /** Follows one task. Its arguments are objects of the node's own classes. */
     public interface Listener {
         /** The task has assigned one of Raft's fields. A primitive value arrives as a {@code Long}. */
-        void assigned(String field, Object value);
+        default void assigned(String field, Object value) {}
 
         /** The task is about to put an entry into its log. This may be called more than once for the entry. */
-        void storing(long index, Object entry);
+        default void storing(long index, Object entry) {}
 
         /** The task has changed some map. */
-        void changedMap();
+        default void changedMap() {}
 
         /** A group's member is about to apply a command. */
-        void applying(Object command);
+        default void applying(Object command) {}
 
         /** The command's handler has returned, and so has not refused it. */
-        void replied(Object reply);
+        default void replied(Object reply) {}
 
-        void applied();
+        default void applied() {}
     }
 
     public static final ScopedValue<Listener> LISTENER = ScopedValue.newInstance();
 
+    private static final Listener NONE = new Listener() {};
+
     private StepHooks() {}
 
+    /** Returns the running task's listener, or one that does nothing. */
+    public static Listener listener() {
+        return LISTENER.orElse(NONE);
+    }
+
     public static void assigned(Object value, String field) {
-        if (LISTENER.isBound()) {
-            LISTENER.get().assigned(field, value);
-        }
+        listener().assigned(field, value);
     }
 
     public static void storing(long index, Object entry) {
-        if (LISTENER.isBound()) {
-            LISTENER.get().storing(index, entry);
-        }
+        listener().storing(index, entry);
     }
 
     public static void changedMap() {
-        if (LISTENER.isBound()) {
-            LISTENER.get().changedMap();
-        }
+        listener().changedMap();
     }
 
     public static void applying(Object command) {
-        if (LISTENER.isBound()) {
-            LISTENER.get().applying(command);
-        }
+        listener().applying(command);
     }
 
     public static void replied(Object reply) {
-        if (LISTENER.isBound()) {
-            LISTENER.get().replied(reply);
-        }
+        listener().replied(reply);
     }
 
     public static void applied() {
-        if (LISTENER.isBound()) {
-            LISTENER.get().applied();
-        }
+        listener().applied();
     }
 }

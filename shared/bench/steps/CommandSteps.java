@@ -21,7 +21,7 @@ final class CommandSteps {
         private Replica node;
         private String type;
         private JsonNode request;
-        private List<ShardState> before;
+        private final List<ShardState> before = new ArrayList<>();
         private Optional<Reflected> reply = Optional.empty();
         private List<Frame> firstChange = List.of();
     }
@@ -48,12 +48,12 @@ final class CommandSteps {
         this.story = referee.story();
     }
 
-    private static List<ShardState> shardsOf(Replica node) {
-        return ShardState.allOf(node.fields());
-    }
-
     private static List<ShardState.Summary> summariesOf(List<ShardState> shards) {
-        return shards.stream().map(ShardState::summary).toList();
+        var summaries = new ArrayList<ShardState.Summary>(shards.size());
+        for (ShardState shard : shards) {
+            summaries.add(shard.summary());
+        }
+        return summaries;
     }
 
     private static int groupOf(Replica node) {
@@ -62,7 +62,7 @@ final class CommandSteps {
 
     /** Called when a node has started, or may have installed a snapshot. */
     void restored(Replica node, NodeTask task) {
-        List<ShardState> shards = shardsOf(node);
+        List<ShardState> shards = node.shards();
         if (!summaries.containsKey(node.group())) {
             summaries.put(node.group(), new TreeMap<>(Map.of(0L, summariesOf(shards))));
             shards.stream()
@@ -101,15 +101,16 @@ final class CommandSteps {
         if (node.lastApplied() <= summaries.get(node.group()).lastKey()) {
             return;
         }
-        List<ShardState> shards = shardsOf(node);
+        List<ShardState> shards = node.shards();
         compare(node, shards, node.lastApplied() - 1, task);
         Reflected operation = command.get("operation");
         running = new Running();
         running.node = node;
         running.type = operation.text("name");
         running.request = new Reflected(operation.list("arguments").getFirst()).as(JsonNode.class);
-        running.before =
-                concernedBy(running, shards).stream().map(ShardState::copy).toList();
+        for (ShardState shard : concernedBy(running, shards)) {
+            running.before.add(shard.copy());
+        }
     }
 
     private static List<ShardState> concernedBy(Running command, List<ShardState> shards) {
@@ -125,7 +126,7 @@ final class CommandSteps {
             return;
         }
         for (ShardState before : running.before) {
-            ShardState now = shardsOf(running.node).get(before.number());
+            ShardState now = running.node.shards().get(before.number());
             if (now.move() != before.move()
                     || !now.differences(before).isEmpty()
                     || !now.decisions().equals(before.decisions())) {
@@ -144,7 +145,7 @@ final class CommandSteps {
                 && !transactions.attempt(id).decision().equals(decision.name())) {
             judge(
                     running,
-                    shardsOf(running.node).stream()
+                    running.node.shards().stream()
                             .map(shard -> shard.deciding(id, decision))
                             .toList(),
                     task);
@@ -166,7 +167,7 @@ final class CommandSteps {
         Running command = running;
         running = null;
         Replica node = command.node;
-        List<ShardState> after = shardsOf(node);
+        List<ShardState> after = node.shards();
         summaries.get(node.group()).put(node.lastApplied(), summariesOf(after));
         judge(command, after, task);
     }

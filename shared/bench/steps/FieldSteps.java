@@ -28,10 +28,7 @@ final class FieldSteps {
     }
 
     /** The field may belong to another object than the node, or have kept its value. */
-    void assigned(String field, Object value, NodeTask task) {
-        if (isKnown(field, value, task)) {
-            return;
-        }
+    void assigned(String field, NodeTask task) {
         node.reread(field);
         if (texts.containsKey(field)) {
             textAssigned(field, task);
@@ -51,17 +48,15 @@ final class FieldSteps {
     }
 
     /** Most assignments, such as those for a heartbeat, change nothing. Seeing that needs no reflection. */
-    private boolean isKnown(String field, Object value, NodeTask task) {
-        return switch (value) {
-            case Long index
-            when field.equals("matchIndex") ->
-                task.type().equals("append_entries_reply")
-                        && index.equals(matchIndexes.get(task.envelope().src()));
-            case Long number -> number.equals(numbers.get(field));
-            case Enum<?> constant -> constant.name().equals(texts.get(field));
-            case String text -> text.equals(texts.get(field));
-            case null, default -> false;
-        };
+    boolean isKnown(String field, Object value, NodeTask task) {
+        if (value instanceof Long number) {
+            return field.equals("matchIndex")
+                    ? task.type().equals("append_entries_reply")
+                            && number.equals(matchIndexes.get(task.envelope().src()))
+                    : number.equals(numbers.get(field));
+        }
+        String known = texts.get(field);
+        return known != null && known.equals(value instanceof Enum<?> constant ? constant.name() : value);
     }
 
     private void textAssigned(String field, NodeTask task) {
@@ -202,8 +197,12 @@ final class FieldSteps {
         }
     }
 
+    boolean isSettled() {
+        return unsettled.isEmpty();
+    }
+
     private void settle() {
-        if (!unsettled.isEmpty()) {
+        if (!isSettled()) {
             unsettled.values().forEach(Runnable::run);
             unsettled.clear();
         }

@@ -2,6 +2,7 @@ package bench.steps;
 
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -58,6 +59,10 @@ final class Reflected {
 
     boolean has(String field) {
         return members().fields().containsKey(field);
+    }
+
+    boolean isFinal(String field) {
+        return has(field) && Modifier.isFinal(members().fields().get(field).getModifiers());
     }
 
     Reflected get(String name) {

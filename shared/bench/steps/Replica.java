@@ -10,14 +10,22 @@ import java.util.TreeSet;
 
 /** One incarnation of a node: its fields, and the votes and acknowledgements that it has really received. */
 final class Replica {
+    /** What the node has received in one term. */
+    private static final class Received {
+        private final Set<String> voters = new HashSet<>();
+        private final Map<String, Long> acknowledged = new HashMap<>();
+        private long lastOfferedIndex;
+        private boolean hasWon;
+    }
+
     private final String id;
     private final Reflected fields;
     private final Log log;
+    private final ShardReader shards;
     private final Group group;
     private final Promises promises;
-    private final Map<Long, Long> offeredByTerm = new HashMap<>();
-    private final Map<Long, Set<String>> votersByTerm = new HashMap<>();
-    private final Map<Long, Map<String, Long>> acknowledgedByTermWon = new HashMap<>();
+    private final Map<Long, Received> receivedByTerm = new HashMap<>();
+    private Received current;
     private long term;
     private long commitIndex;
     private boolean isLeader;
@@ -26,6 +34,7 @@ final class Replica {
         this.id = id;
         this.fields = fields;
         this.log = log;
+        this.shards = new ShardReader(fields);
         this.group = group;
         this.promises = promises;
         List.of("currentTerm", "commitIndex", "role").forEach(this::reread);
@@ -35,6 +44,7 @@ final class Replica {
     void reread(String field) {
         if (field.equals("currentTerm")) {
             term = fields.number(field);
+            current = receivedByTerm.computeIfAbsent(term, _ -> new Received());
         } else if (field.equals("commitIndex") && log instanceof MemoryLog) {
             commitIndex = fields.number(field);
         } else if (field.equals("role")) {
@@ -52,6 +62,11 @@ final class Replica {
 
     Log log() {
         return log;
+    }
+
+    /** Only the nodes of stage 9 have shards. */
+    List<ShardState> shards() {
+        return shards.read();
     }
 
     Group group() {
@@ -82,13 +97,17 @@ final class Replica {
         return fields.number("lastApplied");
     }
 
+    private Received receivedIn(long someTerm) {
+        return someTerm == term ? current : receivedByTerm.computeIfAbsent(someTerm, _ -> new Received());
+    }
+
     void receivedVote(long term, String voter) {
-        votersByTerm.computeIfAbsent(term, _ -> new HashSet<>()).add(voter);
+        receivedIn(term).voters.add(voter);
     }
 
     /** Returns the nodes that have voted for this one in its current term. */
     Set<String> voters() {
-        var voters = new TreeSet<>(votersByTerm.getOrDefault(term(), Set.of()));
+        var voters = new TreeSet<>(current.voters);
         if (ballot().candidate().equals(id)
                 || promises.ballotIn(term()).candidate().equals(id)) {
             voters.add(id);
@@ -97,32 +116,33 @@ final class Replica {
     }
 
     void receivedEntries(long term, long lastIndex) {
-        offeredByTerm.merge(term, lastIndex, Math::max);
+        Received received = receivedIn(term);
+        received.lastOfferedIndex = Math.max(received.lastOfferedIndex, lastIndex);
     }
 
     /** Whether the node has any grounds to think that the leader of its term has this entry too. */
     boolean hasHeardOf(Position entry) {
-        return entry.term() == term()
-                || entry.index() <= Math.max(commitIndex(), offeredByTerm.getOrDefault(term(), 0L));
+        return entry.term() == term() || entry.index() <= Math.max(commitIndex(), current.lastOfferedIndex);
     }
 
     void won() {
-        acknowledgedByTermWon.putIfAbsent(term(), new HashMap<>());
+        current.hasWon = true;
         group.elected(id, term(), log.last());
     }
 
     boolean hasWon(long term) {
-        return acknowledgedByTermWon.containsKey(term);
+        return receivedIn(term).hasWon;
     }
 
     void receivedAcknowledgement(long term, String follower, long index) {
-        if (hasWon(term)) {
-            acknowledgedByTermWon.get(term).merge(follower, index, Math::max);
+        Received received = receivedIn(term);
+        if (received.hasWon && index > received.acknowledged.getOrDefault(follower, 0L)) {
+            received.acknowledged.put(follower, index);
         }
     }
 
     long acknowledgedBy(String follower) {
-        return acknowledgedByTermWon.getOrDefault(term(), Map.of()).getOrDefault(follower, 0L);
+        return current.acknowledged.getOrDefault(follower, 0L);
     }
 
     /** Returns the committed configuration and any later ones. Designs differ in which of them they act on. */

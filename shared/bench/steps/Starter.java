@@ -2,7 +2,9 @@ package bench.steps;
 
 import java.lang.reflect.RecordComponent;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import node.Node;
 import node.Notice;
@@ -34,6 +36,17 @@ enum Starter {
     static final Set<String> COMMAND_TYPES =
             Set.of("execute", "locate", "freeze", "install", "delete", "prepare", "decide", "commit_at_once");
 
+    /** For a node's class, the fields of each notice that it declares or inherits, by the record's name. */
+    private static final ClassValue<Map<String, List<String>>> NOTICES = new ClassValue<>() {
+        @Override
+        protected Map<String, List<String>> computeValue(Class<?> node) {
+            return Stream.<Class<?>>iterate(node, type -> type != Node.class, Class::getSuperclass)
+                    .flatMap(type -> Stream.of(type.getDeclaredClasses()))
+                    .filter(Class::isRecord)
+                    .collect(Collectors.toMap(Class::getSimpleName, Starter::fieldsIfNotice, (own, _) -> own));
+        }
+    };
+
     /** A further field could turn a vote into a pre-vote, but does not change what an acknowledgement means. */
     static void requireMessages(Node node, boolean hasLog) {
         List<String> request = fieldsOf(node, "RequestVote");
@@ -48,13 +61,14 @@ enum Starter {
     }
 
     private static List<String> fieldsOf(Node node, String notice) {
-        return Stream.<Class<?>>iterate(node.getClass(), type -> type != Node.class, Class::getSuperclass)
-                .flatMap(type -> Stream.of(type.getDeclaredClasses()))
-                .filter(type -> type.getSimpleName().equals(notice) && type.isRecord())
-                .limit(1)
-                .filter(Notice.class::isAssignableFrom)
-                .flatMap(type -> Stream.of(type.getRecordComponents()))
-                .map(RecordComponent::getName)
-                .toList();
+        return NOTICES.get(node.getClass()).getOrDefault(notice, List.of());
+    }
+
+    private static List<String> fieldsIfNotice(Class<?> record) {
+        return Notice.class.isAssignableFrom(record)
+                ? Stream.of(record.getRecordComponents())
+                        .map(RecordComponent::getName)
+                        .toList()
+                : List.of();
     }
 }

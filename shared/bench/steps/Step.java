@@ -82,7 +82,7 @@ sealed interface Step
 
     record Elected(Replica node) implements OfElection {}
 
-    /** The node sends a message that only a leader sends. */
+    /** The node begins to send messages that only the leader of this term sends. */
     record Led(Replica node, String type, long term) implements OfElection {}
 
     /** A task has ended after the term or the vote changed. Until then, related fields may disagree. */

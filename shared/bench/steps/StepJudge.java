@@ -118,50 +118,44 @@ public final class StepJudge implements NodeObserver {
         } finally {
             hooks.applied();
         }
-        hooks.look(node -> {
-            node.fields().ended(task);
-            if (commands.isPresent() && task.mayRestoreSnapshot()) {
-                commands.get().restored(node.node(), task);
-            }
-        });
-    }
-
-    private static Optional<TaskHooks> runningTask() {
-        return StepHooks.LISTENER.isBound() ? Optional.of((TaskHooks) StepHooks.LISTENER.get()) : Optional.empty();
+        hooks.ended();
     }
 
     @Override
     public void sent(Envelope message) {
-        runningTask()
-                .ifPresent(hooks -> hooks.look(node -> {
-                    node.messages().sent(message, hooks.task);
-                    if (commands.isPresent() && message.involvesClient()) {
-                        commands.get().repliedToClient(message, hooks.task);
-                    }
-                }));
+        if (StepHooks.listener() instanceof TaskHooks hooks) {
+            hooks.look(node -> {
+                node.messages().sent(message, hooks.task);
+                if (commands.isPresent() && message.involvesClient()) {
+                    commands.get().repliedToClient(message, hooks.task);
+                }
+            });
+        }
     }
 
     @Override
     public void declaring(String name, Object value) {
-        runningTask()
-                .ifPresent(hooks -> hooks.look(node -> {
-                    node.fields().declaring(name, value, hooks.task);
-                    commands.ifPresent(steps -> steps.declaring(name, value, hooks.task));
-                }));
+        if (StepHooks.listener() instanceof TaskHooks hooks) {
+            hooks.look(node -> {
+                node.fields().declaring(name, value, hooks.task);
+                commands.ifPresent(steps -> steps.declaring(name, value, hooks.task));
+            });
+        }
     }
 
     @Override
     public void replacing(String file, byte[] contents) {
-        runningTask()
-                .ifPresent(hooks -> hooks.look(node -> {
-                    var replacement = new SavedState();
-                    replacement.read(contents);
-                    requireStarterFile(file, replacement);
-                    if (referee.story().isKept()) {
-                        referee.story().add(hooks.task.note("replaces " + file, Optional.empty()), List.of());
-                    }
-                    referee.judge(new Step.FileReplaced(node.node(), replacement));
-                }));
+        if (StepHooks.listener() instanceof TaskHooks hooks) {
+            hooks.look(node -> {
+                var replacement = new SavedState();
+                replacement.read(contents);
+                requireStarterFile(file, replacement);
+                if (referee.story().isKept()) {
+                    referee.story().add(hooks.task.note("replaces " + file, Optional.empty()), List.of());
+                }
+                referee.judge(new Step.FileReplaced(node.node(), replacement));
+            });
+        }
     }
 
     @Override
@@ -210,9 +204,25 @@ public final class StepJudge implements NodeObserver {
             }
         }
 
+        void ended() {
+            Watched watched = incarnation.watched;
+            if (watched != null && watched.fields().isSettled() && !task.mayRestoreSnapshot()) {
+                return;
+            }
+            look(node -> {
+                node.fields().ended(task);
+                if (commands.isPresent() && task.mayRestoreSnapshot()) {
+                    commands.get().restored(node.node(), task);
+                }
+            });
+        }
+
         @Override
         public void assigned(String field, Object value) {
-            look(node -> node.fields().assigned(field, value, task));
+            Watched watched = incarnation.watched;
+            if (watched == null || !watched.fields().isKnown(field, value, task)) {
+                look(node -> node.fields().assigned(field, task));
+            }
         }
 
         @Override

@@ -1,12 +1,13 @@
 package bench.steps;
 
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.MissingNode;
 
@@ -41,6 +42,7 @@ final class Transactions {
     final class Attempt {
         private final String id;
         private final Set<JsonNode> steps = new LinkedHashSet<>();
+        private final Map<Integer, List<JsonNode>> appendsByShard = new HashMap<>();
         private final Set<Integer> yesVotes = new HashSet<>();
         private JsonNode committedAtOnce = MissingNode.getInstance();
         private String decision = "";
@@ -57,8 +59,11 @@ final class Transactions {
         /** A command may carry only one shard's part of the steps. */
         void includes(JsonNode someSteps) {
             for (JsonNode step : someSteps) {
-                steps.add(step);
-                if (isAppend(step)) {
+                boolean isNew = steps.add(step);
+                if (isNew && isAppend(step)) {
+                    appendsByShard
+                            .computeIfAbsent(shardOf(step), _ -> new ArrayList<>())
+                            .add(step);
                     byAppend.computeIfAbsent(step, _ -> new LinkedHashSet<>()).add(this);
                 }
             }
@@ -107,18 +112,18 @@ final class Transactions {
                                     || (!isAppend(step) && yesVotes.contains(shardOf(step))));
         }
 
-        private Stream<JsonNode> appendsTo(int shard) {
-            return steps.stream().filter(step -> isAppend(step) && shardOf(step) == shard);
+        private List<JsonNode> appendsTo(int shard) {
+            return appendsByShard.getOrDefault(shard, List.of());
         }
 
         boolean writesTo(int shard) {
-            return appendsTo(shard).findAny().isPresent();
+            return !appendsTo(shard).isEmpty();
         }
 
         /** Two transactions that only read a key may share its lock. */
         boolean conflictsWith(Attempt other, int shard) {
-            return appendsTo(shard).anyMatch(other::usesKeyOf)
-                    || other.appendsTo(shard).anyMatch(this::usesKeyOf);
+            return appendsTo(shard).stream().anyMatch(other::usesKeyOf)
+                    || other.appendsTo(shard).stream().anyMatch(this::usesKeyOf);
         }
 
         private boolean usesKeyOf(JsonNode other) {
@@ -127,14 +132,17 @@ final class Transactions {
 
         /** Whether the shard has each of the appended elements so many times. It ignores those that were retried. */
         boolean isWrittenTo(ShardState shard, int times) {
-            return appendsTo(shard.number())
-                    .filter(append -> byAppend.get(append).size() == 1)
-                    .allMatch(append -> occurrences(append, shard) == times);
+            for (JsonNode append : appendsTo(shard.number())) {
+                if (occurrences(append, shard) != times && byAppend.get(append).size() == 1) {
+                    return false;
+                }
+            }
+            return true;
         }
 
-        private static long occurrences(JsonNode append, ShardState shard) {
+        private static int occurrences(JsonNode append, ShardState shard) {
             return shard.values().get(append.path(1)) instanceof JsonNode list
-                    ? list.valueStream().filter(append.path(2)::equals).count()
+                    ? Collections.frequency(list.values(), append.path(2))
                     : 0;
         }
     }

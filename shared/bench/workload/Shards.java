@@ -4,6 +4,7 @@ import bench.checker.linearizable.Exchange;
 import bench.checker.linearizable.KvStore;
 import bench.checker.txn.MicroOp;
 import bench.checker.txn.Txn;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -13,6 +14,7 @@ public final class Shards {
     public static final int COUNT = 6;
 
     private static final int GROUP_SIZE = 3;
+    private static final long MAX_KEY = 999_999_999_999_999_999L;
     private static final Pattern KEY = Pattern.compile("0|[1-9][0-9]{0,17}");
 
     private Shards() {}
@@ -44,13 +46,21 @@ public final class Shards {
     public static List<Long> keysOf(Object action) {
         return switch (action) {
             case Exchange(KvStore.Command command, Object _) -> List.of(parse(command.key()));
-            case Txn(List<MicroOp> steps) ->
-                steps.stream()
-                        .map(step -> parse(step.key().toString()))
-                        .distinct()
-                        .toList();
+            case Txn(List<MicroOp> steps) -> distinctKeys(steps);
             default -> List.of();
         };
+    }
+
+    private static List<Long> distinctKeys(List<MicroOp> steps) {
+        var keys = new LinkedHashSet<Long>();
+        for (MicroOp step : steps) {
+            keys.add(numberOf(step.key()));
+        }
+        return List.copyOf(keys);
+    }
+
+    private static long numberOf(Object key) {
+        return key instanceof Long number && number >= 0 && number <= MAX_KEY ? number : parse(key.toString());
     }
 
     private static long parse(String key) {
