@@ -1,5 +1,6 @@
 package raft;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static testing.Texts.assertContains;
 
 import cli.Check;
@@ -58,9 +59,43 @@ class StepRulesTest {
     }
 
     @Test
+    @FullRun
+    void aContradictedCommitShowsWhereBothEntriesCameFrom() {
+        Check check = Check.line("check challenges/variants/8e-switches-at-once.java --strict --stress --seed 2");
+
+        check.failsWith("stores entry 13 of term 1\n", "commitIndex 12 -> 13", "stores entry 13 of term 16");
+        long forwards =
+                check.out().lines().filter(line -> line.contains(" forward ")).count();
+        assertEquals(1, forwards, "a handler that awaits has still received only one message");
+    }
+
+    @Test
+    @FullRun
+    void aShardMayReplaceItsMaps() throws IOException {
+        EditedSolution.of("9c")
+                .replacing("final Map<String, Transaction> prepared", "Map<String, Transaction> prepared")
+                .replacing(
+                        "shard.prepared.put(",
+                        "shard.prepared = new java.util.TreeMap<>(shard.prepared); shard.prepared.put(")
+                .check(workspace, "--seed", "5")
+                .passes()
+                .omits("rule");
+    }
+
+    @Test
     void furtherMessagesLeaveOutOnlyTheRulesThatCountMessages() {
         Check.line("check challenges/variants/8a-pre-vote.java --strict --seed 8")
                 .passesWith("1 of the 5 step rules did not apply, because the nodes send messages of their own");
+    }
+
+    /** Joint consensus relies on this. */
+    @Test
+    @FullRun
+    void anotherFormOfConfigurationLeavesOutTheRulesAboutMembers() throws IOException {
+        EditedSolution.of("8e")
+                .replacing("\"configure\"", "\"joint\"")
+                .check(workspace, "--strict", "--seed", "1")
+                .passesWith("7 of the 24 step rules did not apply, because the nodes put operations of their own");
     }
 
     @Test

@@ -121,10 +121,11 @@ record RuleStory(Violation violation, EventGraph graph, QuotedLines source) {
     }
 
     /** A duplicate has the same envelope as its original, but starts a task at another time. */
-    private static boolean isContinuation(Note note, List<Note> earlier) {
+    private boolean isContinuation(Note note, List<Note> earlier) {
         return earlier.stream()
                 .anyMatch(other -> other.message().equals(note.message())
-                        && (other.timeNanos() == note.timeNanos() || note.sent().isPresent()));
+                        && (arrivalNanos(other) == arrivalNanos(note)
+                                || note.sent().isPresent()));
     }
 
     private void addEffect(Note note, List<Line> lines) {

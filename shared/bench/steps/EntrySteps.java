@@ -14,7 +14,7 @@ record EntrySteps(Replica node, Referee referee, FieldSteps fields, boolean memb
         Entry entry = read(index, stored);
         if (referee.story().isKept()) {
             String verb = index <= node.log().lastIndex() ? "cuts its log to store " : "stores ";
-            List<String> topics = task.isRecovery() ? List.of() : List.of(Story.log(node.id()));
+            List<String> topics = task.isRecovery() ? List.of() : topicsOf(entry.position());
             referee.story().add(task.note(verb + entry.position(), Optional.empty()), topics);
         }
         if (task.isRecovery()) {
@@ -29,6 +29,12 @@ record EntrySteps(Replica node, Referee referee, FieldSteps fields, boolean memb
             created(entry);
         }
         node.promises().releaseAfter(entry.previous());
+    }
+
+    private List<String> topicsOf(Position entry) {
+        return node.group().original(entry).isPresent()
+                ? List.of(Story.log(node.id()))
+                : List.of(Story.log(node.id()), Story.entry(node.group(), entry));
     }
 
     private static Position endOfMessage(NodeTask task) {

@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /** Turns the changes of one incarnation's Raft fields into steps. */
 final class FieldSteps {
@@ -67,9 +69,7 @@ final class FieldSteps {
         }
         String change = field + " " + before + " -> " + after;
         if (story.isKept()) {
-            story.add(
-                    task.note(change, Optional.empty()),
-                    field.equals("leader") ? List.of() : List.of(Story.elections(node.id())));
+            story.add(task.note(change, Optional.empty()), topicsOf(field, task));
         }
         reacted(task, field);
         if (field.equals("votedFor")) {
@@ -101,10 +101,24 @@ final class FieldSteps {
     }
 
     private List<String> topicsOf(String field, NodeTask task) {
-        if (field.equals("lastIncludedIndex") && task.mayRestoreSnapshot()) {
-            return List.of(Story.log(node.id()), Story.restorations(node.id()));
-        }
-        return List.of(field.equals("currentTerm") ? Story.elections(node.id()) : Story.log(node.id()));
+        String elections = Story.elections(node.id());
+        String log = Story.log(node.id());
+        return switch (field) {
+            case "leader" -> List.of();
+            case "role" ->
+                node.isLeader() ? List.of(elections, Story.victory(node.group(), node.term())) : List.of(elections);
+            case "commitIndex" ->
+                Stream.concat(Stream.of(log), topicsOfFirstCommits()).toList();
+            case "lastIncludedIndex" ->
+                task.mayRestoreSnapshot() ? List.of(log, Story.restorations(node.id())) : List.of(log);
+            default -> List.of(elections);
+        };
+    }
+
+    private Stream<String> topicsOfFirstCommits() {
+        long last = Math.min(node.commitIndex(), node.log().lastIndex());
+        return LongStream.rangeClosed(node.group().commitIndex() + 1, last)
+                .mapToObj(index -> Story.entry(node.group(), node.log().at(index)));
     }
 
     /** While a node restores a snapshot, from a message of any type, its log may still lag behind its commit index. */

@@ -159,6 +159,20 @@ sealed interface Step
         Position known() {
             return node.group().committedAt(Math.min(index, node.group().commitIndex()));
         }
+
+        /** A leader that contradicts an earlier commit is explained by where the two entries came from. */
+        @Override
+        public List<String> topics() {
+            if (!node.hasWon(node.term()) || node.log().has(known())) {
+                return OfLog.super.topics();
+            }
+            Position own = node.log().at(known().index());
+            return List.of(
+                    Story.entry(node.group(), known()),
+                    Story.victory(node.group(), own.term()),
+                    Story.entry(node.group(), own),
+                    Story.victory(node.group(), node.term()));
+        }
     }
 
     /** A task has ended after the node took or restored a snapshot. */

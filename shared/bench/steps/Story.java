@@ -31,6 +31,14 @@ final class Story {
         return "log of " + node;
     }
 
+    static String victory(Group group, long term) {
+        return "victory in term " + term + " among " + group.membersAt(0);
+    }
+
+    static String entry(Group group, Position entry) {
+        return "creation and first commit of " + entry + " among " + group.membersAt(0);
+    }
+
     static String restorations(String node) {
         return "restarts and snapshots of " + node;
     }

@@ -91,6 +91,8 @@ final class RaftTasks {
                     "An `add_member` does not succeed for a node that is not running, or before the node has the data.",
                     "no catch-up"),
             allows("A node may refuse a change while another is under way."),
+            allows("Joint consensus, if the joint configuration has an operation or a field of its own in the log."
+                    + " The step rules about members and majorities then do not apply."),
             notChecked("That a new member has the data, unless its files hold numbers as text."));
 
     static final List<Task> ALL = List.of(ELECTION, LOG, PERSISTENCE, SNAPSHOTS, MEMBERSHIP);
