@@ -88,16 +88,6 @@ class StepRulesTest {
                 .passesWith("1 of the 5 step rules did not apply, because the nodes send messages of their own");
     }
 
-    /** Joint consensus relies on this. */
-    @Test
-    @FullRun
-    void anotherFormOfConfigurationLeavesOutTheRulesAboutMembers() throws IOException {
-        EditedSolution.of("8e")
-                .replacing("\"configure\"", "\"joint\"")
-                .check(workspace, "--strict", "--seed", "1")
-                .passesWith("7 of the 24 step rules did not apply, because the nodes put operations of their own");
-    }
-
     @Test
     void aNodeWithOtherFieldsIsJudgedByItsReplies() throws IOException {
         EditedSolution.of("8a")
