@@ -21,7 +21,7 @@ final class CommandSteps {
         private Replica node;
         private String type;
         private JsonNode request;
-        private final List<ShardState> before = new ArrayList<>();
+        private List<ShardState> before;
         private Optional<Reflected> reply = Optional.empty();
         private List<Frame> firstChange = List.of();
     }
@@ -48,12 +48,12 @@ final class CommandSteps {
         this.story = referee.story();
     }
 
+    private static List<ShardState> shardsOf(Replica node) {
+        return ShardState.allOf(node.fields());
+    }
+
     private static List<ShardState.Summary> summariesOf(List<ShardState> shards) {
-        var summaries = new ArrayList<ShardState.Summary>(shards.size());
-        for (ShardState shard : shards) {
-            summaries.add(shard.summary());
-        }
-        return summaries;
+        return shards.stream().map(ShardState::summary).toList();
     }
 
     private static int groupOf(Replica node) {
@@ -62,7 +62,7 @@ final class CommandSteps {
 
     /** Called when a node has started, or may have installed a snapshot. */
     void restored(Replica node, NodeTask task) {
-        List<ShardState> shards = node.shards();
+        List<ShardState> shards = shardsOf(node);
         if (!summaries.containsKey(node.group())) {
             summaries.put(node.group(), new TreeMap<>(Map.of(0L, summariesOf(shards))));
             shards.stream()
@@ -101,16 +101,15 @@ final class CommandSteps {
         if (node.lastApplied() <= summaries.get(node.group()).lastKey()) {
             return;
         }
-        List<ShardState> shards = node.shards();
+        List<ShardState> shards = shardsOf(node);
         compare(node, shards, node.lastApplied() - 1, task);
         Reflected operation = command.get("operation");
         running = new Running();
         running.node = node;
         running.type = operation.text("name");
         running.request = new Reflected(operation.list("arguments").getFirst()).as(JsonNode.class);
-        for (ShardState shard : concernedBy(running, shards)) {
-            running.before.add(shard.copy());
-        }
+        running.before =
+                concernedBy(running, shards).stream().map(ShardState::copy).toList();
     }
 
     private static List<ShardState> concernedBy(Running command, List<ShardState> shards) {
@@ -126,7 +125,7 @@ final class CommandSteps {
             return;
         }
         for (ShardState before : running.before) {
-            ShardState now = running.node.shards().get(before.number());
+            ShardState now = shardsOf(running.node).get(before.number());
             if (now.move() != before.move()
                     || !now.differences(before).isEmpty()
                     || !now.decisions().equals(before.decisions())) {
@@ -145,7 +144,7 @@ final class CommandSteps {
                 && !transactions.attempt(id).decision().equals(decision.name())) {
             judge(
                     running,
-                    running.node.shards().stream()
+                    shardsOf(running.node).stream()
                             .map(shard -> shard.deciding(id, decision))
                             .toList(),
                     task);
@@ -167,7 +166,7 @@ final class CommandSteps {
         Running command = running;
         running = null;
         Replica node = command.node;
-        List<ShardState> after = node.shards();
+        List<ShardState> after = shardsOf(node);
         summaries.get(node.group()).put(node.lastApplied(), summariesOf(after));
         judge(command, after, task);
     }

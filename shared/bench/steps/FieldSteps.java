@@ -51,14 +51,16 @@ final class FieldSteps {
 
     /** Most assignments, such as those for a heartbeat, change nothing. Seeing that needs no reflection. */
     boolean isKnown(String field, Object value, NodeTask task) {
-        if (value instanceof Long number) {
-            return field.equals("matchIndex")
-                    ? task.type().equals("append_entries_reply")
-                            && number.equals(matchIndexes.get(task.envelope().src()))
-                    : number.equals(numbers.get(field));
-        }
-        String known = texts.get(field);
-        return known != null && known.equals(value instanceof Enum<?> constant ? constant.name() : value);
+        return switch (value) {
+            case Long index
+            when field.equals("matchIndex") ->
+                task.type().equals("append_entries_reply")
+                        && index.equals(matchIndexes.get(task.envelope().src()));
+            case Long number -> number.equals(numbers.get(field));
+            case Enum<?> constant -> constant.name().equals(texts.get(field));
+            case String text -> text.equals(texts.get(field));
+            case null, default -> false;
+        };
     }
 
     private void textAssigned(String field, NodeTask task) {

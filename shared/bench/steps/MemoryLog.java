@@ -8,11 +8,6 @@ final class MemoryLog implements Log {
     private Position base;
     private List<?> entries;
 
-    /** Nearly every rule asks for the newest entry, and a record's term cannot change. */
-    private Object lastRead;
-
-    private long termOfLastRead;
-
     MemoryLog(Reflected log) {
         this.log = log;
         reread();
@@ -36,11 +31,6 @@ final class MemoryLog implements Log {
 
     @Override
     public long termAtOffset(int offset) {
-        Object entry = entries.get(offset);
-        if (entry != lastRead || !(entry instanceof Record)) {
-            termOfLastRead = new Reflected(entry).number("term");
-            lastRead = entry;
-        }
-        return termOfLastRead;
+        return new Reflected(entries.get(offset)).number("term");
     }
 }

@@ -14,8 +14,6 @@ final class MessageSteps {
     /** An idle follower repeats this with every heartbeat, which promises nothing new. */
     private Step.Acknowledged lastAcknowledgement;
 
-    private long lastTermLed = Long.MIN_VALUE;
-
     MessageSteps(Replica node, Referee referee, FieldSteps fields) {
         this.node = node;
         this.referee = referee;
@@ -60,10 +58,7 @@ final class MessageSteps {
         long term = body.path("term").asLong(node.term());
         if (Starter.LEADER_TYPES.contains(type)) {
             note(task, "sends a leader's message", Optional.of(sent), List.of());
-            if (term != lastTermLed) {
-                lastTermLed = term;
-                referee.judge(new Step.Led(node, type, term));
-            }
+            referee.judge(new Step.Led(node, type, term));
         } else if (type.equals("append_entries_reply") && body.path("success").asBoolean(false)) {
             acknowledged(term, body.path("match_index").asLong(0), sent, task);
         } else if (type.equals("request_vote")) {

@@ -2,7 +2,6 @@ package bench.steps;
 
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
-import java.lang.reflect.Modifier;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -59,10 +58,6 @@ final class Reflected {
 
     boolean has(String field) {
         return members().fields().containsKey(field);
-    }
-
-    boolean isFinal(String field) {
-        return has(field) && Modifier.isFinal(members().fields().get(field).getModifiers());
     }
 
     Reflected get(String name) {

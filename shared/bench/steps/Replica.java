@@ -10,7 +10,7 @@ import java.util.TreeSet;
 
 /** One incarnation of a node: its fields, and the votes and acknowledgements that it has really received. */
 final class Replica {
-    /** What the node has received in one term. */
+    /** What the node has received in one term, and whether it has won that term. */
     private static final class Received {
         private final Set<String> voters = new HashSet<>();
         private final Map<String, Long> acknowledged = new HashMap<>();
@@ -21,7 +21,6 @@ final class Replica {
     private final String id;
     private final Reflected fields;
     private final Log log;
-    private final ShardReader shards;
     private final Group group;
     private final Promises promises;
     private final Map<Long, Received> receivedByTerm = new HashMap<>();
@@ -34,7 +33,6 @@ final class Replica {
         this.id = id;
         this.fields = fields;
         this.log = log;
-        this.shards = new ShardReader(fields);
         this.group = group;
         this.promises = promises;
         List.of("currentTerm", "commitIndex", "role").forEach(this::reread);
@@ -62,11 +60,6 @@ final class Replica {
 
     Log log() {
         return log;
-    }
-
-    /** Only the nodes of stage 9 have shards. */
-    List<ShardState> shards() {
-        return shards.read();
     }
 
     Group group() {

@@ -3,7 +3,6 @@ package bench.steps;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -12,31 +11,13 @@ final class SavedState implements Log {
     static final String FILE = "raft.wal";
 
     private static final String HEADER = "write-ahead log, format 1";
+    private static final int MAX_READ_CHARACTERS = 200;
+    private static final Pattern ENTRY =
+            Pattern.compile("\\w+ log_entry \\{\"index\":(\\d{1,18}),\"entry\":\\{\"term\":(\\d{1,18}),");
     private static final Pattern VOTE =
             Pattern.compile("\\w+ term_and_vote \\{\"term\":(\\d{1,18}),\"voted_for\":\"?(\\w+)\"?}");
-    private static final Layout ENTRY = new Layout(" log_entry {\"index\":", ",\"entry\":{\"term\":");
-    private static final Layout SNAPSHOT =
-            new Layout(" snapshot {\"last_included_index\":", ",\"last_included_term\":");
-    private static final int MAX_READ_CHARACTERS = 200;
-
-    /** How a record with an index and a term begins, after its checksum. A comma follows each of the numbers. */
-    private record Layout(String beforeIndex, String beforeTerm) {
-        Optional<Position> read(String line) {
-            int start = line.indexOf(' ');
-            int firstComma = line.indexOf(',');
-            int secondComma = line.indexOf(',', firstComma + 1);
-            if (!line.startsWith(beforeIndex, start) || !line.startsWith(beforeTerm, firstComma)) {
-                return Optional.empty();
-            }
-            try {
-                return Optional.of(new Position(
-                        Long.parseUnsignedLong(line, start + beforeIndex.length(), firstComma, 10),
-                        Long.parseUnsignedLong(line, firstComma + beforeTerm.length(), secondComma, 10)));
-            } catch (NumberFormatException | IndexOutOfBoundsException _) {
-                return Optional.empty();
-            }
-        }
-    }
+    private static final Pattern SNAPSHOT =
+            Pattern.compile("\\w+ snapshot \\{\"last_included_index\":(\\d{1,18}),\"last_included_term\":(\\d{1,18}),");
 
     private final List<Long> terms = new ArrayList<>();
     private Position base = Position.START;
@@ -55,22 +36,21 @@ final class SavedState implements Log {
     }
 
     private void readLine(String line) {
-        Optional<Position> entry = ENTRY.read(line);
-        if (entry.isPresent()) {
-            put(entry.get());
+        Matcher record = ENTRY.matcher(line);
+        if (record.lookingAt()) {
+            put(positionIn(record));
+        } else if (record.usePattern(VOTE).lookingAt()) {
+            term = Long.parseLong(record.group(1));
+            vote = record.group(2);
+        } else if (record.usePattern(SNAPSHOT).lookingAt()) {
+            startAfter(positionIn(record));
         } else if (!line.equals(HEADER)) {
-            SNAPSHOT.read(line).ifPresentOrElse(this::startAfter, () -> readVote(line));
+            hasOtherRecords = true;
         }
     }
 
-    private void readVote(String line) {
-        Matcher record = VOTE.matcher(line);
-        if (record.lookingAt()) {
-            term = Long.parseLong(record.group(1));
-            vote = record.group(2);
-        } else {
-            hasOtherRecords = true;
-        }
+    private static Position positionIn(Matcher record) {
+        return new Position(Long.parseLong(record.group(1)), Long.parseLong(record.group(2)));
     }
 
     /** An entry after a gap cannot be recovered. */

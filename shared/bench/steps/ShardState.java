@@ -33,6 +33,34 @@ record ShardState(
         }
     }
 
+    /** The result shares the node's maps. A shard that the node does not have is empty. */
+    static List<ShardState> allOf(Reflected node) {
+        Map<?, ?> shards = node.map("shards");
+        var states = new ArrayList<ShardState>(COUNT);
+        for (int number = 0; number < COUNT; number++) {
+            states.add(of(node, number, new Reflected(shards.get(number))));
+        }
+        return states;
+    }
+
+    private static ShardState of(Reflected node, int number, Reflected shard) {
+        boolean isOwned = node.call("owns", number).as(Boolean.class);
+        long move = node.has("configurations")
+                ? node.call("configurationOf", number).number("number")
+                : 0;
+        if (shard.target() == null) {
+            return new ShardState(number, isOwned, move, Map.of(), Map.of(), Map.of(), Map.of());
+        }
+        return new ShardState(
+                number,
+                isOwned,
+                move,
+                shard.get("store").map("values"),
+                shard.get("sessions").map("latestBySession"),
+                shard.map("prepared"),
+                shard.map("decisions"));
+    }
+
     static int numberOf(JsonNode key) {
         return Math.floorMod(key.asLong(key.hashCode()), COUNT);
     }

@@ -82,7 +82,7 @@ sealed interface Step
 
     record Elected(Replica node) implements OfElection {}
 
-    /** The node begins to send messages that only the leader of this term sends. */
+    /** The node sends a message that only a leader sends. */
     record Led(Replica node, String type, long term) implements OfElection {}
 
     /** A task has ended after the term or the vote changed. Until then, related fields may disagree. */
@@ -160,7 +160,7 @@ sealed interface Step
             return node.group().committedAt(Math.min(index, node.group().commitIndex()));
         }
 
-        /** A leader that contradicts an earlier commit is explained by where the two entries came from. */
+        /** If a leader commits a second entry at one index, the story shows where each entry came from. */
         @Override
         public List<String> topics() {
             if (!node.hasWon(node.term()) || node.log().has(known())) {

@@ -91,7 +91,7 @@ final class RaftTasks {
                     "An `add_member` does not succeed for a node that is not running, or before the node has the data.",
                     "no catch-up"),
             allows("A node may refuse a change while another is under way."),
-            allows("Joint consensus, if the joint configuration has an operation or a field of its own in the log."
+            allows("A node may use joint consensus, if it marks joint entries with a new operation or field."
                     + " The step rules about members and majorities then do not apply."),
             notChecked("That a new member has the data, unless its files hold numbers as text."));
 
