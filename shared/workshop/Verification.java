@@ -24,7 +24,7 @@ sealed interface Verification {
         }
         var fingerprint = Fingerprint.of(source);
         return switch (verifier.judge(exercise, source)) {
-            case Judgement.Passed passed -> new Accepted(new Pass(fingerprint, passed.figuresByKey()));
+            case Judgement.Passed passed -> new Accepted(Pass.of(fingerprint, passed));
             case Judgement.Failed failed -> new Rejected(Optional.of(failed.anomaly()), failed.summary());
             case Judgement other -> new Rejected(Optional.empty(), other.summary());
         };

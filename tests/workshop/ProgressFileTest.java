@@ -139,7 +139,7 @@ class ProgressFileTest {
         Verifier verifier = (exercise, source) -> {
             judged.add(exercise.id());
             return exercise.id().equals("1")
-                    ? new Judgement.Passed(List.of(), Map.of(), List.of())
+                    ? new Judgement.Passed(List.of(), Map.of(), true, List.of())
                     : new Judgement.Failed(
                             new FailedSeed(Phase.OFFICIAL_RUNS, 1, false),
                             "",

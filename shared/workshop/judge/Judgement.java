@@ -1,9 +1,9 @@
 package workshop.judge;
 
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 
 /** The verdict on a submission. Its texts can quote the node, so escape them before showing them. */
 @JsonTypeInfo(use = JsonTypeInfo.Id.SIMPLE_NAME)
@@ -12,14 +12,16 @@ public sealed interface Judgement {
      * No run failed, and the runs exercised what the stage is about.
      *
      * @param runs a sentence for each of the stage's runs that says what was run, and then any remarks
+     * @param simulated false if the node ran as real processes
      * @param log the log of the first official run
      */
-    record Passed(List<String> runs, Map<Figure, Double> figures, List<String> log) implements Judgement {
-        /** Returns the figures by their names in a progress file. */
-        public Map<String, Double> figuresByKey() {
-            var byKey = new TreeMap<String, Double>();
-            figures.forEach((figure, value) -> byKey.put(figure.key(), value));
-            return byKey;
+    record Passed(List<String> runs, Map<Figure, Reading> readings, boolean simulated, List<String> log)
+            implements Judgement {
+        /** Returns each figure over all measured seeds. */
+        public Map<Figure, Double> figures() {
+            var figures = new EnumMap<Figure, Double>(Figure.class);
+            readings.forEach((figure, reading) -> figures.put(figure, reading.value()));
+            return figures;
         }
     }
 

@@ -5,7 +5,6 @@ import bench.check.Phase;
 import bench.check.Plan;
 import bench.check.Run;
 import bench.report.CheckSummary;
-import bench.report.Cost;
 import bench.report.Excerpt;
 import bench.report.RunDescription;
 import bench.run.Outcome;
@@ -50,7 +49,8 @@ final class Judgements {
                 CheckSummary.of(result).remarks().stream().map(remark -> "Remark: " + Excerpt.line(remark));
         return new Judgement.Passed(
                 Stream.concat(descriptions.stream(), remarks).toList(),
-                Figure.of(Cost.of(measured)),
+                Reading.of(measured),
+                result.request().subject().simulator().isPresent(),
                 log(measured.getFirst()));
     }
 

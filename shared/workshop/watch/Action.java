@@ -14,6 +14,7 @@ enum Action {
     REPORT('p', "report"),
     WRITE_TEST('w', "write-test"),
     CLUSTER('c', "cluster"),
+    KEEP('v', "keep"),
     NEXT('n', "next"),
     LIST('l', "list"),
     SOLUTION('s', "solution"),
@@ -37,7 +38,7 @@ enum Action {
     /** The footer has room for one row on 80 columns, so the verdict offers the other keys. */
     static List<Action> inFooter() {
         return Stream.of(values())
-                .filter(action -> action != WRITE_TEST && action != CLUSTER)
+                .filter(action -> action != WRITE_TEST && action != CLUSTER && action != KEEP)
                 .toList();
     }
 

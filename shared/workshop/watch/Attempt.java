@@ -5,20 +5,24 @@ import java.util.Optional;
 import workshop.Pass;
 import workshop.Workspace;
 import workshop.exercise.Exercise;
+import workshop.judge.Change;
 import workshop.judge.JudgeEvent;
 import workshop.judge.Judgement;
 
 /** One saved version of an exercise, and what the judge has said about it so far. */
 final class Attempt {
     private final Exercise exercise;
+    private final boolean followsSave;
     private String fingerprint = "";
     private Optional<Judgement> judgement = Optional.empty();
     private boolean hasOwnThreads;
     private List<Line> explanation = List.of();
     private Optional<List<String>> explainedLog = Optional.empty();
 
-    Attempt(Exercise exercise) {
+    /** @param followsSave false if the exercise was merely opened */
+    Attempt(Exercise exercise, boolean followsSave) {
         this.exercise = exercise;
+        this.followsSave = followsSave;
     }
 
     void setFingerprint(String fingerprint) {
@@ -33,12 +37,18 @@ final class Attempt {
         return hasOwnThreads;
     }
 
+    /** Returns how a pass moved the figures. Call this before {@link #conclude}, which replaces the recorded pass. */
+    List<Change> changes(Judgement verdict, Baselines baselines) {
+        return verdict instanceof Judgement.Passed passed
+                ? baselines.changesIn(exercise, Pass.of(fingerprint, passed), followsSave)
+                : List.of();
+    }
+
     /** Keeps the judgement, and records it in the workspace's progress. */
     void conclude(Judgement verdict, Workspace workspace) {
         judgement = Optional.of(verdict);
         switch (verdict) {
-            case Judgement.Passed passed ->
-                workspace.recordPass(exercise, new Pass(fingerprint, passed.figuresByKey()));
+            case Judgement.Passed passed -> workspace.recordPass(exercise, Pass.of(fingerprint, passed));
             case Judgement.Failed failed -> workspace.recordFailure(exercise, Optional.of(failed.anomaly()));
             case Judgement.Inconclusive _, Judgement.NotRunnable _ ->
                 workspace.recordFailure(exercise, Optional.empty());

@@ -26,6 +26,7 @@ final class Keyboard {
         END,
         ENTER,
         BACK,
+        ERASE,
         REDRAW,
         SUSPEND,
         /** Ctrl-C, Ctrl-D, or the end of the input. */
@@ -34,13 +35,9 @@ final class Keyboard {
 
     private static final Map<String, Control> CONTROLS = Map.ofEntries(
             Map.entry("\033[A", Control.UP),
-            Map.entry("k", Control.UP),
             Map.entry("\033[B", Control.DOWN),
-            Map.entry("j", Control.DOWN),
             Map.entry("\033[5~", Control.PAGE_UP),
-            Map.entry("b", Control.PAGE_UP),
             Map.entry("\033[6~", Control.PAGE_DOWN),
-            Map.entry(" ", Control.PAGE_DOWN),
             Map.entry("\033[H", Control.HOME),
             Map.entry("\033[1~", Control.HOME),
             Map.entry("\033[F", Control.END),
@@ -48,15 +45,28 @@ final class Keyboard {
             Map.entry("\r", Control.ENTER),
             Map.entry("\n", Control.ENTER),
             Map.entry("\033", Control.BACK),
+            Map.entry("\177", Control.ERASE),
+            Map.entry("\b", Control.ERASE),
             Map.entry("\014", Control.REDRAW),
             Map.entry("\032", Control.SUSPEND),
             Map.entry("\003", Control.INTERRUPT),
             Map.entry("\004", Control.INTERRUPT));
 
+    private static final Map<Key, Key> PAGER_KEYS = Map.of(
+            new Typed("k"), Control.UP,
+            new Typed("j"), Control.DOWN,
+            new Typed("b"), Control.PAGE_UP,
+            new Typed(" "), Control.PAGE_DOWN);
+
     private final NonBlockingReader reader;
 
     Keyboard(NonBlockingReader reader) {
         this.reader = reader;
+    }
+
+    /** Returns what a key means while no text is being typed: some letters scroll, as in a pager. */
+    static Key asCommand(Key key) {
+        return PAGER_KEYS.getOrDefault(key, key);
     }
 
     /** Waits for the next key press. */

@@ -55,7 +55,7 @@ final class Layout {
         screen.add(ruleWith(header.file(), DEFAULT));
         viewport.visibleRows().forEach(row -> screen.add(new AttributedString(row.text(), style(row.style()))));
         screen.add(ruleWith(scrollPosition(viewport), ATTENTION));
-        screen.add(checklist(checklist));
+        screen.add(checklist(checklist, header.canKeep()));
         screen.addAll(footer());
         return screen.stream()
                 .limit(rows)
@@ -99,7 +99,7 @@ final class Layout {
         return viewport.rowsAbove() > 0 ? "↑ more above" : "";
     }
 
-    private static AttributedString checklist(Checklist checklist) {
+    private static AttributedString checklist(Checklist checklist, boolean canKeep) {
         var row = new AttributedStringBuilder();
         for (Step step : Step.values()) {
             if (step == checklist.current()) {
@@ -112,6 +112,9 @@ final class Layout {
         }
         if (checklist.state() == Checklist.State.EXPLAINING) {
             row.styled(ATTENTION, "» explaining");
+        } else if (checklist.state() == Checklist.State.PASSED && canKeep) {
+            // The verdict offers this key too, but a long task can push the verdict out of view.
+            row.styled(KEY, Action.KEEP.key()).append(" keep and compare");
         }
         return row.toAttributedString();
     }
@@ -135,7 +138,7 @@ final class Layout {
     }
 
     private List<AttributedString> questionRows(String text) {
-        return Line.plain(text + " (y/n)").rows(columns).stream()
+        return Line.plain(text).rows(columns).stream()
                 .map(Line::text)
                 .map(row -> new AttributedString(row, ATTENTION))
                 .toList();

@@ -30,6 +30,7 @@ final class PlainScreen implements Screen {
     private Step step = Step.COMPILE;
     private Optional<Header> header = Optional.empty();
     private Optional<Consumer<Boolean>> openQuestion = Optional.empty();
+    private Optional<Consumer<String>> openPrompt = Optional.empty();
 
     PlainScreen(Reader in, PrintWriter out) {
         this.in = in;
@@ -47,11 +48,23 @@ final class PlainScreen implements Screen {
     private void readCommands(Executor session) {
         try (var lines = new BufferedReader(in)) {
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-                String command = line.strip().toLowerCase(Locale.ROOT);
-                session.execute(() -> obey(command));
+                String text = line.strip();
+                session.execute(() -> onLine(text));
             }
         } catch (IOException e) {
             // Input that cannot be read is treated like input that has ended.
+        }
+    }
+
+    private void onLine(String text) {
+        Optional<Consumer<String>> prompt = openPrompt;
+        openPrompt = Optional.empty();
+        if (prompt.isEmpty()) {
+            obey(text.toLowerCase(Locale.ROOT));
+        } else if (text.isEmpty()) {
+            print(List.of(Line.plain("Cancelled.")));
+        } else {
+            prompt.get().accept(text);
         }
     }
 
@@ -126,6 +139,13 @@ final class PlainScreen implements Screen {
     public void ask(String question, Consumer<Boolean> answer) {
         openQuestion = Optional.of(answer);
         printSection(List.of(Line.plain(question + " (y/n)")));
+    }
+
+    @Override
+    public void askForText(String prompt, Consumer<String> answer) {
+        openQuestion = Optional.empty();
+        openPrompt = Optional.of(answer);
+        printSection(List.of(Line.plain(prompt + " (an empty line cancels):")));
     }
 
     private void printSection(List<Line> lines) {

@@ -98,6 +98,9 @@ public final class SaveTimer implements AutoCloseable {
         public void ask(String question, Consumer<Boolean> answer) {}
 
         @Override
+        public void askForText(String prompt, Consumer<String> answer) {}
+
+        @Override
         public void close() {}
     }
 }

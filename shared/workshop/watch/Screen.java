@@ -16,8 +16,11 @@ interface Screen extends AutoCloseable {
         void onOpen(String id);
     }
 
-    /** @param passed how many of the {@code total} exercises have passed */
-    record Header(String title, String file, int passed, int total) {}
+    /**
+     * @param passed how many of the {@code total} exercises have passed
+     * @param canKeep whether the learner can keep a version of the file
+     */
+    record Header(String title, String file, int passed, int total, boolean canKeep) {}
 
     /** One exercise in the list. */
     record Choice(String id, Line line) {}
@@ -48,6 +51,9 @@ interface Screen extends AutoCloseable {
 
     /** Asks a yes-or-no question. Any other input withdraws it, and {@code answer} is not called. */
     void ask(String question, Consumer<Boolean> answer);
+
+    /** Asks for a line of text. A save does not withdraw the question. If the learner cancels, there is no answer. */
+    void askForText(String prompt, Consumer<String> answer);
 
     @Override
     void close();

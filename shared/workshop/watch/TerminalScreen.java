@@ -29,13 +29,14 @@ final class TerminalScreen implements Screen {
     private Size size = FALLBACK_SIZE;
     private boolean isClosed;
 
-    private Header header = new Header("", "", 0, 1);
+    private Header header = new Header("", "", 0, 1, false);
     private Checklist checklist = Checklist.START;
     private Viewport result = new Viewport(List.of());
     private Viewport inView = result;
     private List<Choice> choices = List.of(); // empty unless the list is in view
     private int selected;
     private Optional<Question> question = Optional.empty();
+    private Optional<TextField> field = Optional.empty();
 
     private record Question(String text, Consumer<Boolean> answer) {}
 
@@ -118,6 +119,28 @@ final class TerminalScreen implements Screen {
     }
 
     private void onKey(Key key) {
+        if (field.isPresent()) {
+            onKeyInField(field.get(), key);
+        } else {
+            onCommand(Keyboard.asCommand(key));
+        }
+        draw();
+    }
+
+    private void onKeyInField(TextField open, Key key) {
+        switch (key) {
+            case Typed(String text) -> open.type(text);
+            case Control.ERASE -> open.erase();
+            case Control.BACK -> field = Optional.empty();
+            case Control.ENTER -> {
+                field = Optional.empty();
+                open.submit();
+            }
+            default -> onCommand(key);
+        }
+    }
+
+    private void onCommand(Key key) {
         switch (key) {
             case Typed(String text) -> onTyped(text);
             case Control.UP -> move(-1);
@@ -127,12 +150,11 @@ final class TerminalScreen implements Screen {
             case Control.HOME -> move(Integer.MIN_VALUE);
             case Control.END -> move(Integer.MAX_VALUE);
             case Control.ENTER -> onEnter();
-            case Control.BACK -> onTyped(Action.RESULT.key());
+            case Control.BACK, Control.ERASE -> onTyped(Action.RESULT.key());
             case Control.REDRAW -> measure();
             case Control.SUSPEND -> suspend();
             case Control.INTERRUPT -> listener.onAction(Action.QUIT);
         }
-        draw();
     }
 
     private void onTyped(String text) {
@@ -225,6 +247,13 @@ final class TerminalScreen implements Screen {
         draw();
     }
 
+    @Override
+    public void askForText(String prompt, Consumer<String> answer) {
+        question = Optional.empty();
+        field = Optional.of(new TextField(prompt, answer));
+        draw();
+    }
+
     private void measure() {
         Size reported = terminal.getSize();
         size = reported.getColumns() > 0 && reported.getRows() > 0 ? reported : FALLBACK_SIZE;
@@ -233,7 +262,8 @@ final class TerminalScreen implements Screen {
     }
 
     private Layout layout() {
-        return new Layout(size.getColumns(), size.getRows(), question.map(Question::text));
+        Optional<String> asked = field.map(TextField::shown).or(() -> question.map(open -> open.text() + " (y/n)"));
+        return new Layout(size.getColumns(), size.getRows(), asked);
     }
 
     private synchronized void draw() {

@@ -26,6 +26,7 @@ public final class WatchSession {
     private final Workspace workspace;
     private final Solutions solutions;
     private final Screen screen;
+    private final Baselines baselines;
     private final BlockingQueue<Runnable> tasks = new LinkedBlockingQueue<>();
 
     private Exercise exercise;
@@ -46,6 +47,7 @@ public final class WatchSession {
         this.workspace = workspace;
         this.solutions = solutions;
         this.screen = screen;
+        this.baselines = new Baselines(workspace);
     }
 
     /** Returns a session that takes over the terminal, or nothing if there is no terminal. */
@@ -97,7 +99,7 @@ public final class WatchSession {
             introduction.addAll(Pages.task(exercise, solutions.instruction(exercise)));
             introduction.add(Line.BLANK);
         }
-        judgeFile(introduction);
+        judgeFile(new Attempt(exercise, false), introduction);
         if (!workspace.isForProgram()) {
             new CarryForward(workspace).source(exercise).ifPresent(this::offerToCarryForward);
         }
@@ -127,13 +129,15 @@ public final class WatchSession {
                 .filter(each -> workspace.status(each) == Status.PASSED)
                 .count();
         String title = "Exercise " + exercise.id() + ": " + exercise.title();
-        screen.showHeader(
-                new Screen.Header(title, solutions.file(exercise).toString(), (int) passed, exercises.size()));
+        screen.showHeader(new Screen.Header(
+                title, solutions.file(exercise).toString(), (int) passed, exercises.size(), !workspace.isForProgram()));
     }
 
     private void judgeIfSaved() {
         if (solutions.poll()) {
-            judgeFile(solutions.describeSave().stream().map(Line::aside).toList());
+            judgeFile(
+                    new Attempt(exercise, true),
+                    solutions.describeSave().stream().map(Line::aside).toList());
         }
     }
 
@@ -152,11 +156,11 @@ public final class WatchSession {
         }
     }
 
-    private void judgeFile(List<Line> introduction) {
+    private void judgeFile(Attempt next, List<Line> introduction) {
         livePage = LivePage.NONE;
         showChecklist(Checklist.START);
         screen.beginResult(introduction);
-        attempt = new Attempt(exercise);
+        attempt = next;
         attempt.setFingerprint(solutions.submit(exercise, untilNextSave(this::onEvent)));
     }
 
@@ -187,7 +191,7 @@ public final class WatchSession {
     }
 
     private void onJudgement(Judgement judgement) {
-        screen.appendResult(VerdictPage.of(exercise, judgement));
+        screen.appendResult(VerdictPage.of(exercise, judgement, attempt.changes(judgement, baselines)));
         showChecklist(checklist.with(
                 switch (judgement) {
                     case Judgement.Passed _ -> Checklist.State.PASSED;
@@ -197,6 +201,9 @@ public final class WatchSession {
         attempt.conclude(judgement, workspace);
         if (judgement instanceof Judgement.Passed) {
             workspace.select(exercise); // Otherwise other verbs would move on before the learner does.
+            if (!workspace.isForProgram()) {
+                screen.appendResult(List.of(VersionDialog.offer()));
+            }
             if (isSimulated()) {
                 screen.appendResult(List.of(Pages.offerOfCluster()));
             }
@@ -366,6 +373,7 @@ public final class WatchSession {
                 case REPORT -> writeReport();
                 case WRITE_TEST -> saveTest();
                 case CLUSTER -> play();
+                case KEEP -> new VersionDialog(workspace, exercise, screen).open();
                 case NEXT -> goToNext();
                 case LIST -> showList();
                 case SOLUTION -> offerSolution();

@@ -12,7 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class LayoutTest {
-    private static final Screen.Header HEADER = new Screen.Header("Exercise 1: Echo", "src/Stage1.java", 3, 20);
+    private static final Screen.Header HEADER = new Screen.Header("Exercise 1: Echo", "src/Stage1.java", 3, 20, true);
 
     private static Viewport numberedLines() {
         return new Viewport(IntStream.rangeClosed(1, 100)

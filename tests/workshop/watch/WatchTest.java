@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -91,7 +92,14 @@ class WatchTest {
             terminal.await("q quit");
 
             Files.writeString(file, EchoNodes.doing("log(\"\\033[2Jcleared\");"));
-            terminal.await("Exercise 1 passed", "Yours", "Reference", "Chapter: ", "Press n", " 1/");
+            terminal.await("Exercise 1 passed", "Yours", "Reference", "Chapter: ", "Press v", "Press n", " 1/");
+
+            terminal.type("vmy job\r");
+            terminal.await("Type another name");
+            terminal.type("quickk\177\r");
+            terminal.await("Kept as quick", "--compare", "--sweep");
+            assertTrue(Files.readString(folder.resolve("versions/1/quick/Stage1.java"))
+                    .contains("cleared"));
 
             terminal.type("o");
             terminal.await("n0: \\u001b[2Jcleared", "more lines");
@@ -116,6 +124,10 @@ class WatchTest {
         workspace.select(first);
         try (var watch = WatchProcess.onPipes("watch", workspace.name())) {
             watch.await("Exercise 3a passed", "Press n");
+            watch.type("keep\nFirst\n");
+            watch.await("Kept as First");
+            Files.writeString(workspace.file(first), "// a second version\n", StandardOpenOption.APPEND);
+            watch.await("Since last pass", "about the same");
             watch.type("report\n");
             watch.await("report-3a.html");
             assertTrue(Files.readString(workspace.folder().resolve("store/report-3a.html"))

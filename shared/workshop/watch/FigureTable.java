@@ -1,0 +1,83 @@
+package workshop.watch;
+
+import bench.check.Plan;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import workshop.judge.Change;
+import workshop.judge.Figure;
+import workshop.judge.Judgement;
+
+/** The figures of a pass, beside their change since the previous pass and the course's own figures. */
+final class FigureTable {
+    private static final String GAP = "  ";
+
+    private FigureTable() {}
+
+    private record Column(String heading, boolean isLeftAligned, Function<Figure, String> cell) {
+        static Column ofNumbers(String heading, Map<Figure, Double> values) {
+            return new Column(
+                    heading, false, figure -> values.containsKey(figure) ? figure.format(values.get(figure)) : "");
+        }
+
+        /** Pads a text to the width that the column needs for these rows. */
+        String pad(String text, List<Figure> rows) {
+            int width = rows.stream().map(cell).mapToInt(String::length).reduce(heading.length(), Math::max);
+            return ("%" + (isLeftAligned ? "-" : "") + width + "s").formatted(text);
+        }
+    }
+
+    static List<Line> of(Judgement.Passed passed, List<Change> changes, Optional<Scoreboard> scoreboard) {
+        Map<Figure, Change> moved = changes.stream().collect(Collectors.toMap(Change::figure, change -> change));
+        Optional<Scoreboard.Entry> best = scoreboard.flatMap(Scoreboard::best);
+        var columns = new ArrayList<Column>();
+        columns.add(new Column("First " + Plan.MEASURED_SEEDS + " seeds", true, Figure::label));
+        columns.add(Column.ofNumbers("Yours", passed.figures()));
+        if (!moved.isEmpty()) {
+            columns.add(new Column("Since last pass", true, figure -> describe(moved.get(figure))));
+        }
+        scoreboard.ifPresent(board ->
+                columns.add(Column.ofNumbers("Reference", board.reference().figures())));
+        best.ifPresent(entry -> columns.add(Column.ofNumbers("Record", entry.figures())));
+
+        List<Figure> rows = List.copyOf(passed.figures().keySet());
+        var lines = new ArrayList<Line>();
+        lines.add(Line.heading(row(columns, rows, Column::heading)));
+        for (Figure figure : rows) {
+            String text = row(columns, rows, column -> column.cell().apply(figure));
+            lines.add(new Line(style(moved.get(figure)), text));
+        }
+        if (!moved.isEmpty() && !passed.simulated()) {
+            lines.add(Line.aside("  Real processes vary from run to run, so a small change may be noise."));
+        }
+        best.ifPresent(entry ->
+                lines.add(Line.aside("  The record for messages is " + entry.name() + ": " + entry.idea() + ".")));
+        return lines;
+    }
+
+    private static String row(List<Column> columns, List<Figure> rows, Function<Column, String> text) {
+        return columns.stream()
+                .map(column -> GAP + column.pad(text.apply(column), rows))
+                .collect(Collectors.joining())
+                .stripTrailing();
+    }
+
+    private static String describe(Change change) {
+        if (change == null) {
+            return "";
+        }
+        boolean showsOldValue = change.direction() != Change.Direction.SAME && change.before() != 0;
+        return change.text() + (showsOldValue ? ", was " + change.figure().format(change.before()) : "");
+    }
+
+    private static Line.Style style(Change change) {
+        return switch (change == null ? Change.Direction.SAME : change.direction()) {
+            case BETTER -> Line.Style.SUCCESS;
+            case WORSE -> Line.Style.FAILURE;
+            case SAME -> Line.Style.PLAIN;
+        };
+    }
+}

@@ -1,0 +1,86 @@
+package workshop.watch;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.DoubleStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import workshop.Pass;
+import workshop.Workspace;
+import workshop.exercise.Exercise;
+import workshop.judge.Change;
+import workshop.judge.Figure;
+import workshop.judge.Judgement;
+import workshop.judge.Reading;
+
+class BaselinesTest {
+    @TempDir
+    private Path folder;
+
+    private Workspace workspace;
+    private Exercise exercise;
+    private Baselines baselines;
+
+    @BeforeEach
+    void createWorkspace() throws IOException {
+        Files.createDirectory(folder.resolve(".workshop"));
+        workspace = Workspace.locate(folder);
+        exercise = workspace.catalog().find("3d").orElseThrow();
+        baselines = new Baselines(workspace);
+    }
+
+    private static Judgement.Passed sending(boolean simulated, double... messages) {
+        var reading = new Reading(
+                DoubleStream.of(messages).average().orElseThrow(),
+                DoubleStream.of(messages).boxed().toList());
+        return new Judgement.Passed(List.of(), Map.of(Figure.SERVER_MESSAGES, reading), simulated, List.of());
+    }
+
+    private List<Change> pass(String fingerprint, Judgement.Passed passed) {
+        Pass pass = Pass.of(fingerprint, passed);
+        List<Change> changes = baselines.changesIn(exercise, pass, true);
+        workspace.recordPass(exercise, pass);
+        return changes;
+    }
+
+    private String row(String fingerprint, double... messages) {
+        Judgement.Passed passed = sending(true, messages);
+        return FigureTable.of(passed, pass(fingerprint, passed), Optional.empty())
+                .getLast()
+                .text()
+                .replace(Figure.SERVER_MESSAGES.label(), "")
+                .strip();
+    }
+
+    @Test
+    void eachPassIsComparedWithThePreviousVersionEvenInAnotherSession() {
+        assertEquals("20.00", row("first", 19, 20, 21));
+        workspace.recordFailure(exercise, Optional.of("lost"));
+        baselines = new Baselines(workspace);
+
+        assertEquals("10.00  -50 %, was 20.00", row("second", 9, 10, 11));
+        assertEquals("10.00  -50 %, was 20.00", row("second", 9, 10, 11));
+        assertEquals("9.00  about the same", row("third", 10, 8, 9));
+    }
+
+    @Test
+    void passWithoutItsSeedsIsNoBaseline() {
+        workspace.recordPass(exercise, new Pass("old", Map.of(Figure.SERVER_MESSAGES.key(), 20.0)));
+
+        assertEquals("10.00", row("new", 9, 10, 11));
+    }
+
+    @Test
+    void processesAreNotComparedWithTheSimulator() {
+        pass("simulated", sending(true, 19, 20, 21));
+
+        assertEquals(List.of(), pass("threads", sending(false, 9, 10, 11)));
+    }
+}
