@@ -4,12 +4,10 @@
 //SOURCES ../../shared/node/*.java
 //MAIN UniqueIdsNode
 
-// tag::header[]
 // idea: Random UUID
 // source: RFC 9562, version 4; github.com/denpeshkov/gossip-glomers and many others
 // passes: 2
 // survives: partition, one-way, link, loss, duplication, reordering, spike, slow, pause, crash, clock
-// end::header[]
 
 import java.util.UUID;
 import node.Node;

@@ -11,6 +11,15 @@ import java.util.stream.Stream;
 /**
  * A goal that a reader can reach against a chapter's first attempt, but not against its solution. A subclass calls the
  * methods below in its constructor. Every position is explored, so each further choice multiplies the work.
+ *
+ * <p>To add a puzzle, add its class to {@code ALL} in {@link Puzzles}, and its chapter to
+ * {@code docs/browser/PuzzleTests.java}. After the chapter's first attempt, add a paragraph with the role
+ * {@code [.puzzle]} that links to the file. A page can have one.
+ *
+ * <p>{@code ./jbang book} runs both designs through every position, and fails if the first attempt cannot be broken or
+ * the solution can. The clock stands still and the seed is fixed, so positions in which each node has had the same inputs
+ * are merged. A design may have 5,000 positions: hold few types of message, and prepare the start with {@link #open}. A
+ * shared address lists its moves by number, so a change to a puzzle or its nodes can change what an address shows.
  */
 public abstract class Puzzle {
     /** One client, which makes its requests in order. Each is a name and a JSON value, as in {@code play}. */

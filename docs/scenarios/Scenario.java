@@ -8,6 +8,24 @@ import sim.Cluster;
 /**
  * A script that a chapter shows twice, on its first attempt and on its solution. The script is not told which of the
  * two it drives, so both get the same requests and faults.
+ *
+ * <p>To add one:
+ *
+ * <ol>
+ *   <li>Implement this interface, and add the class to {@code ALL} in {@link Scenarios}.
+ *   <li>Begin each step with {@link Narration#step}. Then {@link Narration#observe} a value, and give the expected value
+ *       and its caption for each design.
+ *   <li>In the decisive step, {@code ask} a question that the observed value answers with yes or no. A printed chapter
+ *       shows that step.
+ *   <li>If a caption depends on a random choice, state that with {@link Narration#assume}. The recorder takes the first
+ *       seed that suits.
+ *   <li>In the chapter, after a drawing in "The idea", add a paragraph with the role {@code [.scenario]} that links to the
+ *       file.
+ *   <li>Add the chapter to {@code docs/browser/ScenarioTests.java}, which limits a recording and its player to 500 kB.
+ * </ol>
+ *
+ * <p>{@code ./jbang book} records a scenario again when its source or its nodes have changed, and fails if a value
+ * differs from the expected one.
  */
 public interface Scenario {
     /**

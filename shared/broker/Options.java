@@ -24,6 +24,10 @@ import picocli.CommandLine.TypeConversionException;
 @Command(
         name = "./jbang 7",
         description = "Runs a broker: a replicated log that is served over HTTP and Kafka's protocol.",
+        footer = {
+            "",
+            "Ctrl-C or SIGTERM stops it. A failure exits with 1, a full heap with 3, and a wrong flag with 64."
+        },
         sortOptions = false,
         abbreviateSynopsis = true)
 final class Options {
@@ -42,7 +46,7 @@ final class Options {
     @Option(
             names = "--kafka-port",
             paramLabel = "N",
-            description = "Also serve Kafka clients, on this port. Default: off.")
+            description = "Also serve Kafka clients, on this port. Give one to every broker, or to none. Default: off.")
     private Integer kafkaPort;
 
     @Option(
@@ -76,7 +80,9 @@ final class Options {
             description = "How often the background timers fire. Default: chatty.")
     Profile profile = Profile.CHATTY;
 
-    @Option(names = "--allow-unauthenticated", description = "Permit an address other than loopback.")
+    @Option(
+            names = "--allow-unauthenticated",
+            description = "Permit an address other than loopback, where anyone can read, write and delete everything.")
     boolean allowUnauthenticated;
 
     @Option(names = "--exit-with-stdin", description = "Stop when standard input closes.")

@@ -11,7 +11,13 @@ import static brokercheck.BrokerFault.WIPE;
 import java.util.Locale;
 import java.util.Set;
 
-/** What the nemesis does to a healthy cluster before it heals it again: one fault, or several in a certain order. */
+/**
+ * What the nemesis does to a healthy cluster before it heals it again: one fault, or several in a certain order.
+ *
+ * <p>Each constant names its family, and the values of {@code --faults} that it needs. A partition drops datagrams and
+ * holds TCP data between brokers, while clients still reach all of them. {@link CombinedFaults} describes the scenarios
+ * of several steps. The majority must serve the {@link Canary} during each fault.
+ */
 enum Scenario {
     KILL_LEADER(Family.PROCESS, KILL),
     PAUSE_LEADER(Family.PROCESS, PAUSE),

@@ -23,6 +23,10 @@ import java.util.stream.Collectors;
  * A history from outside the simulator, such as that of real threads or a real database. Any thread may add to it.
  * Requests and replies can be any values, but must not be modified once they are recorded. Leave out an
  * operation that certainly had no effect.
+ *
+ * <p>A check fails if three or more requests of one class all threw or timed out, and no reply shows their effect. Strings
+ * are grouped by their first word. If one class serves for all requests, override {@link StateMachine#isReadOnly}, so that
+ * a read must succeed.
  */
 public final class RecordedHistory<Q> {
     static final String UNDECIDED_ADVICE =

@@ -14,6 +14,23 @@ import java.util.stream.Stream;
 /**
  * Carries calls from a node's own threads to its loop, so that only the loop touches the kernel's state. This applies
  * to processes only: the simulator cannot replay what another thread does, and fails a node that uses one.
+ *
+ * <p>On such a thread, the kernel's calls behave as follows:
+ *
+ * <ul>
+ *   <li>{@code send}, {@code go}, {@code after}, {@code every}, a promise's {@code complete} and {@code signalAll} are
+ *       handed to the loop, and the thread goes on at once.
+ *   <li>{@code rpc}, {@code sleep}, {@code retry}, {@link Parallel}, a promise's {@code get} and {@link Disk#sync} block
+ *       the thread until the result arrives. Handlers keep running.
+ *   <li>{@code id}, {@code peers}, {@code now}, {@code random}, {@code log}, a {@link ResettableTimer} and the disk's other
+ *       calls work as they do in a handler.
+ *   <li>{@code on}, {@link Mutex#run} and {@link Condition#await} throw an {@link IllegalStateException}. Make these calls
+ *       inside {@code go}.
+ * </ul>
+ *
+ * <p>The best place to start a thread is {@code whenInitialised}. On a thread that a constructor starts, {@code id},
+ * {@code nodes}, {@code peers}, {@code send} and {@code rpc} wait for {@code init}, and other calls work only once the node
+ * is being served. A handler must never wait for a thread that waits for the kernel, because that blocks the loop.
  */
 final class OtherThreads {
     /** A thread that waits for the loop gives up once a handler has blocked the loop for a whole interval. */

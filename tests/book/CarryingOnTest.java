@@ -26,9 +26,8 @@ import node.Notice;
 import node.Request;
 import org.junit.jupiter.api.Test;
 
-/** What docs/carrying-on.adoc and docs/other-languages.adoc tell their readers to do works. */
+/** The example workload, and the Python node of docs/other-languages.adoc, tell a correct node from a wrong one. */
 class CarryingOnTest {
-    // tag::node[]
     /** Keeps the largest number, and sends each number to every peer until it is acknowledged. */
     static class MaximumNode extends Node {
         record Tell(long number) implements Request<TellOk> {}
@@ -54,9 +53,7 @@ class CarryingOnTest {
             retry(() -> rpc(peer, new Tell(number)));
         }
     }
-    // end::node[]
 
-    // tag::wrong[]
     /** Sends each number only once, so a partition can lose it. */
     static final class ForgetfulNode extends MaximumNode {
         record Whisper(long number) implements Notice {}
@@ -72,9 +69,7 @@ class CarryingOnTest {
             send(peer, new Whisper(number));
         }
     }
-    // end::wrong[]
 
-    // tag::run[]
     private static Outcome run(Supplier<? extends Node> nodes, long seed) {
         var options = Arguments.parse(
                 "--node-count 3 --rate 20 --time-limit 5 --nemesis partition --nemesis-interval 0.5", List.of());
@@ -94,7 +89,6 @@ class CarryingOnTest {
                 .collect(Collectors.toSet());
         assertEquals(Set.of("forgotten"), found);
     }
-    // end::run[]
 
     @Test
     void theNodeInPythonPassesAndWithoutItsNameDoesNot() throws IOException {

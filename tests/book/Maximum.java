@@ -18,18 +18,15 @@ import java.util.Set;
 import java.util.random.RandomGenerator;
 import node.Request;
 
-/** A workload of its own, as docs/carrying-on.adoc explains it: the greatest number that any client has given. */
+/** An example of a {@link Workload}: clients submit numbers, and in the end every node must know the largest. */
 final class Maximum implements Workload<Maximum.Action> {
-    // tag::actions[]
     sealed interface Action {
         record Raise(long value) implements Action {}
 
         /** @param value null in the invocation, and the number read in the completion */
         record Top(Long value) implements Action {}
     }
-    // end::actions[]
 
-    // tag::messages[]
     record Raise(long number) implements Request<RaiseOk> {}
 
     record RaiseOk() {}
@@ -37,14 +34,12 @@ final class Maximum implements Workload<Maximum.Action> {
     record Top() implements Request<TopOk> {}
 
     record TopOk(long number) {}
-    // end::messages[]
 
     @Override
     public String name() {
         return "maximum";
     }
 
-    // tag::client[]
     @Override
     public Client<Action> client(Options options) {
         return new Client<>() {
@@ -58,9 +53,7 @@ final class Maximum implements Workload<Maximum.Action> {
             }
         };
     }
-    // end::client[]
 
-    // tag::generator[]
     @Override
     public Generator<Action> generator(Options options, RandomGenerator random) {
         return new Generator<>() {
@@ -82,14 +75,12 @@ final class Maximum implements Workload<Maximum.Action> {
             }
         };
     }
-    // end::generator[]
 
     @Override
     public Checker<Action> checker(Options options) {
         return new MaximumChecker();
     }
 
-    // tag::checker[]
     /** Every read returns a submitted number, and a final read is at least the largest acknowledged one. */
     static final class MaximumChecker implements Checker<Action> {
         @Override
@@ -124,7 +115,6 @@ final class Maximum implements Workload<Maximum.Action> {
                     Tally.anomalies(forgotten, phantom), greatest == 0 ? "no number was acknowledged" : null);
         }
     }
-    // end::checker[]
 
     @Override
     public Notation<Action> notation() {

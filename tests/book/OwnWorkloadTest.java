@@ -97,7 +97,6 @@ class OwnWorkloadTest {
     void aForgetfulNodeIsShrunkToOneRaiseAndExplainedByTheDroppedMessage(@TempDir Path folder)
             throws IOException, SourceProblem {
         Path file = Files.writeString(folder.resolve("Forgetful.java"), FORGETFUL_NODE);
-        // tag::explain[]
         NodeSource source = NodeSource.read(file);
         Supplier<Node> nodes = source.load();
         Trial trial = new Trial(new Maximum(), Arguments.parse(PARTITIONS, List.of()), Limits.NONE);
@@ -105,7 +104,6 @@ class OwnWorkloadTest {
         Investigation.Found found = new Investigation(source, nodes, () -> {})
                 .investigate("maximum", failure, "mvn test")
                 .orElseThrow();
-        // end::explain[]
 
         Explanation explanation = found.explanation();
         assertEquals("forgotten", explanation.anomaly());
@@ -121,13 +119,11 @@ class OwnWorkloadTest {
     @Test
     void theWorkloadsOwnSimplificationIsUsed() {
         Workload<Maximum.Action> rounding = new ExtendedMaximum() {
-            // tag::simplify[]
             @Override
             public List<Maximum.Action> simplify(Maximum.Action action) {
                 boolean isLarge = action instanceof Maximum.Action.Raise(long value) && value > 1000;
                 return isLarge ? List.of(new Maximum.Action.Raise(1000)) : List.of();
             }
-            // end::simplify[]
         };
         assertEquals(List.of(new Maximum.Action.Raise(1000)), shrunkActions(rounding));
     }

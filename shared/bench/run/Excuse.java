@@ -13,7 +13,7 @@ public enum Excuse {
     ASYNCHRONOUS_REPLICATION(
             "A node acknowledges a write before replicating it, so a crash can lose the only copy.", Fault.CRASH),
     COLD_CACHE(
-            "A restarted node serves reads before it has reloaded the sums, so a read can miss the client's own adds.",
+            "The task does not check that the count is in `seq-kv`, so a node may keep it only in memory.",
             Fault.CRASH),
     SINGLE_OWNER("The only copy of a key's messages is in the memory of its owner.", Fault.CRASH),
     NO_DISK("A node keeps its vote and its log only in memory, until stage 8c.", Fault.CRASH);

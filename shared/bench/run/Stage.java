@@ -13,6 +13,20 @@ import sim.fault.Fault;
 /**
  * A stage of the course and its official runs.
  *
+ * <p>To add a stage, declare it in {@link #ALL}, and refine it with {@link #optional}, {@link #stressed},
+ * {@link #stressedBy}, {@link #excusedBy} or {@link #alsoSurviving}. The verbs read that list, and recognise the id in a
+ * file name such as {@code 3c-mine.java}. {@code ./jbang test} then fails until each of these agrees with it:
+ *
+ * <ul>
+ *   <li>The solution, {@code challenges/ID.java}, and its alias in {@code jbang-catalog.json}, with
+ *       {@code "optional": true} for an optional stage. The workshop copies the solution's other {@code //SOURCES} to
+ *       {@code given/}.
+ *   <li>An exercise in {@code challenges/exercises/exercises.toml}, and its entry in {@code solutions/completions.toml}.
+ *   <li>Its rules, in {@code bench.task.Task}.
+ *   <li>The chapter, {@code challenges/ID.adoc}, and its place in {@code docs/site/Course.java}.
+ *   <li>If the stage has an excuse, its row in {@code docs/networks-and-faults.adoc}.
+ * </ul>
+ *
  * @param id as in {@code challenges/3c.java}
  * @param runs every one of them has to pass
  * @param excuse why its solution need not survive some of the standard faults

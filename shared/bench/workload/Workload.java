@@ -16,6 +16,23 @@ import sim.fault.FaultSchedule;
  * What clients ask of the system and how their history is judged. The default methods are optional: they make a shrunk
  * failure smaller and its explanation more precise.
  *
+ * <p>For a linearizable service, give {@link MachineWorkload} a state machine, as {@code KvWorkload} does. Any other
+ * workload has four parts, which {@code tests/book/Maximum.java} shows:
+ *
+ * <ol>
+ *   <li>The <i>actions</i> are the operations in the history. An action's name in lower case is the operation's name,
+ *       and its component is the operation's value.
+ *   <li>A {@link Client} turns an action into a request, and the reply into a completed action. Its {@code ask} awaits
+ *       the reply, with the timeout of Maelstrom's clients.
+ *   <li>A {@link Generator} chooses the next action. It must use only the random generator that it is given, or runs
+ *       cannot be replayed.
+ *   <li>A {@link Checker} finds the anomalies in the history.
+ * </ol>
+ *
+ * <p>Test a workload with a correct node and a wrong one, as {@code tests/book/CarryingOnTest.java} does. A
+ * {@code Trial} carries its workload, so failures are shrunk and explained without any registration. Only the verbs
+ * need an entry in {@link Workloads}. To administer the cluster during a run, extend {@link AdministeredWorkload}.
+ *
  * @param <A> the actions: one record, or a sealed interface of records, each named as Jepsen names the operation
  */
 public interface Workload<A> {

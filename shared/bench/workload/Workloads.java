@@ -2,7 +2,22 @@ package bench.workload;
 
 import java.util.List;
 
-/** All workloads there are: Maelstrom's, by its names, and those of stages 8 and 9. */
+/**
+ * All workloads there are: Maelstrom's, by its names, and those of stages 8 and 9.
+ *
+ * <p>To offer a new {@link Workload} in {@code check} and {@code play}:
+ *
+ * <ol>
+ *   <li>Put it in this package, and its actions and checker in {@code bench.checker}, as public types.
+ *   <li>Give it a {@link Workload#notation}, with which history files, {@code play} and the report read and write its
+ *       actions.
+ *   <li>Override {@link Workload#specificOptions} if it reads options such as {@code --key-count}, which {@code check}
+ *       otherwise refuses. Override {@link Workload#requestRules} if the checker relies on requests that the generator
+ *       never makes, so that {@code play} refuses them.
+ *   <li>Add an instance to the list below, in alphabetical order.
+ *   <li>Run {@code ./jbang book --measure commands}, because the option reference lists the workloads.
+ * </ol>
+ */
 public final class Workloads {
     private static final List<Workload<?>> ALL = List.of(
             new BroadcastWorkload(),

@@ -7,7 +7,13 @@ import org.apache.kafka.common.message.ApiVersionsResponseData.ApiVersion;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 
-/** The requests that the broker serves. A client asks for this list first, and uses the highest version both know. */
+/**
+ * The requests that the broker serves. A client asks for this list first, and uses the highest version both know.
+ *
+ * <p>These versions have no topic ids, and the broker keeps no leader epochs and no fetch sessions. Every operation is
+ * authorized, and any timestamp is accepted. A producer's sequence numbers must start at 0, unless the partition may have
+ * forgotten that producer.
+ */
 final class Versions {
     private static final Map<ApiKeys, Integer> HIGHEST = new EnumMap<>(Map.ofEntries(
             Map.entry(ApiKeys.API_VERSIONS, 3),

@@ -31,6 +31,12 @@ import tools.jackson.databind.json.JsonMapper;
  * groups/UUID/   one Raft group: its log in current/, its checkpoint and segments in sm/
  * marks/UUID     the group's {@link AcknowledgementMark}, which also records that the group exists
  * </pre>
+ *
+ * <p>The metadata's UUID is the cluster id. A partition's UUID hashes that id, the topic, the partition number and a count
+ * of earlier topic deletions. {@code current/} has Ratis's term and vote, and its {@linkplain RaftLogFile log} of
+ * {@link AppendEntry} records. In {@code sm/}, {@code INDEX.checkpoint} is a {@link Checkpoint}, and
+ * {@code OFFSET.segment} a {@link SegmentFile}. A segment's batch is a Kafka batch (magic 2, base offset 0, still
+ * compressed), or in format 1 a {@link TextBatch}. Numbers are big-endian.
  */
 public final class DataDirectory implements Closeable {
     private static final int FORMAT_VERSION = 3;

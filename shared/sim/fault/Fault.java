@@ -7,7 +7,30 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** The kinds of things that go wrong. The first ones befall messages between servers, the others nodes. */
+/**
+ * The kinds of things that go wrong. The first ones befall messages between servers, the others nodes.
+ *
+ * <p>Each time that a fault strikes, it draws an {@link Effect}. Build a new fault from an existing effect, and the
+ * simulator, the shrinker, saved tests and the report all handle it:
+ *
+ * <ol>
+ *   <li>Add a constant at the end, which makes it a value of {@code --faults} and {@code --nemesis}. Exclude it from
+ *       {@link #STANDARD}. Otherwise every stage must survive it, and the seeds of all stress runs give other runs.
+ *   <li>Draw its effect in {@code RecurringFault}, using only the given random generator. Draw sizes with
+ *       {@code Chance.logUniform}, because you cannot know which size exposes a bug.
+ *   <li>Complete the switches that the compiler points out. {@code IdleFaults} says which traffic the fault needs,
+ *       {@code FaultPhrases} gives its noun in explanations, and {@code SurvivalTest} says which nodes it can strike.
+ *   <li>If it slows a node or skews its clock, add it to {@code SIMULATOR_ONLY} in {@code ProcessFaults}. It ignores a
+ *       test's selector and the aim of stress runs, unless you add it to the sets in {@code Targets} and
+ *       {@code NodeFaults}.
+ *   <li>Add a row to {@code docs/networks-and-faults.adoc}, run {@code ./jbang book --measure commands}, and try every
+ *       solution with {@code ./jbang check --faults NAME}.
+ * </ol>
+ *
+ * <p>A new kind of effect changes the simulator in a dozen files. {@link Effect} is sealed, and a further subtype would
+ * break users' switches, so encode it as an existing one, as {@link NodeChange} does. The uses of
+ * {@link NodeChange#of} show the places to change.
+ */
 public enum Fault {
     // tag::faults[]
     /** The nodes fall in groups that do not hear each other, as Jepsen cuts them. */

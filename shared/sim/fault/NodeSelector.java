@@ -4,7 +4,12 @@ import java.util.Collections;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Describes nodes by their labels: {@code group("2").leader()}, or {@code labelled("zone", "west").majority()}. */
+/**
+ * Describes nodes by their labels: {@code group("2").leader()}, or {@code labelled("zone", "west").majority()}.
+ *
+ * <p>Even without a selector, in a cluster with several groups half of all random partitions, pauses and crashes hit a
+ * whole group, its majority or its leader. Maelstrom's partitions ignore groups.
+ */
 public record NodeSelector(Map<String, String> labels, Quantity quantity) {
     /** The label that random faults and the cluster view take for a node's group. */
     public static final String GROUP = "group";

@@ -154,7 +154,6 @@ final class RecurringFault {
         return context.faults().omitted().contains(act);
     }
 
-    // tag::draw[]
     private Effect draw(RandomGenerator from) {
         List<String> nodes = engine.currentNodeIds();
         return switch (kind) {
@@ -172,5 +171,4 @@ final class RecurringFault {
                 throw new IllegalStateException(kind + " is drawn for each message");
         };
     }
-    // end::draw[]
 }

@@ -28,6 +28,13 @@ import java.util.regex.PatternSyntaxException;
  *
  * <p>Another {@code run} begins another exhibit of the same node. A long one goes on in lines that begin with an option.
  *
+ * <p>To add a gallery node, put it in {@code tests/gallery/nodes}. Extend a base class from {@code parts} there, so that
+ * the file holds little but its bug. The base classes have the routine handlers, and their root, {@code GalleryNode}, has
+ * {@code main}, the Java version and the kv sources. Keep the {@code //SOURCES} line for {@code shared/node}, because
+ * the launcher recognises a node by it. {@code ./jbang gallery NAME} checks one node, and
+ * {@code ./jbang test GalleryTest} all of them. {@code tests/bench/explain/story/cases.txt} lists what explanations
+ * must name.
+ *
  * @param run a stage's id or Maelstrom's options
  * @param mistake what is wrong with the node, in the words of its comment
  */

@@ -23,6 +23,17 @@ import java.util.stream.Stream;
  * // run: 4                            a run that shows what is wrong, and what that is, as an {@link Exhibit} tells it
  * </pre>
  *
+ * <p>To add a variant, put it in {@code challenges/variants} as {@code STAGE-IDEA.java}. It needs no registration. In
+ * a copy of a solution, the header's paths need one more {@code ../}. The {@code idea} is its label in tables, of at
+ * most 60 characters. Then:
+ *
+ * <ol>
+ *   <li>{@code ./jbang score STAGE --keep} adds it to the stage's scores.
+ *   <li>{@code ./jbang test variants} makes the runs in its header, and runs it under each fault that it survives.
+ *   <li>To show it in the chapter, add it to the {@code :compare:} line there, and run
+ *       {@code ./jbang book --measure STAGE}.
+ * </ol>
+ *
  * @param stage the one that the file's name begins with
  * @param survives words of {@code --faults}; empty where it promises nothing
  */

@@ -13,6 +13,11 @@ import java.util.function.UnaryOperator;
  * numbers by value. Any other class needs {@code equals} and {@code hashCode}. Nothing may modify a state, a request or a
  * reply. Where the checker finds one of these rules broken, it throws an {@link IllegalArgumentException}.
  *
+ * <p>The order of a set or map does not count in a reply, but does in a state that keeps one, as a
+ * {@code LinkedHashSet} does. The checker cannot see into your own comparisons: in {@link #step}, the {@code Long} 7 does
+ * not equal the {@code Integer} 7, which is what a field of type {@code Object} gets from JSON, and arrays need
+ * {@code Arrays.equals}. Requests without a common interface have the type {@code Record}.
+ *
  * @param <S> the state, which is never null; equal ones must behave alike
  * @param <Q> the requests; equal ones must behave alike
  */
