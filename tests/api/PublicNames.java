@@ -22,8 +22,8 @@ import tools.jackson.databind.JavaType;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.introspect.BeanPropertyDefinition;
 import tools.jackson.databind.introspect.ClassIntrospector;
-import tools.jackson.dataformat.toml.TomlMapper;
 import tools.lint.Lint;
+import workshop.exercise.AnomalyCatalog;
 
 /** Lists the names that scripts and clients rely on. */
 final class PublicNames {
@@ -80,17 +80,14 @@ final class PublicNames {
         }
     }
 
-    /** The hints also name the anomalies that the simulator finds without a checker. */
+    /** The catalogue also names the anomalies that the simulator finds without a checker. */
     private void addAnomalies() {
         for (String workload : Workloads.names()) {
             Options options = Exhibit.trials("-w " + workload).getFirst().options();
             list.add("workloads", List.of(workload));
             list.add("anomalies", Workloads.named(workload).checker(options).anomalies());
         }
-        JsonNode hints = new TomlMapper().readTree(Path.of("challenges/exercises/anomalies.toml"));
-        for (JsonNode names : hints.findValues("names")) {
-            list.add("anomalies", names.valueStream().map(JsonNode::stringValue).toList());
-        }
+        list.add("anomalies", AnomalyCatalog.read(Path.of("")).names());
     }
 
     private void addKeys(String heading, String prefix, JavaType type) {

@@ -254,7 +254,7 @@ class DependencyTest {
                 "bench.check",
                 "bench.explain"),
         PLAY("play", "bench..", "sim..", "node"),
-        EXERCISE("workshop.exercise", "bench.support", "bench.report", "bench.run"),
+        EXERCISE("workshop.exercise", "bench.checker", "bench.support", "bench.report", "bench.run"),
         BROKER_JUDGE("brokercheck", "bench..", "sim..", "node"),
         WORKSHOP("workshop", "workshop.judge", "workshop.exercise", "bench..", "sim..", "node"),
         SOAK("tools.soak", "workshop", "workshop.exercise", "bench..", "sim..", "node"),

@@ -4,17 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import bench.run.Failover;
-import bench.run.Limits;
-import bench.run.Liveness;
-import bench.run.Outcome;
-import bench.run.Refusals;
-import bench.run.Simulation;
 import bench.run.Stage;
-import bench.workload.AuditVerdict;
-import bench.workload.MembershipWorkload;
 import bench.workload.Options;
-import bench.workload.Workloads;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,13 +13,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import workshop.ExerciseSource;
+import workshop.exercise.AnomalyCatalog;
 import workshop.exercise.Catalog;
 import workshop.exercise.Exercise;
 
@@ -37,10 +28,6 @@ final class ExerciseCatalogTest {
     private static final Path FOLDER = Path.of("challenges", "exercises");
     private static final Catalog CATALOG = Catalog.read(Path.of(""));
     private static final int TEXT_WIDTH = 76;
-
-    /** A place outside the checkers where the judge names an anomaly or a warning with a literal. */
-    private static final Pattern NAMED_ANOMALY =
-            Pattern.compile("(?:\\.(?:fails|warns)|new Anomaly|new Warning)\\(\\s*\"([^\"]+)\"");
 
     private static final String SMALL_CATALOG = """
         [[exercise]]
@@ -109,21 +96,13 @@ final class ExerciseCatalogTest {
     }
 
     @Test
-    void everyAnomalyThatTheJudgeCanReportHasAHint() throws IOException {
-        List<String> withoutHint = reportableAnomalies().stream()
-                .filter(name -> CATALOG.hintFor(name).isEmpty())
-                .toList();
-        assertEquals(List.of(), withoutHint, "add these to challenges/exercises/anomalies.toml");
-    }
-
-    @Test
-    void textsFitANarrowTerminal() throws IOException {
+    void textsFitANarrowTerminal() {
         var texts = new ArrayList<String>();
         for (Exercise exercise : CATALOG.exercises()) {
             texts.add(exercise.task());
             texts.addAll(exercise.hints());
         }
-        reportableAnomalies().forEach(name -> CATALOG.hintFor(name).ifPresent(texts::add));
+        AnomalyCatalog.read(Path.of("")).entries().forEach(anomaly -> texts.add(anomaly.hint()));
         List<String> longLines = texts.stream()
                 .flatMap(String::lines)
                 .filter(line -> line.length() > TEXT_WIDTH)
@@ -151,38 +130,6 @@ final class ExerciseCatalogTest {
                 .getMessage();
 
         assertTrue(message.contains("exercises.toml: ") && message.contains(expected), message);
-    }
-
-    /** The anomalies that the exercises' checkers declare, and those that the judge adds to any run. */
-    private static Set<String> reportableAnomalies() throws IOException {
-        var names = new TreeSet<>(List.of(
-                Limits.TOO_MANY_MESSAGES,
-                Limits.TOO_SLOW,
-                Liveness.UNRESPONSIVE,
-                Refusals.OUT_OF_SERVICE,
-                Failover.NO_FAILOVER,
-                MembershipWorkload.NOT_REPLACED,
-                MembershipWorkload.NO_CATCH_UP,
-                AuditVerdict.STRANDED_SHARD,
-                AuditVerdict.LOCKED_KEY,
-                AuditVerdict.NEEDLESS_ABORT,
-                AuditVerdict.LEFTOVER_DATA,
-                AuditVerdict.FALSE_MOVE,
-                Outcome.NODE_FAILURE,
-                Simulation.HAZARD,
-                Simulation.JBANG_FAILS,
-                Simulation.NOT_DETERMINISTIC));
-        for (Exercise exercise : CATALOG.exercises()) {
-            Options options = options(exercise);
-            names.addAll(Workloads.named(options.workload()).checker(options).anomalies());
-        }
-        for (String part : List.of("bench/check", "bench/run", "sim")) {
-            for (Path file : javaFiles(Path.of("shared", part))) {
-                NAMED_ANOMALY.matcher(Files.readString(file)).results().forEach(found -> names.add(found.group(1)));
-            }
-        }
-        assertTrue(names.containsAll(List.of("never ok", "exception")), "the search of the sources is out of date");
-        return names;
     }
 
     private static Options options(Exercise exercise) {

@@ -8,6 +8,7 @@ import bench.check.Plan;
 import bench.check.Subject;
 import bench.check.Target;
 import bench.checker.Anomaly;
+import bench.checker.AnomalyTrait;
 import bench.checker.txn.ConsistencyModels;
 import bench.run.Limits;
 import bench.run.Stage;
@@ -90,6 +91,22 @@ class RuleListTest {
                 anomaly -> Task.of(stage).orElseThrow().ruleFor(anomaly).isPresent());
 
         assertEquals(Set.of(), reported);
+    }
+
+    /** A rule that the checker could not judge is no pass, and no proof of a bug either. */
+    @ParameterizedTest
+    @MethodSource(STAGES)
+    void aSearchThatGaveUpIsAWarningAndNeverAllowed(String stage) {
+        Trial trial = Target.named(stage).trials(List.of()).getFirst();
+        List<Anomaly> undecided = trial.workload().checker(trial.options()).anomalies().stream()
+                .filter(AnomalyTrait.UNDECIDED::appliesTo)
+                .map(type -> Anomaly.warns(type, 1, "too many paths"))
+                .toList();
+
+        assertEquals(stage.matches("6.|9c"), !undecided.isEmpty());
+        for (Anomaly anomaly : undecided) {
+            assertEquals(Optional.of(anomaly), Task.of(stage).orElseThrow().judge(anomaly));
+        }
     }
 
     @Test

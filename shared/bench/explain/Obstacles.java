@@ -1,19 +1,13 @@
 package bench.explain;
 
+import bench.checker.AnomalyTrait;
 import bench.run.Outcome;
 import bench.run.Simulation;
 import bench.run.Symptom;
-import bench.workload.AuditVerdict;
-import bench.workload.MembershipWorkload;
 import java.util.Optional;
-import java.util.Set;
 
 /** The failures that cannot be explained by looking at a run. */
 public final class Obstacles {
-    /** A step is missing from the code, so no line of a trace is to blame. */
-    private static final Set<String> EARLY_CONFIRMATIONS =
-            Set.of(AuditVerdict.FALSE_MOVE, MembershipWorkload.NO_CATCH_UP);
-
     /** In lines of the history. Shrinking a failure that first shows after more takes minutes, and gains little. */
     private static final int LATEST_FIRST_SIGN = 80_000;
 
@@ -46,7 +40,7 @@ public final class Obstacles {
         if (outcome.anomalies().stream().anyMatch(anomaly -> anomaly.type().equals(Simulation.NOT_DETERMINISTIC))) {
             return Optional.of("the node is not deterministic, so the failing run cannot be replayed");
         }
-        if (EARLY_CONFIRMATIONS.contains(gravest.type())) {
+        if (AnomalyTrait.EARLY_CONFIRMATION.appliesTo(gravest.type())) {
             return Optional.of(
                     "the line above is the whole proof. Make the handler of that request wait before it confirms");
         }

@@ -1,6 +1,7 @@
 package bench.run;
 
 import bench.checker.Anomaly;
+import bench.checker.AnomalyTrait;
 import bench.checker.Checker;
 import bench.checker.Evidence;
 import bench.checker.Findings;
@@ -33,15 +34,6 @@ public final class Opinions {
 
     private static final String NEVER_READ = "never-read";
 
-    /** These fail a run only if its own settings ask for that, and a test may ask for more than its stage's task. */
-    private static final Set<String> FAIL_ON_REQUEST = Set.of(
-            Limits.TOO_MANY_MESSAGES,
-            Limits.TOO_SLOW,
-            "unavailable",
-            Liveness.UNRESPONSIVE,
-            Refusals.OUT_OF_SERVICE,
-            Failover.NO_FAILOVER);
-
     private final WorkloadRun<?> run;
     private final Trial trial;
     private final Optional<Task> task;
@@ -54,7 +46,7 @@ public final class Opinions {
     private Opinions(WorkloadRun<?> run, Findings findings, OperationCounts counts) {
         this.run = run;
         this.trial = run.trial();
-        this.task = TaskWorkload.taskOf(run.workload());
+        this.task = TaskWorkload.taskOf(run.workload()).map(posed -> ExtraRules.addedTo(posed, trial));
         this.traffic = run.engine().network().traffic();
         this.findings = findings;
         this.counts = counts;
@@ -82,7 +74,7 @@ public final class Opinions {
         Findings findings = model.checker().apply(trial.options()).check(history);
         List<Anomaly> anomalies = findings.anomalies().stream()
                 .filter(anomaly -> anomaly.severity() == Anomaly.Severity.FAILS
-                        || anomaly.type().equals("cycle-search-timeout"))
+                        || AnomalyTrait.UNDECIDED.appliesTo(anomaly.type()))
                 .map(trial.strictness()::apply)
                 .toList();
         if (!isTrivial(findings)) {
@@ -153,11 +145,10 @@ public final class Opinions {
         List<Anomaly> found = List.copyOf(anomalies);
         anomalies.clear();
         for (Anomaly anomaly : found) {
-            boolean isRequested =
-                    anomaly.severity() == Anomaly.Severity.FAILS && FAIL_ON_REQUEST.contains(anomaly.type());
-            Optional<Anomaly> judged = isRequested ? Optional.of(anomaly) : rules.judge(anomaly);
-            judged.ifPresentOrElse(
-                    anomalies::add, () -> remarks.add(anomaly.type() + ", which the task allows: " + anomaly.text()));
+            rules.judge(anomaly)
+                    .ifPresentOrElse(
+                            anomalies::add,
+                            () -> remarks.add(anomaly.type() + ", which the task allows: " + anomaly.text()));
         }
     }
 

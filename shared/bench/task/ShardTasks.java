@@ -99,11 +99,9 @@ final class ShardTasks {
 
     private ShardTasks() {}
 
-    /** The strongest model forbids every anomaly of a history. A search that timed out is not the node's fault. */
+    /** The strongest model forbids every anomaly of a history. */
     private static List<String> isolationAnomalies() {
         var checker = new ListAppendChecker(List.of("strict-serializable"), 1, 1);
-        return checker.anomalies().stream()
-                .filter(anomaly -> !anomaly.equals("cycle-search-timeout"))
-                .toList();
+        return List.copyOf(checker.anomalies());
     }
 }

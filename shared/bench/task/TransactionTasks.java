@@ -19,7 +19,8 @@ final class TransactionTasks {
                     "*No dirty write.* If two transactions write the same keys, their writes take effect in the same"
                             + " order on all of those keys.",
                     "G0",
-                    "cyclic-versions"),
+                    "cyclic-versions",
+                    "cycle-search-timeout"),
             fails("A read returns `null`, or a value that a transaction wrote to that key.", "phantom"),
             warns("A transaction sees its own earlier writes, and not its later ones.", "internal", "own-future"),
             warns(
@@ -51,7 +52,8 @@ final class TransactionTasks {
                     "*No circular information flow.* Transactions form no cycle in which each one reads or overwrites"
                             + " a write of the one before.",
                     "G1c",
-                    "own-future"));
+                    "own-future",
+                    "cycle-search-timeout"));
 
     static final List<Task> ALL = List.of(ONE_NODE, READ_UNCOMMITTED, READ_COMMITTED);
 

@@ -1,29 +1,22 @@
 package workshop.exercise;
 
+import static workshop.exercise.TomlFiles.parse;
+import static workshop.exercise.TomlFiles.plain;
+import static workshop.exercise.TomlFiles.require;
+
 import bench.report.Excerpt;
 import bench.run.Stage;
 import bench.support.Spelling;
 import bench.support.UserError;
-import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import tools.jackson.core.JacksonException;
-import tools.jackson.databind.DeserializationFeature;
-import tools.jackson.dataformat.toml.TomlMapper;
 
 /** The workshop's exercises and hints, read from the TOML files in {@code challenges/exercises}. */
 public final class Catalog {
     private static final Path FOLDER = Path.of("challenges", "exercises");
-
-    private static final TomlMapper TOML = TomlMapper.builder()
-            .enable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
-            .build();
 
     private record ExercisesFile(List<ExerciseEntry> exercise) {}
 
@@ -47,22 +40,12 @@ public final class Catalog {
         }
     }
 
-    private record AnomaliesFile(List<AnomalyEntry> anomaly) {}
-
-    /** An {@code [[anomaly]]} table: one hint, shared by all of the names. */
-    private record AnomalyEntry(List<String> names, String hint) {
-        AnomalyEntry {
-            require(names, "names");
-            require(hint, "hint");
-        }
-    }
-
     private final List<Exercise> exercises;
-    private final Map<String, String> anomalyHints;
+    private final AnomalyCatalog anomalies;
 
-    private Catalog(List<Exercise> exercises, Map<String, String> anomalyHints) {
+    private Catalog(List<Exercise> exercises, AnomalyCatalog anomalies) {
         this.exercises = List.copyOf(exercises);
-        this.anomalyHints = Map.copyOf(anomalyHints);
+        this.anomalies = anomalies;
     }
 
     /**
@@ -77,12 +60,7 @@ public final class Catalog {
         List<Exercise> exercises = parse(folder.resolve("exercises.toml"), ExercisesFile.class).exercise().stream()
                 .map(entry -> toExercise(entry, folder))
                 .toList();
-        var anomalyHints = new HashMap<String, String>();
-        for (AnomalyEntry entry :
-                parse(folder.resolve("anomalies.toml"), AnomaliesFile.class).anomaly()) {
-            entry.names().forEach(name -> anomalyHints.put(name, plain(entry.hint())));
-        }
-        return new Catalog(exercises, anomalyHints);
+        return new Catalog(exercises, AnomalyCatalog.read(root));
     }
 
     /** All exercises, in the order in which a learner does them. */
@@ -93,7 +71,7 @@ public final class Catalog {
     /** Returns the exercises that can be solved in any language. The others ask for a bug in a Java file. */
     public Catalog withoutFindTheBug() {
         return new Catalog(
-                exercises.stream().filter(exercise -> !exercise.isFindTheBug()).toList(), anomalyHints);
+                exercises.stream().filter(exercise -> !exercise.isFindTheBug()).toList(), anomalies);
     }
 
     public List<String> ids() {
@@ -112,7 +90,7 @@ public final class Catalog {
 
     /** What an anomaly such as {@code lost} means and where to look for its cause, as plain wrapped text. */
     public Optional<String> hintFor(String anomaly) {
-        return Optional.ofNullable(anomalyHints.get(anomaly));
+        return anomalies.find(anomaly).map(AnomalyCatalog.Entry::hint);
     }
 
     private static Exercise toExercise(ExerciseEntry entry, Path folder) {
@@ -131,29 +109,8 @@ public final class Catalog {
                 folder.resolve(entry.starter()),
                 solution,
                 plain(entry.task()),
-                entry.hints().stream().map(Catalog::plain).toList(),
+                entry.hints().stream().map(TomlFiles::plain).toList(),
                 Optional.ofNullable(entry.continues()),
                 entry.anomaly());
-    }
-
-    /** Returns the text with {@code \n} between its lines, and no blank line before or after it. */
-    private static String plain(String text) {
-        return text.replace("\r\n", "\n").strip();
-    }
-
-    private static void require(Object value, String key) {
-        if (value == null) {
-            throw new IllegalArgumentException("the key \"" + key + "\" is missing");
-        }
-    }
-
-    private static <T> T parse(Path file, Class<T> type) {
-        try {
-            return TOML.readValue(Files.readString(file).replaceFirst("^\uFEFF", ""), type);
-        } catch (IOException e) {
-            throw new UncheckedIOException("cannot read " + file, e);
-        } catch (JacksonException e) {
-            throw new IllegalStateException(file + ": " + e.getMessage(), e);
-        }
     }
 }

@@ -1,5 +1,6 @@
 package bench.explain.flow;
 
+import bench.checker.AnomalyTrait;
 import bench.explain.finding.Facts;
 import bench.explain.finding.Finding;
 import bench.explain.graph.Endpoints;
@@ -12,7 +13,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -26,16 +26,6 @@ import java.util.stream.Stream;
  * If the run was recorded, {@link Why} and {@link WhyNot} then say what the code did there.
  */
 public final class DataFlow {
-    /** Anomalies whose evidence is an operation, although nothing is wrong with a value in it. */
-    private static final Set<String> NOT_ABOUT_VALUES = Set.of(
-            "unanswered",
-            "mostly unanswered",
-            "unresponsive",
-            "out of service",
-            "no failover",
-            "malformed answer",
-            "never-read");
-
     private DataFlow() {}
 
     /** Returns what the event graph shows about the anomaly, or nothing if the anomaly is not about a value. */
@@ -44,7 +34,7 @@ public final class DataFlow {
         boolean isComplete = run.graph().trace().isComplete();
         if (!isComplete
                 || run.evidence().isEmpty()
-                || NOT_ABOUT_VALUES.contains(run.anomaly().type())) {
+                || AnomalyTrait.NOT_ABOUT_VALUES.appliesTo(run.anomaly().type())) {
             return Optional.empty();
         }
         Memory memory = new Memory(run.graph());

@@ -1,5 +1,6 @@
 package bench.explain.waits;
 
+import bench.checker.AnomalyTrait;
 import bench.explain.finding.Facts;
 import bench.explain.finding.Finding;
 import bench.explain.graph.Endpoints;
@@ -35,16 +36,7 @@ import sim.event.Undisturbed;
 public final class FailedRequests {
     private static final Set<String> SETUP = Set.of("init", "topology");
 
-    /** The anomalies of a cluster that makes no progress, and how far before its evidence the stall is looked at. */
-    private static final Set<String> STALLS = Set.of(
-            "no leader",
-            "unstable leader",
-            "never ok",
-            Liveness.UNRESPONSIVE,
-            Refusals.OUT_OF_SERVICE,
-            Failover.NO_FAILOVER,
-            AuditVerdict.NEEDLESS_ABORT);
-
+    /** How far before its evidence a stall is looked at. */
     private static final long STALL_NANOS = 2_000_000_000;
 
     private final FailedRun run;
@@ -68,7 +60,8 @@ public final class FailedRequests {
     }
 
     private void addDetails() {
-        if (STALLS.contains(run.anomaly().type()) && !run.evidence().isEmpty()) {
+        if (AnomalyTrait.STALL.appliesTo(run.anomaly().type())
+                && !run.evidence().isEmpty()) {
             IntSummaryStatistics ends = run.evidence().stream()
                     .mapToInt(each -> each.completed().orElse(graph.size() - 1))
                     .summaryStatistics();

@@ -1,14 +1,11 @@
-// The rule that each anomaly breaks, in plain words.
+// Generated from challenges/exercises/anomalies.toml; do not edit. Run WRITE_ANOMALIES=1 ./jbang test AnomalyCatalogTest
 
 const RULES = {
-  // Several workloads
   "duplicated": "A value that must be unique may appear only once.",
   "diverged": "Once the network has healed and gone quiet, all nodes must agree.",
   "stale": "A client must not read an older state than it has already seen or written.",
   "phantom": "A read may return only values that a client has written.",
   "G1a": "A write that was reported as failed must never be read.",
-
-  // Echo, broadcast and counters
   "mismatch": "An echo must carry the payload of its request.",
   "unanswered": "Every request must get its reply in time.",
   "lost": "Every acknowledged value must reach every node, and stay there.",
@@ -18,13 +15,6 @@ const RULES = {
   "wrong final read": "A final read must return the sum of the adds that took effect.",
   "impossible read": "A read must return a sum of adds that clients have made.",
   "aborted add": "An add that was reported as failed must not be counted.",
-
-  // Elections
-  "two leaders": "A term may have at most one leader.",
-  "no leader": "A majority of nodes that can reach each other must elect a leader.",
-  "unstable leader": "The nodes must keep their leader for as long as nothing fails.",
-
-  // Logs
   "inconsistent-offsets": "An offset of a log must always hold the same message.",
   "duplicate": "A message may appear at only one offset.",
   "lost-write": "A message whose send was acknowledged must stay in the log.",
@@ -39,78 +29,71 @@ const RULES = {
   "committed-offset-beyond-end": "A committed offset must not lie beyond the end of its log.",
   "committed-offset-phantom": "A node may list only offsets that a client has committed.",
   "committed-offset-unseen": "Every node must list an acknowledged commit in the end.",
-
-  // Registers
-  "nonlinearizable": "Each operation must appear to take effect at one instant between its request and its reply.",
-  "false error": "An error that says something about a key's value must be true.",
-  "null read": "A read of a missing key must be answered with error 20, not with null.",
-
-  // Transactions
   "internal": "A read must agree with the earlier operations of its own transaction.",
   "internal-nil": "A read must agree with the earlier operations of its own transaction.",
+  "non-repeatable-read": "Two reads of a key in one transaction must agree, unless it writes the key in between.",
+  "forgotten-write": "A final read must not miss an acknowledged write that nothing has replaced.",
+  "nonmonotonic-read": "A client must not read an older value of a key than it has already read or written.",
   "own-future": "A read must not return what its own transaction writes only later.",
   "future-read": "A read must not return what its own transaction writes only later.",
-  "nonmonotonic-read": "A client must not read an older value of a key than it has already read or written.",
-  "forgotten-write": "A final read must not miss an acknowledged write that nothing has replaced.",
+  "reversed-appends": "A transaction's appends must take effect in the order in which it made them.",
   "nothing-read": "Reads must return the values that were written.",
   "nothing-shared": "A write through one node must become readable on the others.",
-  "incompatible-order": "All reads of a list must agree on the order of its elements.",
-  "reversed-appends": "A transaction's appends must take effect in the order in which it made them.",
-  "duplicate-elements": "An append must take effect at most once.",
-  "cyclic-versions": "The values of a key must follow each other in a single order.",
-  "dirty-update": "A committed write must not build on the write of an aborted transaction.",
   "G0": "The writes of transactions must take effect in the same order on every key.",
+  "G0-process": "The writes of transactions must take effect in the same order on every key. Each client's transactions count in the order in which it made them.",
+  "G0-realtime": "The writes of transactions must take effect in the same order on every key. A transaction that finished before another began must come first.",
+  "cyclic-versions": "The values of a key must follow each other in a single order.",
   "G1b": "Other transactions may see only the last value that a transaction writes to a key.",
   "G1c": "Transactions must not read or overwrite each other's writes in a cycle.",
+  "G1c-process": "Transactions must not read or overwrite each other's writes in a cycle. Each client's transactions count in the order in which it made them.",
   "G1c-realtime": "A client must not read a write before it was made, or before a write that it depends on.",
+  "dirty-update": "A committed write must not build on the write of an aborted transaction.",
+  "duplicate-elements": "An append must take effect at most once.",
+  "incompatible-order": "All reads of a list must agree on the order of its elements.",
   "G-single-item": "A transaction must not miss the write of another that comes before it.",
+  "G-single-item-process": "A transaction must not miss the write of another that comes before it. Each client's transactions count in the order in which it made them.",
+  "G-single-item-realtime": "A transaction must not miss the write of another that comes before it. A transaction that finished before another began must come first.",
   "G-nonadjacent-item": "All transactions must read from snapshots of one sequence of commits.",
+  "G-nonadjacent-item-process": "All transactions must read from snapshots of one sequence of commits. Each client's transactions count in the order in which it made them.",
+  "G-nonadjacent-item-realtime": "All transactions must read from snapshots of one sequence of commits. A transaction that finished before another began must come first.",
   "G2-item": "The result must equal that of running the transactions one at a time.",
+  "G2-item-process": "The result must equal that of running the transactions one at a time. Each client's transactions count in the order in which it made them.",
+  "G2-item-realtime": "The result must equal that of running the transactions one at a time. A transaction that finished before another began must come first.",
   "lost-update": "Two transactions must not both update the same version of a key.",
   "fractured-read": "A transaction must see all of another's writes, or none of them.",
   "observed-transaction-vanishes": "Once a transaction has seen part of another, it must see the rest.",
   "causality-violation": "A transaction that sees a write must also see the writes that led to it.",
-  "cycle-search-timeout": "A history must be small enough for the judge to finish its search for cycles.",
-
-  // Any workload
-  "node failure": "A node must keep running and handling messages.",
-  "exception": "Handlers and timers must not throw exceptions that nothing catches.",
-  "never ok": "Every type of request must succeed at least once.",
-  "unavailable": "The required share of requests must succeed, even during faults.",
-  "mostly unanswered": "Requests must get a reply when no fault delays them.",
-  "unresponsive": "A node must reply to requests while no fault is active.",
-  "out of service": "A node must serve every type of request again soon after the last fault.",
-  "members not replaced": "Once the faults are over, every change of members must succeed, and the new members must serve.",
+  "causality-violation-process": "A transaction that sees a write must also see the writes that led to it. Each client's transactions count in the order in which it made them.",
+  "two leaders": "A term may have at most one leader.",
+  "no leader": "A majority of nodes that can reach each other must elect a leader.",
+  "unstable leader": "The nodes must keep their leader for as long as nothing fails.",
+  "nonlinearizable": "Each operation must appear to take effect at one instant between its request and its reply.",
+  "false error": "An error that says something about a key's value must be true.",
+  "null read": "A read of a missing key must be answered with error 20, not with null.",
   "broken rule": "Each step of a node must follow the rules of its protocol.",
-  "no catch-up": "A new node must have the data before it becomes a member.",
   "no failover": "A connected majority must serve requests while the other nodes are cut off, paused or down.",
-  "stranded shard": "After the faults, every shard must serve its keys and be able to move.",
-  "false move": "A move may be confirmed only if its target group has served the shard.",
+  "members not replaced": "Once the faults are over, every change of members must succeed, and the new members must serve.",
+  "no catch-up": "A new node must have the data before it becomes a member.",
   "forbidden service": "From stage 8 on, the nodes must not use Maelstrom's services.",
+  "stranded shard": "After the faults, every shard must serve its keys and be able to move.",
   "locked key": "After the faults, no key may stay locked.",
+  "false move": "A move may be confirmed only if its target group has served the shard.",
   "needless abort": "A transaction across shards must commit when nothing competes with it.",
   "leftover data": "A group must delete a shard from its files once the shard has moved away.",
+  "node failure": "A node must keep running, yield, keep its invariants, print only messages, and not flood the network.",
+  "exception": "Handlers and timers must not throw exceptions that nothing catches.",
+  "never ok": "Every type of request must succeed at least once.",
   "malformed answer": "A reply must have the form that the protocol requires.",
   "malformed error": "An error reply must have an integer code.",
+  "unavailable": "The required share of requests must succeed, even during faults.",
+  "mostly unanswered": "At least half of the requests of each type must get a reply, without faults and at a latency of up to 5 ms.",
+  "unresponsive": "A node must reply to requests while no fault is active.",
+  "out of service": "A node must serve every type of request again soon after the last fault.",
   "stray message": "A client may receive only replies to its own requests.",
   "stray answer": "A client may receive only replies to its own requests.",
   "second answer": "A request may get only one reply.",
   "late answer": "A node must reply before its client has gone.",
+  "late request": "A node must not pass on a request in the name of a client that has gone.",
+  "unknown request": "A node may send a store only the types of request that the store knows.",
   "not deterministic": "The same seed must give the same run.",
 };
-
-/** An anomaly with one of these endings breaks its rule only if an order of the transactions is taken into account. */
-const ORDERS = {
-  "-process": "Each client's transactions count in the order in which it made them.",
-  "-realtime": "A transaction that finished before another began must come first.",
-};
-
-/** Returns null if there is no rule, as for the anomalies of a user's own workload. */
-function ruleOf(type) {
-  const ending = !Object.hasOwn(RULES, type) && Object.keys(ORDERS).find(each => type.endsWith(each));
-  const base = ending ? type.slice(0, -ending.length) : type;
-  if (!Object.hasOwn(RULES, base)) {
-    return null;
-  }
-  return ending ? `${RULES[base]} ${ORDERS[ending]}` : RULES[base];
-}

@@ -26,7 +26,7 @@ function showRule({ explanation, anomalies }) {
   const failures = anomalies.filter(anomaly => anomaly.fails);
   const broken = failures.find(anomaly => anomaly.type === explanation?.anomaly) ?? failures[0];
   if (broken) {
-    const rule = ruleOf(broken.type);
+    const rule = Object.hasOwn(RULES, broken.type) && RULES[broken.type]; // a user's own anomaly has none
     byId("rule").hidden = false;
     setChildren(byId("rule"),
       rule ? [element("b", {}, "Broken rule: "), rule] : longText(broken.text),

@@ -1,0 +1,51 @@
+package bench.checker;
+
+import static java.util.Map.entry;
+
+import java.util.List;
+import java.util.Map;
+
+/**
+ * How the judge treats an anomaly. The catalogue, {@code challenges/exercises/anomalies.toml}, gives each anomaly its
+ * traits. One that it does not list, such as an anomaly of a user's own workload, has none.
+ */
+public enum AnomalyTrait {
+    /** Something did not happen often enough, which a correct node can show in a short run. */
+    NEEDS_FULL_RUN,
+    /** Requests did not succeed, which violates no safety property. */
+    ABOUT_PROGRESS,
+    /** Its evidence is an operation, although nothing is wrong with a value in it, so no value is followed. */
+    NOT_ABOUT_VALUES,
+    /** The cluster made no progress, so the explanation looks for an exchange of messages that repeats. */
+    STALL,
+    /** A node confirmed something too early. A step is missing from its code, so no line of a trace is to blame. */
+    EARLY_CONFIRMATION,
+    /** The checker could not judge a rule. That is a warning under any model, and no task may allow it. */
+    UNDECIDED;
+
+    // Generated from the catalogue by WRITE_ANOMALIES=1 ./jbang test AnomalyCatalogTest; do not edit
+    private static final Map<String, List<AnomalyTrait>> BY_ANOMALY = Map.ofEntries(
+            entry("unanswered", List.of(ABOUT_PROGRESS, NOT_ABOUT_VALUES)),
+            entry("never-read", List.of(NEEDS_FULL_RUN, NOT_ABOUT_VALUES)),
+            entry("only-empty-polls", List.of(NEEDS_FULL_RUN)),
+            entry("nothing-read", List.of(NEEDS_FULL_RUN)),
+            entry("nothing-shared", List.of(NEEDS_FULL_RUN)),
+            entry("cycle-search-timeout", List.of(UNDECIDED)),
+            entry("no leader", List.of(STALL)),
+            entry("unstable leader", List.of(STALL)),
+            entry("no failover", List.of(NOT_ABOUT_VALUES, STALL)),
+            entry("no catch-up", List.of(EARLY_CONFIRMATION)),
+            entry("false move", List.of(EARLY_CONFIRMATION)),
+            entry("needless abort", List.of(STALL)),
+            entry("never ok", List.of(NEEDS_FULL_RUN, STALL)),
+            entry("malformed answer", List.of(NOT_ABOUT_VALUES)),
+            entry("unavailable", List.of(ABOUT_PROGRESS)),
+            entry("mostly unanswered", List.of(NEEDS_FULL_RUN, NOT_ABOUT_VALUES)),
+            entry("unresponsive", List.of(ABOUT_PROGRESS, NOT_ABOUT_VALUES, STALL)),
+            entry("out of service", List.of(ABOUT_PROGRESS, NOT_ABOUT_VALUES, STALL)));
+
+    /** Returns whether the anomaly of this name has this trait. */
+    public boolean appliesTo(String anomaly) {
+        return BY_ANOMALY.getOrDefault(anomaly, List.of()).contains(this);
+    }
+}
