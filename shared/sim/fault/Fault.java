@@ -32,7 +32,6 @@ import java.util.stream.Stream;
  * {@link NodeChange#of} show the places to change.
  */
 public enum Fault {
-    // tag::faults[]
     /** The nodes fall in groups that do not hear each other, as Jepsen cuts them. */
     PARTITION,
     /** One node hears nobody, or is heard by nobody. */
@@ -59,7 +58,6 @@ public enum Fault {
     CLOCK,
     /** All nodes crash at once, and restart later with what their disks have kept. */
     POWER_LOSS;
-    // end::faults[]
 
     /** The faults of {@code --faults all}. Only nodes with a disk can survive a power loss, so it must be named. */
     public static final Set<Fault> STANDARD = Collections.unmodifiableSet(EnumSet.complementOf(EnumSet.of(POWER_LOSS)));
