@@ -39,9 +39,9 @@ record NavigationTests(Visitor visitor, Exhibition exhibition) {
             entry("--latency-dist", "commands.html#check"),
             entry("IntelliJ", "setup.html#troubleshooting"),
             entry("NullPointerException", "setup.html#troubleshooting"),
-            entry("lost", "gallery.html#row-"),
-            entry("no failover", "how-the-judge-works.html#row-"),
-            entry("locked key", "9c.html#what-is-checked"),
+            entry("lost", "commands.html#row-"),
+            entry("no failover", "commands.html#row-"),
+            entry("locked key", "commands.html#row-"),
             entry("rw-last-writer-wins", "gallery.html#row-"));
 
     private static final Map<String, String> REDIRECTS = Map.ofEntries(
