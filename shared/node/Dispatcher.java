@@ -34,6 +34,7 @@ final class Dispatcher {
                     + "\" already has a handler, and a type can have only one");
         }
         handlers.put(name, new Handler<>(type, code));
+        context.addHandlerFor(type);
     }
 
     <M> void registerWithoutReply(Class<M> type, BiConsumer<M, String> code) {
@@ -85,7 +86,7 @@ final class Dispatcher {
 
     private <M> M read(ObjectNode body, Class<M> type) {
         try {
-            return Json.read(body, type);
+            return Observers.read(body, type, () -> Json.read(body, type));
         } catch (JacksonException e) {
             throw new RpcError(RpcError.MALFORMED_REQUEST, failures.reportMisfit(e) + " in " + Misfit.quoted(body));
         }
@@ -101,7 +102,8 @@ final class Dispatcher {
                     .log("dropped the reply to " + request.src() + "'s " + request.type()
                             + " because the request arrived more than " + CLIENT_DEADLINE.toMillis() + " ms ago");
         } else {
-            context.driver().send(new Message(request.dest(), request.src(), Bodies.ofReply(reply, msgId)));
+            ObjectNode body = Bodies.ofReply(reply, msgId, context.isNode(request.src()));
+            context.driver().send(new Message(request.dest(), request.src(), body));
         }
     }
 

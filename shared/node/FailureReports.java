@@ -2,11 +2,13 @@ package node;
 
 import java.util.HashSet;
 import java.util.Optional;
+import java.util.Set;
 import tools.jackson.core.JacksonException;
 
 /** Tells the node's log and its driver what has gone wrong. */
 final class FailureReports {
     private final NodeContext context;
+    private final Set<String> loggedRemedies = new HashSet<>();
     private boolean hasAdvisedOnNull;
 
     FailureReports(NodeContext context) {
@@ -20,6 +22,9 @@ final class FailureReports {
         var seen = new HashSet<Throwable>(); // Causes can form a cycle.
         for (Throwable cause = bug; cause != null && !seen.contains(cause); cause = cause.getCause()) {
             seen.add(cause);
+            if (cause instanceof JacksonException failure) {
+                logRemedy(failure);
+            }
             trace.append(cause == bug ? "" : "\ncaused by ").append(cause);
             for (StackTraceElement frame : cause.getStackTrace()) {
                 trace.append("\n    at ").append(frame);
@@ -28,10 +33,11 @@ final class FailureReports {
         context.driver().log(trace.toString());
     }
 
-    /** Returns a clause that says why a message does not fit its record. For the first null, it logs the remedy. */
+    /** Returns a clause that says why a message does not fit its record, and logs the remedy if that is new. */
     String reportMisfit(JacksonException misfit) {
         Optional<NullComponent> component = NullComponent.of(misfit);
         if (component.isEmpty()) {
+            logRemedy(misfit);
             return Misfit.tell(misfit);
         }
         if (!hasAdvisedOnNull) {
@@ -39,6 +45,14 @@ final class FailureReports {
             context.driver().log(component.get().advice());
         }
         return component.get().summary();
+    }
+
+    private void logRemedy(JacksonException failure) {
+        Optional<String> remedy = Remedies.of(failure);
+        if (remedy.isPresent() && !loggedRemedies.contains(remedy.get())) {
+            loggedRemedies.add(remedy.get());
+            context.driver().log(remedy.get());
+        }
     }
 
     /** A message without a usable {@code msg_id} cannot be replied to, so its error goes to the log. */

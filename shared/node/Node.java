@@ -98,7 +98,7 @@ public abstract class Node {
     /** Sends a notice, and does not await. The network may lose, delay or reorder it without telling the sender. */
     public final <M extends Record & Notice> void send(String dest, M notice) {
         context.awaitInitialisation();
-        context.driver().send(new Message(context.id(), dest, Bodies.ofNotice(notice)));
+        context.driver().send(new Message(context.id(), dest, Bodies.ofNotice(notice, context)));
     }
 
     /**

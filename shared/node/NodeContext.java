@@ -2,6 +2,8 @@ package node;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.Supplier;
 
@@ -9,6 +11,7 @@ import java.util.function.Supplier;
 final class NodeContext {
     private final Object owner;
     private final List<Runnable> initialTasks = new ArrayList<>();
+    private final Set<Class<?>> handledRecords = ConcurrentHashMap.newKeySet();
     private final Thread creator = Thread.currentThread();
     private final CountDownLatch initialised = new CountDownLatch(1);
     private volatile Driver driver;
@@ -75,16 +78,33 @@ final class NodeContext {
         initialTasks.add(task);
     }
 
+    void addHandlerFor(Class<?> record) {
+        handledRecords.add(record);
+    }
+
+    boolean hasHandlerFor(Class<?> record) {
+        return handledRecords.contains(record);
+    }
+
     String id() {
+        reportIfTooEarly("id()");
         return id;
     }
 
     List<String> nodes() {
+        reportIfTooEarly("nodes()");
         return nodes;
     }
 
     List<String> peers() {
+        reportIfTooEarly("peers()");
         return peers;
+    }
+
+    private void reportIfTooEarly(String method) {
+        if (!isStarted()) {
+            Observers.current().calledTooEarly(method);
+        }
     }
 
     /** Whether this id belongs to a node of the cluster, and not to a client or a service. */

@@ -39,8 +39,12 @@ record NullComponent(RecordComponent component) {
 
     /** Returns the place, the problem and the remedy, for the node's log. */
     String advice() {
-        return declaration().map(place -> place + ": ").orElse("") + "a message has null for " + name()
-                + ". To accept null, declare the component as `" + optionalType() + " " + component.getName() + "`.";
+        return declaration().map(place -> place + ": ").orElse("") + "a message has null for " + name() + ". "
+                + remedy();
+    }
+
+    String remedy() {
+        return "To accept null, declare the component as `" + optionalType() + " " + component.getName() + "`.";
     }
 
     private String name() {

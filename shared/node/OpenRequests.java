@@ -44,7 +44,7 @@ final class OpenRequests {
 
         var purpose = new TimerPurpose.RpcTimeout(dest, request.getClass(), () -> byId.containsKey(msgId));
         context.driver().after(timeout, purpose, () -> timeOut(msgId, timeout));
-        context.driver().send(new Message(context.id(), dest, Bodies.ofRequest(request, msgId)));
+        context.driver().send(new Message(context.id(), dest, Bodies.ofRequest(request, msgId, context)));
         return reply.get(); // Other tasks run until receiveReply() or timeOut() settles the promise.
     }
     // end::send[]
@@ -83,7 +83,7 @@ final class OpenRequests {
             throw RpcError.malformedReply(sender, "expected " + Json.typeOf(type) + ", got " + body);
         }
         try {
-            return reader.apply(body, type);
+            return Observers.read(body, type, () -> reader.apply(body, type));
         } catch (JacksonException e) {
             // Advice on how to declare the record helps only between nodes, where the author chooses the messages.
             String problem = context.isNode(sender) ? failures.reportMisfit(e) : Misfit.tell(e);

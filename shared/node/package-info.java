@@ -30,8 +30,11 @@
  *
  * <ul>
  *   <li>Records as messages: {@code Bodies}, {@code MessageTypes}, {@code ErrorReply} and {@code ClassCache}.
- *   <li>Jackson's configuration: {@code JsonSettings}, {@code RecordCreation} and {@code HiddenFields}.
- *   <li>Malformed messages: {@code Misfit}, {@code NullComponent} and {@code RequestLimits}.
+ *   <li>Jackson's configuration: {@code JsonSettings}, {@code RecordCreation}, {@code EmptyOptionals} and
+ *       {@code HiddenFields}.
+ *   <li>Malformed messages: {@code Misfit}, {@code NullComponent}, {@code Remedies} and {@code RequestLimits}.
+ *   <li>What the judge sees when it explains a failure: {@code KernelObserver}, {@code Observers} and
+ *       {@code ObservedMapper}.
  *   <li>Timeouts and timers: {@code RoundTrips} and {@code TimerTask}.
  *   <li>Threads that a node starts itself: {@code OtherThreads}.
  * </ul>

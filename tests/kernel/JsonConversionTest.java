@@ -1,13 +1,21 @@
 package kernel;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static testing.Texts.assertContains;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import java.nio.charset.StandardCharsets;
+import java.time.OffsetDateTime;
+import java.time.ZonedDateTime;
+import java.util.EnumSet;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import node.Json;
 import org.junit.jupiter.api.Test;
 import tools.jackson.core.JacksonException;
@@ -59,6 +67,50 @@ class JsonConversionTest {
         assertEquals(Optional.of(COMMAND), Json.readPlain(body, Command.class, 1));
         assertEquals(Optional.empty(), Json.readPlain(body, Command.class, 0));
         assertEquals(Optional.empty(), Json.readPlain(body.without("action"), Command.class, 1));
+    }
+
+    static final class GrowSet {
+        private final Set<Integer> values = new TreeSet<>();
+
+        public Set<Integer> getValues() {
+            return values;
+        }
+    }
+
+    @Test
+    void aFinalFieldWithAGetterIsFilled() {
+        GrowSet read = Json.MAPPER.readValue("{\"values\": [702]}", GrowSet.class);
+
+        assertEquals(Set.of(702), read.getValues());
+    }
+
+    @Test
+    void nullAndAbsenceLeaveAnOptionalTreeEmpty() {
+        record Maybe(Optional<JsonNode> one, List<Optional<JsonNode>> many) {}
+        var empty = new Maybe(Optional.empty(), List.of(Optional.empty()));
+
+        assertEquals(empty, Json.fromTree(Json.toTree(empty), Maybe.class));
+        assertEquals(empty, Json.MAPPER.readValue("{\"many\": [null]}", Maybe.class));
+    }
+
+    /** A compare-and-set sends back the value that it has read. */
+    @Test
+    void aSetIsWrittenInTheOrderInWhichItWasRead() {
+        record Sets(Set<Integer> numbers, HashSet<String> names, Set<Action> actions) {}
+        String json = "{\"numbers\":[3,1,2],\"names\":[\"b\",\"a\"],\"actions\":[]}";
+        Sets read = Json.MAPPER.readValue(json, Sets.class);
+
+        assertEquals(json, Json.toText(read));
+        assertInstanceOf(EnumSet.class, read.actions());
+    }
+
+    @Test
+    void aTimeKeepsItsZone() {
+        record Times(OffsetDateTime offset, ZonedDateTime zoned) {}
+        ZonedDateTime noon = ZonedDateTime.parse("2026-06-01T12:00+02:00[Europe/Paris]");
+        var times = new Times(noon.toOffsetDateTime(), noon);
+
+        assertEquals(times, Json.fromTree(Json.toTree(times), Times.class));
     }
 
     @Test
