@@ -147,6 +147,16 @@ class DependencyTest {
                 "sim.fault",
                 "bench.checker",
                 "bench.history"),
+        EXPLAIN_PITFALL(
+                "bench.explain.pitfall",
+                "bench.explain.graph",
+                "bench.explain.finding",
+                "bench.explain.experiment",
+                "bench.run",
+                "bench.shrink",
+                "sim.event",
+                "sim.runtime",
+                "node"),
         EXPLAIN_LIMITS(
                 "bench.explain.limits",
                 "bench.explain.graph",

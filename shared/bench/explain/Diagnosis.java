@@ -12,6 +12,7 @@ import bench.explain.finding.Premise;
 import bench.explain.graph.FailedRun;
 import bench.explain.graph.Phrases;
 import bench.explain.graph.TracedMessage;
+import bench.explain.pitfall.Pitfall;
 import bench.run.Symptom;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,6 +46,13 @@ record Diagnosis(FailedRun run, Finding finding, Optional<Experiment> experiment
 
     /** What an explanation says about the original run and about its size. At most one of the last two is not null. */
     record Heading(String subject, long seed, String replay, Shrunk shrunk, Overrun overrun) {}
+
+    /** Returns a diagnosis that begins with the pitfall. The experiment stays only with the cause that it confirms. */
+    Diagnosis after(Pitfall pitfall) {
+        Finding both =
+                pitfall.before(finding, experiment.filter(Experiment::confirms).isPresent(), run.graph());
+        return new Diagnosis(run, both, experiment.filter(_ -> both.cause().equals(finding.cause())), source, note);
+    }
 
     Explanation explanation(Heading heading) {
         var why = new ArrayList<>(List.of(finding.statement().split("\n")));

@@ -12,6 +12,8 @@ import bench.explain.graph.FailedRun;
 import bench.explain.graph.FaultPhrases;
 import bench.explain.graph.Phrases;
 import bench.explain.limits.MissedLimit;
+import bench.explain.pitfall.Pitfall;
+import bench.explain.pitfall.Pitfalls;
 import bench.run.Failure;
 import bench.run.Outcome;
 import bench.run.Script;
@@ -126,7 +128,11 @@ public final class Investigation {
         var graph = EventGraph.of(outcome.history(), trace);
         var limit = MissedLimit.of(failure, trial, graph);
         var run = new FailedRun(anomaly, graph, Optional.empty());
-        var diagnosis = diagnose(run, Analyses.withIdentityComparison(graph, limit.finding()), Optional.empty(), "");
+        Finding ofLimit = Analyses.withIdentityComparison(graph, limit.finding());
+        Finding finding = Pitfalls.find(replays, trial, failure.seed(), graph, false)
+                .map(pitfall -> pitfall.before(ofLimit, true, graph))
+                .orElse(ofLimit);
+        var diagnosis = diagnose(run, finding, Optional.empty(), "");
         var heading = new Heading(subject, failure.seed(), replay, null, limit.overrun());
         return new Found(diagnosis.explanation(heading), outcome, trace, failure, Optional.empty());
     }
@@ -146,7 +152,10 @@ public final class Investigation {
         Outcome outcome = replays.run(shrunk.failure().trial(), shrunk.failure().seed(), trace);
         var graph = EventGraph.of(outcome.history(), trace);
         var story = new RuleStory(
-                outcome.violation().orElseThrow(Unrepeatable::new), graph, QuotedLines.of(replays.source()));
+                outcome.violation().orElseThrow(Unrepeatable::new),
+                graph,
+                QuotedLines.of(replays.source()),
+                findPitfall(shrunk, graph, false));
         var heading = new Heading(subject, seed, replay, shrunk.summary(graph), null);
         return new Found(story.explanation(heading), outcome, trace, shrunk.failure(), Optional.empty());
     }
@@ -189,12 +198,22 @@ public final class Investigation {
         // A wrong cause is worse than none, and after a stop there is no time to test one.
         boolean isDoubtful =
                 replays.isStopped() || !experiment.map(Experiment::confirms).orElse(true);
-        var diagnosis = diagnose(run, isDoubtful ? finding.withoutCause() : finding, experiment, traced.note());
+        var tested = diagnose(run, isDoubtful ? finding.withoutCause() : finding, experiment, traced.note());
+        boolean isUnexplained = tested.finding()
+                .cause()
+                .filter(cause -> cause != Cause.UNCAUGHT_EXCEPTION)
+                .isEmpty();
+        var diagnosis =
+                findPitfall(shrunk, graph, isUnexplained).map(tested::after).orElse(tested);
 
         var summary = shrunk.summary(graph);
         var heading = new Heading(subject, original.seed(), replay, summary, null);
         return new Found(
                 diagnosis.explanation(heading), traced.outcome(), traced.trace(), shrunk.failure(), graph.recording());
+    }
+
+    private Optional<Pitfall> findPitfall(ShrunkFailure shrunk, EventGraph graph, boolean isUnexplained) {
+        return Pitfalls.find(replays, shrunk.failure().trial(), shrunk.failure().seed(), graph, isUnexplained);
     }
 
     private Diagnosis diagnose(FailedRun run, Finding finding, Optional<Experiment> experiment, String note)

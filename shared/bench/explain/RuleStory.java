@@ -6,6 +6,7 @@ import bench.explain.QuotedLines.Quote;
 import bench.explain.graph.EventGraph;
 import bench.explain.graph.Phrases;
 import bench.explain.graph.TracedMessage;
+import bench.explain.pitfall.Pitfall;
 import bench.steps.StepRule;
 import bench.steps.Violation;
 import bench.steps.Violation.Frame;
@@ -13,13 +14,14 @@ import bench.steps.Violation.Note;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import sim.engine.Envelope;
 import sim.event.Event;
 
 /** Explains a broken step rule: what the step did, the rule, the code that ran, and then the steps that led there. */
-record RuleStory(Violation violation, EventGraph graph, QuotedLines source) {
+record RuleStory(Violation violation, EventGraph graph, QuotedLines source, Optional<Pitfall> pitfall) {
     private static final int MAX_FRAMES = 2;
     private static final int MAX_LINES = 12;
     private static final long LATE_NANOS = 100_000_000;
@@ -54,7 +56,8 @@ record RuleStory(Violation violation, EventGraph graph, QuotedLines source) {
                 lines,
                 problem,
                 StepRule.ANOMALY,
-                problem + "\n" + whereabouts(step, frames),
+                pitfall.map(found -> found.statement(graph) + "\n").orElse("") + problem + "\n"
+                        + whereabouts(step, frames),
                 List.of(),
                 culprits,
                 quotes,

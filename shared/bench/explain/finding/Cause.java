@@ -23,6 +23,10 @@ public enum Cause {
     COMPARED_BY_IDENTITY(
             Premise.NONE,
             always("On strings and boxed numbers, == asks whether they are the same object. Use equals.")),
+    CHANGED_BY_JSON(
+            Premise.NONE,
+            always("Values travel as JSON. Records of strings, numbers, enums and collections arrive unchanged.")),
+    CALLED_TOO_EARLY(Premise.NONE, always("A node learns its id and its peers from init, after it is constructed.")),
     OVERWRITTEN(
             Premise.NONE,
             always("That change assumes that the old content is no longer needed. Check when that is not so.")),

@@ -1,0 +1,75 @@
+package bench.explain.pitfall;
+
+import bench.explain.finding.Cause;
+import bench.explain.finding.Finding;
+import bench.explain.graph.EventGraph;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Something that the kernel did otherwise than the node's author is likely to expect. */
+public final class Pitfall {
+    /** A field of an ordinary class that arrived at a node with another value. */
+    record LostField(String node, String name) {}
+
+    private final Cause cause;
+    private final Certainty certainty;
+    private final Function<EventGraph, String> words;
+    private final Optional<Integer> message;
+    private final Optional<LostField> lostField;
+
+    /**
+     * @param words says what happened, and what to do
+     * @param message the number of the message that it happened to
+     */
+    Pitfall(
+            Cause cause,
+            Certainty certainty,
+            Function<EventGraph, String> words,
+            Optional<Integer> message,
+            Optional<LostField> lostField) {
+        this.cause = cause;
+        this.certainty = certainty;
+        this.words = words;
+        this.message = message;
+        this.lostField = lostField;
+    }
+
+    Certainty certainty() {
+        return certainty;
+    }
+
+    Optional<LostField> lostField() {
+        return lostField;
+    }
+
+    /** Returns what happened, and what to do. */
+    public String statement(EventGraph graph) {
+        return words.apply(graph);
+    }
+
+    /**
+     * Returns a finding that begins with this pitfall. The facts of {@code other} follow, unless they only show what
+     * came of it.
+     *
+     * @param isConfirmed whether {@code other} holds regardless, for example because a re-run has confirmed it
+     */
+    public Finding before(Finding other, boolean isConfirmed, EventGraph graph) {
+        boolean keepsFacts = certainty != Certainty.CERTAIN && other.cause().isPresent();
+        boolean keepsCause = keepsFacts && isConfirmed;
+        Stream<String> facts = other.statement().lines().filter(line -> keepsFacts && !line.isEmpty());
+        List<Integer> sent = graph.messages().stream()
+                .filter(traced -> message.equals(Optional.of(traced.number())))
+                .map(traced -> traced.sent())
+                .toList();
+        return new Finding(
+                keepsCause ? other.cause() : Optional.of(cause),
+                Stream.concat(Stream.of(statement(graph)), facts).collect(Collectors.joining("\n")),
+                keepsFacts ? other.events() : List.of(),
+                Stream.concat(sent.stream(), other.culprits().stream().filter(_ -> keepsCause))
+                        .toList(),
+                other.suspect().filter(_ -> keepsCause));
+    }
+}
