@@ -10,14 +10,14 @@ import java.util.Set;
 import node.Node;
 import node.Notice;
 import node.Request;
+import node.RpcError;
 import tools.jackson.databind.JsonNode;
 
 /**
  * Stage 3c: broadcast despite partitions. A partition silently drops all messages between two groups of nodes, for
  * seconds at a time. Ten seconds after the last one heals, every node must have every acknowledged value.
  *
- * <p>Besides {@code send}, the kernel has {@code rpc(node, request)}, which awaits a reply and throws {@code RpcError}
- * if none comes, and {@code go(task)}, which runs a task in the background.
+ * <p>{@code rpc(node, request)} awaits a reply or throws {@link RpcError}. {@code go(task)} starts a background task.
  */
 final class Stage3c extends Node {
     record Topology() implements Request<TopologyOk> {}

@@ -2,6 +2,8 @@ package junit;
 
 import bench.check.CheckResult;
 import bench.check.Run;
+import bench.checker.Anomaly;
+import bench.checker.AnomalyTrait;
 import bench.explain.Explanation;
 import bench.explain.ExplanationText;
 import bench.explain.Investigation.Found;
@@ -20,7 +22,11 @@ record FailedCheck(CheckResult result, TestId test, Settings settings) {
         }
         var lines = new ArrayList<>(describe(result, run()));
         lines.add("  No explanation: " + result.obstacle().orElseThrow());
-        lines.add("  Replay: " + result.replay(run()));
+        if (!run().outcome().anomalies().stream()
+                .map(Anomaly::type)
+                .allMatch(AnomalyTrait.FOUND_IN_SOURCE::appliesTo)) {
+            lines.add("  Replay: " + result.replay(run()));
+        }
         return error(lines);
     }
 

@@ -209,7 +209,9 @@ final class CheckTest {
                 + Check.HANDLER_LINE
                 + " depends on the machine that it runs on; use a constant, or data from the node's messages\n";
         Check.shortly(node).passesWith("    warning: " + told);
-        Check.shortly(node, "--strict").failsWith("    " + told, " --strict --time-limit 2 --seed 1");
+        Check strict = Check.shortly(node, "--strict");
+        strict.failsWith("    " + told);
+        assertEquals(0, strict.linesWith("replay: ").size(), "a line of the source needs no replay");
     }
 
     @Test

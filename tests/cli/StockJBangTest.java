@@ -88,6 +88,7 @@ final class StockJBangTest {
         var file = Check.source(folder, "3d-mine.java", Files.readString(Path.of("challenges/3d.java")));
         var check = Check.shortly(file.toString(), "--strict", "--node-count", "3");
         check.failsWith("    jbang run fails (1): ", "no explanation: the problem is in the source file");
+        assertFalse(check.out().contains("replay: "), check.out());
         assertEquals(1, check.out().split("jbang run fails", -1).length - 1, check.out());
     }
 

@@ -19,7 +19,7 @@ class FirstMistakesTest {
         class Mine extends Node {
             record Gossip(int value) implements Notice {}
             record Add(int value) implements Request<AddOk> {}
-            record AddOk() {}
+            record AddOk() {} static class Bean implements Notice {}
             Mine() { %s }
             void add(Add request) {}
         }
@@ -40,6 +40,11 @@ class FirstMistakesTest {
         on(Add.class, add -> id().isEmpty());  | the handler of a Request must return the reply
         on(Gossip.class, gossip -> { return new AddOk(); }); | the handler returns a reply, but Gossip is not a Request
         on(Add.class, (_, from) -> log(from)); | the handler of a Request must return the reply
+        send(id(), new Bean());                | every message and every reply must be a record, but Bean is not one
+        send(id(), "text");                    | every message and every reply must be a record, but String is not one
+        on(Bean.class, bean -> { id(); });     | every message and every reply must be a record, but Bean is not one
+        record Ask() implements Request<Bean> {} | every message and every reply must be a record, but Bean is not one
+        record Ask() implements Request<Long> {} | every message and every reply must be a record, but Long is not one
         """)
     void aMisuseOfTheKernelGetsOneSentenceAndItsLine(String statement, String sentence) {
         String error = errorOf(statement);
@@ -59,6 +64,37 @@ class FirstMistakesTest {
 
         assertContains(error, "on every path");
         assertFalse(error.contains("not applicable"), error);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        Kv<Long> store;                             | import kv.Kv;
+        Object store = Kv.LIN;                      | import kv.Kv;
+        Await<Long> result;                         | import node.Loop.Await;
+        Object nodes = JsonNodeFactory.instance.nullNode(); | import tools.jackson.databind.node.JsonNodeFactory;
+        @JsonTypeInfo class Local {}                | import com.fasterxml.jackson.annotation.JsonTypeInfo;
+        node.Kv<Long> store;                        | import kv.Kv;
+        com.fasterxml.jackson.databind.node.TextNode text; | Jackson 3
+        com.fasterxml.jackson.databind.node.TextNode text; | import tools.jackson.databind.node.StringNode;
+        Object one = 1; if (one instanceof int i) {} | does not support //PREVIEW
+        """)
+    void anUnknownClassOrFeatureGetsItsRemedy(String statement, String remedy) {
+        assertContains(errorOf(statement), remedy);
+    }
+
+    @Test
+    void aWildcardImportOfJackson2IsNamed() {
+        var source = new NodeSource(Path.of("A.java"), "import com.fasterxml.jackson.databind.*; class A {}");
+
+        assertContains(assertThrows(SourceProblem.class, source::load).getMessage(), "tools.jackson.databind");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"int code = RpcError.TIMEOT;", "Dispatcher hidden;", "Outbox outbox;"})
+    void noImportIsOfferedThatWouldNotHelp(String statement) {
+        String error = errorOf(statement);
+
+        assertFalse(error.contains("import"), error);
     }
 
     @Test

@@ -20,6 +20,8 @@ public enum AnomalyTrait {
     STALL,
     /** A node confirmed something too early. A step is missing from its code, so no line of a trace is to blame. */
     EARLY_CONFIRMATION,
+    /** The judge finds it by reading the source, so there is no run to replay. */
+    FOUND_IN_SOURCE,
     /** The checker could not judge a rule. That is a warning under any model, and no task may allow it. */
     UNDECIDED;
 
@@ -42,7 +44,9 @@ public enum AnomalyTrait {
             entry("unavailable", List.of(ABOUT_PROGRESS)),
             entry("mostly unanswered", List.of(NEEDS_FULL_RUN, NOT_ABOUT_VALUES)),
             entry("unresponsive", List.of(ABOUT_PROGRESS, NOT_ABOUT_VALUES, STALL)),
-            entry("out of service", List.of(ABOUT_PROGRESS, NOT_ABOUT_VALUES, STALL)));
+            entry("out of service", List.of(ABOUT_PROGRESS, NOT_ABOUT_VALUES, STALL)),
+            entry("hazard", List.of(FOUND_IN_SOURCE)),
+            entry("jbang run fails", List.of(FOUND_IN_SOURCE)));
 
     /** Returns whether the anomaly of this name has this trait. */
     public boolean appliesTo(String anomaly) {

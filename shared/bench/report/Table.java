@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.joining;
 import bench.check.CheckResult;
 import bench.check.Monitor;
 import bench.check.Run;
+import bench.checker.AnomalyTrait;
 import bench.explain.Explanation;
 import bench.explain.ExplanationText;
 import bench.report.CheckSummary.Latencies;
@@ -114,7 +115,10 @@ public final class Table {
                     .skip(i + 1)
                     .limit(1)
                     .anyMatch(next -> next.fails() == anomaly.fails() && next.seed() == anomaly.seed());
-            if (!isToldBelow)
+            boolean hasRun = result.anomalies().stream()
+                    .filter(other -> other.fails() == anomaly.fails() && other.seed() == anomaly.seed())
+                    .anyMatch(other -> !AnomalyTrait.FOUND_IN_SOURCE.appliesTo(other.type()));
+            if (!isToldBelow && hasRun)
                 check.runs()
                         .filter(run -> run.seed() == anomaly.seed() && (anomaly.fails() || run.isOwnRunWithWarning()))
                         .findFirst()

@@ -37,6 +37,9 @@ public final class Compilation {
             "\nThe handler's name belongs to several methods, one of which may be"
                     + " Node's own. Rename your method, or use a lambda such as request -> read(request).";
 
+    private static final String NO_PREVIEW =
+            "\nThe judge does not support //PREVIEW or --enable-preview. Write this without preview features.";
+
     /** What came of the sources that were compiled: a story needs those of a check again, the gallery needs some many times. */
     private static final SourceCache<Map<String, byte[]>> COMPILED = new SourceCache<>(512);
 
@@ -78,7 +81,7 @@ public final class Compilation {
         if (!COMPILER.getTask(itsOwnTrouble, output, diagnostics, options, null, units)
                 .call())
             throw new SourceProblem(missingSources(diagnostics.getDiagnostics(), sources)
-                    + errors(diagnostics.getDiagnostics(), itsOwnTrouble.toString(), sources.getFirst()));
+                    + errors(diagnostics.getDiagnostics(), itsOwnTrouble.toString(), sources));
         var classes = new TreeMap<String, byte[]>();
         output.classes.forEach((name, bytes) -> classes.put(name, bytes.toByteArray()));
         return Collections.unmodifiableMap(classes);
@@ -119,20 +122,23 @@ public final class Compilation {
     }
 
     private static String errors(
-            List<Diagnostic<? extends JavaFileObject>> diagnostics, String trouble, NodeSource source) {
+            List<Diagnostic<? extends JavaFileObject>> diagnostics, String trouble, List<NodeSource> sources) {
         if (!trouble.isEmpty())
-            return source.file()
+            return sources.getFirst().file()
                     + " crashes the compiler. If it has an expression with thousands of terms, split it up.";
         var errors = diagnostics.stream()
                 .filter(diagnostic -> diagnostic.getKind() == Diagnostic.Kind.ERROR)
-                .map(Compilation::describe)
+                .map(diagnostic -> describe(diagnostic, sources))
                 .toList();
         var shown = String.join("\n", errors.subList(0, Math.min(ERRORS_SHOWN, errors.size())));
         return errors.size() <= ERRORS_SHOWN ? shown : shown + "\n... and " + (errors.size() - ERRORS_SHOWN) + " more";
     }
 
-    private static String describe(Diagnostic<? extends JavaFileObject> diagnostic) {
-        var message = KernelMisuse.reword(diagnostic.getMessage(Locale.ROOT));
+    private static String describe(Diagnostic<? extends JavaFileObject> diagnostic, List<NodeSource> sources) {
+        var message = KernelMisuse.reword(diagnostic.getMessage(Locale.ROOT), sources);
+        if (diagnostic.getCode().contains(".preview")) {
+            message = message.lines().findFirst().orElse("") + NO_PREVIEW;
+        }
         if (!(diagnostic.getSource() instanceof Text text)) return message;
         if (diagnostic.getCode().equals("compiler.err.bad.file.name"))
             return text.source.file()
@@ -145,7 +151,9 @@ public final class Compilation {
                 .skip(Math.max(0, number - 1))
                 .findFirst()
                 .orElse("");
-        String advice = message.startsWith("reference to on is ambiguous") ? AMBIGUOUS_HANDLER : "";
+        String advice = message.startsWith("reference to on is ambiguous")
+                ? AMBIGUOUS_HANDLER
+                : MissingImports.advice(diagnostic, text.source);
         return text.source.file() + ":" + number + ": " + message + "\n    " + line.strip() + advice;
     }
 

@@ -203,7 +203,8 @@ public final class ExerciseCheck {
         }
         Found found = result.get().explanation().get();
         List<String> log = TimedLog.of(EventGraph.of(found.outcome().history(), found.trace()));
-        return new JudgeEvent.Explained(ExplanationText.unwrapped(found.explanation()), Optional.of(log));
+        boolean isSimulated = result.get().request().subject().simulator().isPresent();
+        return new JudgeEvent.Explained(ExplanationText.unwrapped(found.explanation()), Optional.of(log), isSimulated);
     }
 
     private static JudgeEvent.Explained unexplained(String reason) {

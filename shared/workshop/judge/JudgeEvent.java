@@ -22,8 +22,13 @@ public sealed interface JudgeEvent {
      * Follows a failed run. Paragraphs are not wrapped. If there is no explanation, the lines say why.
      *
      * @param log what the nodes logged in the run that was explained, with times; absent if no run was
+     * @param canDebug whether {@code check --debug} can replay that run
      */
-    record Explained(List<String> lines, Optional<List<String>> log) implements JudgeEvent {}
+    record Explained(List<String> lines, Optional<List<String>> log, boolean canDebug) implements JudgeEvent {
+        Explained(List<String> lines, Optional<List<String>> log) {
+            this(lines, log, false);
+        }
+    }
 
     /** Answers a request for the HTML report, with its absolute path. */
     record ReportWritten(String file) implements JudgeEvent {}

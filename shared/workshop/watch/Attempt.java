@@ -59,7 +59,7 @@ final class Attempt {
     }
 
     void explain(JudgeEvent.Explained explained) {
-        explanation = VerdictPage.explanation(failure().orElseThrow(), explained.lines());
+        explanation = VerdictPage.explanation(failure().orElseThrow(), explained);
         explainedLog = explained.log();
     }
 

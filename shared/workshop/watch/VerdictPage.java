@@ -1,11 +1,13 @@
 package workshop.watch;
 
+import bench.checker.AnomalyTrait;
 import bench.support.Repository;
 import java.util.ArrayList;
 import java.util.List;
 import workshop.ChapterLink;
 import workshop.exercise.Exercise;
 import workshop.judge.Change;
+import workshop.judge.JudgeEvent;
 import workshop.judge.Judgement;
 
 /** Puts a judgement into words. */
@@ -28,11 +30,18 @@ final class VerdictPage {
         };
     }
 
-    static List<Line> explanation(Judgement.Failed failed, List<String> explanation) {
+    static List<Line> explanation(Judgement.Failed failed, JudgeEvent.Explained explained) {
         var lines = new ArrayList<Line>();
-        explanation.forEach(text -> lines.addAll(text.isEmpty() ? List.of(Line.BLANK) : Line.allOf(text)));
-        lines.add(Line.BLANK);
-        lines.add(Line.aside("Replay: " + failed.replay()));
+        explained.lines().forEach(text -> lines.addAll(text.isEmpty() ? List.of(Line.BLANK) : Line.allOf(text)));
+        if (!failed.problems().stream()
+                .map(Judgement.Problem::anomaly)
+                .allMatch(AnomalyTrait.FOUND_IN_SOURCE::appliesTo)) {
+            lines.add(Line.BLANK);
+            lines.add(Line.aside("Replay: " + failed.replay()));
+        }
+        if (explained.canDebug()) {
+            lines.add(Line.aside("Add --debug to step through this run in your IDE."));
+        }
         return lines;
     }
 

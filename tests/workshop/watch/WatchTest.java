@@ -177,7 +177,7 @@ class WatchTest {
         Path file = workspace.file(exercise(workspace, "1"));
         try (var watch = WatchProcess.onPipes("watch", workspace.name())) {
             watch.closeInput();
-            watch.await("Replay: ");
+            watch.await("Replay: ", "Add --debug");
             Files.delete(file);
             watch.await("To get the starter back");
 
