@@ -26,6 +26,9 @@
 //SOURCES ../../shared/bench/support/Stdout.java
 //SOURCES ../../shared/bench/support/TextTable.java
 //SOURCES ../../shared/bench/support/WordWrap.java
+//SOURCES ../../shared/tools/score/Constant.java
+//SOURCES ../../shared/tools/score/ConstantFinder.java
+//SOURCES ../../shared/tools/score/TunedNode.java
 //MAIN site.Book
 
 package site;

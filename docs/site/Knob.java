@@ -8,6 +8,8 @@ import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import tools.score.Constant;
+import tools.score.TunedNode;
 
 /**
  * A duration in a node's code that a chapter lets the reader vary. The chapter's header declares it:
@@ -26,7 +28,15 @@ import java.util.stream.Stream;
  */
 public record Knob(String stage, String label, List<Integer> values, List<String> options, List<Design> designs) {
     /** @param member the constant or method that gives the duration, in {@code file} or one of its sources */
-    public record Design(String name, String member, Path file) {}
+    public record Design(String name, String member, Path file) {
+        /** @throws BrokenBook if the node does not define this design's duration */
+        public Constant duration(TunedNode node) {
+            return node.constant(member)
+                    .filter(constant -> constant.type() == Constant.Type.DURATION)
+                    .orElseThrow(() -> new BrokenBook(List.of(file + ":1: a knob needs " + member
+                            + " to be Duration.ofMillis(N): restore it, or change :knob-design-" + name + ":")));
+        }
+    }
 
     /**
      * Returns the page's knob, if it declares one.

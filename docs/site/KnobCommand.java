@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import tools.score.TunedNode;
 
 /** {@code book --knob}: repeats one run of a chapter's {@link Knob}, or makes all of them and writes their table. */
 public final class KnobCommand {
@@ -90,7 +91,9 @@ public final class KnobCommand {
 
     private void writeTable() throws IOException {
         Knob.Design solution = knob.designs().getFirst();
-        int solutionMillis = new TunedNode(root, solution).originalMillis();
+        int solutionMillis = solution.duration(new TunedNode(root.resolve(solution.file())))
+                .value()
+                .intValue();
         KnobRun solutionRun = KnobRun.measure(root, checks, knob, solution, solutionMillis);
         List<String> headings = List.copyOf(solutionRun.figures().keySet());
         var rows = new ArrayList<String>();

@@ -1,6 +1,7 @@
 package site;
 
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -9,6 +10,7 @@ import java.util.Locale;
 import java.util.SequencedMap;
 import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
+import tools.score.TunedNode;
 
 /**
  * The result of {@code check} at one position of a {@link Knob}.
@@ -21,10 +23,11 @@ record KnobRun(SequencedMap<String, String> figures, String verdict) {
 
     static KnobRun measure(Path root, Checks checks, Knob knob, Knob.Design design, int millis) throws IOException {
         String name = knob.stage() + "-" + design.name() + "-" + millis;
-        Path copy = COPIES.resolve(name).resolve(name + ".java");
-        new TunedNode(root, design).write(copy, millis);
+        var node = new TunedNode(root.resolve(design.file()));
+        Path folder = root.resolve(COPIES).resolve(name);
+        Path copy = node.write(folder, name + ".java", design.duration(node), BigDecimal.valueOf(millis));
 
-        var arguments = new ArrayList<>(List.of(copy.toString()));
+        var arguments = new ArrayList<>(List.of(root.relativize(copy).toString()));
         arguments.addAll(knob.options());
         boolean hasElections = knob.stage().equals(Leadership.STAGE);
         Checks.Output output = hasElections

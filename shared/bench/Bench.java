@@ -22,6 +22,7 @@
 //SOURCES ../tools/gallery/*.java
 //SOURCES ../tools/measure/*.java
 //SOURCES ../tools/measure/*/*.java
+//SOURCES ../tools/notebook/*.java
 //SOURCES ../tools/score/*.java
 //SOURCES ../tools/soak/*.java
 // The work as a whole is to end soon, and no pause is too long. Java takes one collector only, and the user's variables may

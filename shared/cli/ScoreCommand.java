@@ -1,256 +1,220 @@
 package cli;
 
-import bench.report.Table;
 import bench.run.Stage;
 import bench.source.SourceProblem;
 import bench.support.ExitCodes;
+import bench.support.LastWords;
 import bench.support.Repository;
-import bench.support.Spelling;
 import bench.support.UserError;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.BiConsumer;
+import java.util.Optional;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import tools.measure.kit.Grid;
-import tools.score.Deltas;
+import picocli.CommandLine.ParseResult;
+import tools.notebook.Notebook;
 import tools.score.Entrant;
-import tools.score.Paper;
-import tools.score.Row;
-import tools.score.Scores;
+import tools.score.Entrants;
+import tools.score.Runs;
 import tools.score.Scoring;
-import tools.score.Sweep;
-import tools.score.Sweeping;
-import tools.score.Sweeps;
+import tools.score.SweepArgument;
+import workshop.Workspace;
+import workshop.exercise.Catalog;
 
-/** Puts the stages' answers beside all other known ones, or shows how their cost grows. */
+/** Measures designs: the course's solutions and variants, or a user's own nodes. */
 @Command(
         name = "score",
-        description = "Measures each stage's solution and its variants on the same seeds.",
+        description = "Measures nodes on the same seeds, and shows what each change gains and costs.",
+        footerHeading = "%nExamples:%n",
+        footer = {
+            "  score --compare first,src/Stage3d.java     a kept version and your file",
+            "  score src/Stage3d.java --sweep INTERVAL    other values of a constant",
+            "  score --notebook                           a page for each solved stage",
+            "  score 3d --quick                           our solution and its variants"
+        },
         exitCodeList = {
-            "0:every solution was measured, whatever its verdict",
-            "1:a solution does not compile, or its constructor throws",
+            "0:every node was measured, whatever its verdict",
+            "1:a node does not compile, or its constructor throws",
             Bench.USAGE_TEXT,
+            "66:the workspace cannot be read, or a page's generated part was edited",
             Bench.IO_ERROR_TEXT
         },
         sortOptions = false)
 final class ScoreCommand extends Verb {
-    private static final int SEEDS = 10;
-    private static final int FAULT_SEEDS = 10;
-    private static final int SWEEP_SEEDS = 3;
-    private static final int QUICK_SEEDS = 3;
+    private static final int FULL_SEEDS = 10;
+    private static final int MAX_SEEDS = 1_000_000;
+    private static final List<String> NOTEBOOK_OPTIONS = List.of("--notebook", "--workspace");
 
-    @Parameters(paramLabel = "STAGE", description = "A stage, such as 3c (default: all stages).")
-    private List<String> words = List.of();
-
-    @Option(
-            names = "--seeds",
-            paramLabel = "N",
-            description = "Seeds per run (default: " + SEEDS + ", or " + SWEEP_SEEDS + " with --sweep).")
-    private Integer givenSeeds;
-
-    @Option(
-            names = "--fault-seeds",
-            paramLabel = "N",
-            description = "Seeds per fault (default: " + FAULT_SEEDS
-                    + "). Runs of over 10,000 operations use a fifth as many.")
-    private Integer givenFaultSeeds;
-
-    @Option(
-            names = "--quick",
-            description = "Use " + QUICK_SEEDS + " seeds by default. Under faults, give large runs fewer seeds and"
-                    + " operations, and skip variants that fail without faults.")
-    private boolean quick;
+    @Parameters(
+            paramLabel = "NODE",
+            description = "A .java file, a program, a kept version's name, a variant, or a stage's solution, such as"
+                    + " 3c. Each is compared with the one before it. Stages alone are scored with all their"
+                    + " variants. Default: all stages.")
+    private List<String> typedWords = List.of();
 
     @Option(
             names = "--compare",
             paramLabel = "A,B",
             split = ",",
-            description = "Measure only these two solutions and show the differences, as in 4,4-in-memory.")
+            description = "Show how B differs from A, as in first,with-cache or 4,4-in-memory.")
     private List<String> compared = List.of();
 
     @Option(
             names = "--sweep",
-            paramLabel = "RANGES",
+            paramLabel = "NAME[=VALUES]",
             split = ",",
-            description =
-                    "Show how the cost grows with rate, nodes or latency, as in rate=10..1000,nodes=2..50. Values step"
-                            + " through 1, 2, 5, 10 and so on; nodes=9,nodes=49 runs just those two. Needs a STAGE or"
-                            + " --compare.")
-    private List<String> ranges = List.of();
+            description = "Vary a constant in a copy of the node, or the run's rate, nodes or latency. Give values"
+                    + " (INTERVAL=100,250ms,1s), a range in steps of 1, 2, 5 (nodes=2..50), or only a constant's"
+                    + " name, for six values around its present one.")
+    private List<String> swept = List.of();
 
-    @Option(names = "--keep", description = "Also write each stage's tables and data to docs/measured/score.")
-    private boolean keep;
+    @Option(
+            names = "--notebook",
+            description = "Write a page for each solved stage, or for the named ones, in the workspace's notebook/,"
+                    + " and a summary in its README. Run it again to update the measurements. Your text stays.")
+    private boolean writesNotebook;
 
-    @Option(names = "--json", paramLabel = "OUT", description = "Write the scores to this file as JSON.")
-    private Path json;
+    @Option(
+            names = "--workspace",
+            paramLabel = "DIR",
+            description = "The workspace. Default: the one around the working directory, or workshop/.")
+    private Path workspaceFolder;
 
-    @Option(names = "--markdown", paramLabel = "OUT", description = "Write the tables to this file as Markdown.")
-    private Path markdown;
+    @Option(
+            names = "--seeds",
+            paramLabel = "N",
+            description = "Seeds per run. Default: 3, or " + FULL_SEEDS + " for whole stages without --quick.")
+    private Integer givenSeeds;
 
-    @Option(names = "--adoc", paramLabel = "OUT", description = "Write the tables to this file as AsciiDoc.")
-    private Path adoc;
+    @Option(
+            names = "--fault-seeds",
+            paramLabel = "N",
+            description = "Seeds per fault, at full size unless --quick is given. Default: 10. Runs of over 10,000"
+                    + " operations use a fifth as many.")
+    private Integer givenFaultSeeds;
 
-    private Stamp stamp;
-    private int seeds;
-    private int faultSeeds;
-    private Output jsonOut;
-    private Output markdownOut;
-    private Output adocOut;
+    @Option(
+            names = "--quick",
+            description = "Under faults, give large runs fewer seeds and operations, and skip nodes that fail without"
+                    + " faults. This is the method of the chapters, and the default except for whole stages.")
+    private boolean quick;
+
+    @Option(names = "--processes", description = "Run the nodes as real processes in real time, without faults.")
+    private boolean processes;
+
+    @Mixin
+    private ProgramOptions program;
+
+    @Mixin
+    private ScoreFiles files;
 
     @Override
     public Integer call() throws SourceProblem {
-        int defaultSeeds = quick ? QUICK_SEEDS : SEEDS;
-        seeds = givenSeeds != null ? givenSeeds : ranges.isEmpty() ? defaultSeeds : SWEEP_SEEDS;
-        faultSeeds = givenFaultSeeds != null ? givenFaultSeeds : FAULT_SEEDS;
-        UserError.unlessBetween("--seeds", seeds, 1, 1_000_000);
-        UserError.unlessBetween("--fault-seeds", faultSeeds, 1, 1_000_000);
-        if (!compared.isEmpty() && (compared.size() != 2 || compared.getFirst().equals(compared.getLast())))
-            throw new UserError("--compare takes two different solutions, as in --compare 4,4-in-memory");
-        if (!compared.isEmpty() && !words.isEmpty())
-            throw new UserError("--compare already selects the stage: leave out " + String.join(" ", words));
-        if (keep && !compared.isEmpty())
-            throw new UserError("--keep stores the table of a whole stage: leave out --compare");
-        if (!ranges.isEmpty() && givenFaultSeeds != null)
-            throw new UserError("--sweep injects no faults: leave out --fault-seeds");
-        if (!ranges.isEmpty() && words.isEmpty() && compared.isEmpty())
-            throw new UserError("--sweep needs a stage: name the stage, as in score 3d --sweep nodes=5..50");
-        var stages = stages();
-        if (!compared.isEmpty()) entrants(stages.getFirst()); // refuses a wrong name before anything is printed
-        stamp = Stamp.of(spec);
-        jsonOut = new Output("--json", json);
-        markdownOut = new Output("--markdown", markdown);
-        adocOut = new Output("--adoc", adoc);
-        jsonOut.requireOtherThan(markdownOut);
-        jsonOut.requireOtherThan(adocOut);
-        markdownOut.requireOtherThan(adocOut);
-        if (ranges.isEmpty()) score(stages);
-        else sweep(stages, sweepsOf(stages));
-        return ExitCodes.PASS;
-    }
-
-    private List<Stage> stages() {
-        if (!compared.isEmpty()) return List.of(stage(compared.getFirst().replaceFirst("-.*", "")));
-        return words.isEmpty()
-                ? Stage.ALL
-                : words.stream().map(ScoreCommand::stage).toList();
-    }
-
-    private static Stage stage(String word) {
-        var known = Stage.ALL.stream().map(Stage::id).toList();
-        return Stage.find(word).orElseThrow(() -> unknown("there is no stage \"" + word + "\".", word, known));
-    }
-
-    private static UserError unknown(String problem, String word, List<String> known) {
-        return new UserError(problem + Spelling.hint(word, known) + " Choose one of " + String.join(", ", known));
-    }
-
-    private void score(List<Stage> stages) throws SourceProblem {
-        var done = new ArrayList<Scores.OfStage>();
-        var scores = new Scores(seeds, faultSeeds, done);
-        out().println(scores.legend());
-        for (var stage : stages) {
-            var scored = Scores.OfStage.of(stage, rows(stage));
-            done.add(scored);
-            print(scored.grids());
-            if (!compared.isEmpty()) {
-                var deltas =
-                        Deltas.between(scored.rows().getFirst(), scored.rows().getLast());
-                scores = new Scores(seeds, faultSeeds, done, deltas);
-                print(Stream.of(deltas.grid()));
-            }
-            write(scores, Output::writeSoFar);
-            if (keep) keep(stage.id(), new Scores(seeds, faultSeeds, List.of(scored)));
-        }
-        write(scores, Output::write);
-    }
-
-    private List<Row> rows(Stage stage) throws SourceProblem {
-        var entrants = entrants(stage);
-        int runs = new Scoring(seeds, faultSeeds, quick, () -> {}).runs(stage) * entrants.size();
-        try (var progress = progress(stage, runs)) {
-            return new Scoring(seeds, faultSeeds, quick, progress::step).score(stage, entrants);
-        }
-    }
-
-    /** Before anything runs, all that can be wrong with them is told. */
-    private List<Sweep> sweepsOf(List<Stage> stages) {
-        try {
-            var sweeps = Sweep.parse(ranges);
-            for (var stage : stages) for (var sweep : sweeps) sweep.steps(stage);
-            return sweeps;
-        } catch (IllegalArgumentException e) {
-            throw new UserError(e.getMessage());
-        }
-    }
-
-    private void sweep(List<Stage> stages, List<Sweep> sweeps) throws SourceProblem {
-        var all = new ArrayList<Sweeps.OfAnswer>();
-        out().println(new Sweeps(seeds, all).legend());
-        for (var stage : stages) {
-            var ofStage = new ArrayList<Sweeps.OfAnswer>();
-            var entrants = compared.isEmpty() ? entrants(stage).subList(0, 1) : entrants(stage);
-            for (var entrant : entrants)
-                for (var sweep : sweeps) {
-                    var swept = sweep(stage, entrant, sweep);
-                    print(Stream.of(swept.gridWithTime()));
-                    ofStage.add(swept);
-                    all.add(swept);
-                    write(new Sweeps(seeds, all), Output::writeSoFar);
+        List<String> words = words();
+        var runs = new Runs(out());
+        var builder = new ScoreNodes(processes, program.arguments());
+        try (var _ = new LastWords(runs::stop)) {
+            try {
+                if (writesNotebook) {
+                    return writeNotebook(words, builder, runs);
                 }
-            if (keep) keep(stage.id() + "-sweep", new Sweeps(seeds, ofStage));
-        }
-        write(new Sweeps(seeds, all), Output::write);
-    }
-
-    private Sweeps.OfAnswer sweep(Stage stage, Entrant entrant, Sweep sweep) throws SourceProblem {
-        try (var progress = progress(stage, new Sweeping(seeds, () -> {}).runs(sweep))) {
-            return new Sweeping(seeds, progress::step).measure(stage, entrant, sweep);
+                measure(words, builder, runs);
+                return ExitCodes.PASS;
+            } catch (Runs.Stopped e) {
+                err().println(e.getMessage());
+                return ExitCodes.VACUOUS;
+            }
         }
     }
 
-    private Table.Progress progress(Stage stage, int runs) {
-        return new Table(out(), List.of()).progress(stage.id(), runs);
-    }
-
-    private void print(Stream<Grid> grids) {
-        grids.forEach(grid -> out().print("\n" + grid.toText()));
-        out().flush();
-    }
-
-    private void write(Paper paper, BiConsumer<Output, Output.Content> way) {
-        way.accept(jsonOut, Output.text(paper.toJson()));
-        way.accept(markdownOut, Output.text(paper.toMarkdown()));
-        way.accept(adocOut, Output.text(paper.toAsciiDoc()));
-    }
-
-    private void keep(String name, Paper paper) {
-        var folder = Repository.root().resolve("docs/measured/score");
-        try {
-            Files.createDirectories(folder);
-        } catch (IOException e) {
-            throw new UserError("--keep: " + UserError.reason(e));
+    /** Returns the positional parameters, with 8 replaced by 8a to 8e, and then the program of {@code --bin}. */
+    private List<String> words() {
+        ParseResult command = spec.commandLine().getParseResult();
+        var words = new ArrayList<String>();
+        for (String word : program.ownWords(command, typedWords)) {
+            List<String> parts = Stage.partsOf(word).stream().map(Stage::id).toList();
+            words.addAll(parts.isEmpty() ? List.of(word) : parts);
         }
-        new Output("--keep", folder.resolve(name + ".json")).write(Output.json(new Stamp.Stamped<>(stamp, paper)));
-        new Output("--keep", folder.resolve(name + ".adoc")).write(Output.text(stamp.above(paper.toAsciiDocPart())));
+        program.addArguments(program.trailingWords(command));
+        program.program()
+                .map(path -> path.getParent() == null ? Path.of(".").resolve(path) : path)
+                .ifPresent(path -> words.add(path.toString()));
+        return words;
     }
 
-    private List<Entrant> entrants(Stage stage) throws SourceProblem {
-        var all = Entrant.of(stage, Repository.root());
-        if (compared.isEmpty()) return all;
-        var chosen = new ArrayList<Entrant>();
-        var names = all.stream().map(Entrant::name).toList();
-        for (var name : compared)
-            chosen.add(all.stream()
-                    .filter(entrant -> entrant.name().equals(name))
-                    .findFirst()
-                    .orElseThrow(
-                            () -> unknown("stage " + stage.id() + " has no solution \"" + name + "\".", name, names)));
-        return chosen;
+    private int writeNotebook(List<String> words, ScoreNodes builder, Runs runs) {
+        for (OptionSpec option : spec.commandLine().getParseResult().matchedOptions()) {
+            if (!NOTEBOOK_OPTIONS.contains(option.longestName())) {
+                throw new UserError("--notebook always measures as the chapters do: leave out " + option.longestName());
+            }
+        }
+        List<Stage> stages = words.stream()
+                .map(word -> Stage.find(word)
+                        .orElseThrow(() -> new UserError(
+                                "--notebook takes stages, such as 3d, but \"" + word + "\" is not a stage")))
+                .toList();
+        return new Notebook(Workspace.locate(workspaceFolder), out(), err()).refresh(stages, builder, runs);
+    }
+
+    private void measure(List<String> words, ScoreNodes builder, Runs runs) throws SourceProblem {
+        boolean namesOnlyStages = compared.isEmpty()
+                && words.stream().allMatch(word -> Stage.find(word).isPresent());
+        requireCompatibleOptions(words, namesOnlyStages);
+        if (namesOnlyStages && swept.isEmpty() && !processes) {
+            files.open(Stamp.of(spec), List.of());
+            Stream<Stage> named = words.stream().flatMap(word -> Stage.find(word).stream());
+            new ScoreSession(scoring(true), builder, runs, files, out())
+                    .scoreStages(words.isEmpty() ? Stage.ALL : named.toList());
+            return;
+        }
+        Optional<Workspace> workspace = findWorkspace();
+        var finder = new Entrants(Repository.root(), workspace);
+        List<Entrant> entrants = compared.isEmpty() ? finder.listed(words) : finder.compared(compared, words);
+        files.open(Stamp.of(spec), entrants.stream().map(Entrant::file).toList());
+        var session = new ScoreSession(scoring(false), builder, runs, files, out());
+        if (swept.isEmpty()) {
+            session.compare(entrants);
+        } else {
+            session.sweep(
+                    entrants, SweepArgument.parse(swept), workspace.map(found -> new Notebook(found, out(), err())));
+        }
+    }
+
+    private void requireCompatibleOptions(List<String> words, boolean namesOnlyStages) {
+        if (files.keeps() && (!namesOnlyStages || processes)) {
+            throw new UserError("--keep stores the simulated table of a whole stage: leave out "
+                    + (compared.isEmpty() ? "--keep" : "--compare"));
+        }
+        if (!compared.isEmpty() && program.program().isPresent()) {
+            throw new UserError("--compare takes programs itself, as in --compare 3c,./node: leave out --bin");
+        }
+        if (!swept.isEmpty() && givenFaultSeeds != null) {
+            throw new UserError("--sweep injects no faults: leave out --fault-seeds");
+        }
+        if ((!swept.isEmpty() || processes) && words.isEmpty() && compared.isEmpty()) {
+            throw new UserError((swept.isEmpty() ? "--processes" : "--sweep")
+                    + " needs a node: name the stage or your file, as in score src/Stage3d.java");
+        }
+    }
+
+    private Optional<Workspace> findWorkspace() {
+        Catalog catalog = Catalog.read(Repository.root());
+        return workspaceFolder == null
+                ? Workspace.find(catalog)
+                : Optional.of(Workspace.open(workspaceFolder, catalog));
+    }
+
+    private Scoring scoring(boolean isOfWholeStages) {
+        int defaultSeeds = isOfWholeStages && !quick ? FULL_SEEDS : Scoring.QUICK.seeds();
+        int seeds = givenSeeds == null ? defaultSeeds : givenSeeds;
+        int faultSeeds = givenFaultSeeds == null ? Scoring.QUICK.faultSeeds() : givenFaultSeeds;
+        UserError.unlessBetween("--seeds", seeds, 1, MAX_SEEDS);
+        UserError.unlessBetween("--fault-seeds", faultSeeds, 1, MAX_SEEDS);
+        return new Scoring(seeds, faultSeeds, quick || (!isOfWholeStages && givenFaultSeeds == null));
     }
 }

@@ -5,15 +5,19 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermission;
+import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 
 /** Reads and writes the small text files of a workspace. */
-final class TextFiles {
+public final class TextFiles {
     static final int MAX_BYTES = 1 << 20;
 
     private static final String BYTE_ORDER_MARK = "\uFEFF";
@@ -55,15 +59,40 @@ final class TextFiles {
 
     /** Creates or replaces a file atomically: a reader, or a crash, sees the old content or the new one. */
     static void write(Path file, String text) throws IOException {
+        write(file, text.getBytes(StandardCharsets.UTF_8), Optional.empty());
+    }
+
+    /** Like {@link #write}, for a file that the learner may own: a link stays a link, and permissions stay as they are. */
+    public static void replace(Path file, byte[] content) throws IOException {
+        if (Files.notExists(file)) {
+            write(file, content, Optional.empty());
+            return;
+        }
+        if (!Files.isWritable(file)) {
+            throw new AccessDeniedException(file.toString());
+        }
+        boolean hasPermissions =
+                file.getFileSystem().supportedFileAttributeViews().contains("posix");
+        write(
+                file.toRealPath(),
+                content,
+                hasPermissions ? Optional.of(Files.getPosixFilePermissions(file)) : Optional.empty());
+    }
+
+    private static void write(Path file, byte[] content, Optional<Set<PosixFilePermission>> permissions)
+            throws IOException {
         Files.createDirectories(file.toAbsolutePath().getParent());
         var temporary = file.resolveSibling("." + UUID.randomUUID() + ".tmp");
         try {
             try (var channel = FileChannel.open(temporary, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
-                var bytes = ByteBuffer.wrap(text.getBytes(StandardCharsets.UTF_8));
+                var bytes = ByteBuffer.wrap(content);
                 while (bytes.hasRemaining()) {
                     channel.write(bytes);
                 }
                 channel.force(false);
+            }
+            if (permissions.isPresent() && !permissions.get().equals(Files.getPosixFilePermissions(temporary))) {
+                Files.setPosixFilePermissions(temporary, permissions.get());
             }
             Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
         } finally {

@@ -69,7 +69,25 @@ class DependencyTest {
                 "bench.history",
                 "node"),
         GALLERY("tools.gallery", "bench..", "sim..", "node"),
-        SCORE("tools.score", "tools.measure.kit", "tools.gallery", "bench..", "sim..", "node"),
+        SCORE(
+                "tools.score",
+                "tools.measure.kit",
+                "tools.gallery",
+                "workshop",
+                "workshop.exercise",
+                "workshop.judge",
+                "bench..",
+                "sim..",
+                "node"),
+        NOTEBOOK(
+                "tools.notebook",
+                "tools.score",
+                "tools.measure.kit",
+                "workshop",
+                "workshop.exercise",
+                "workshop.judge",
+                "bench..",
+                "node"),
         SEARCH(
                 "bench.search",
                 "sim.engine",
@@ -283,8 +301,8 @@ class DependencyTest {
     }
 
     private static final Pattern JDK_AND_JACKSON = Pattern.compile(
-            "com\\.sun\\.net\\.httpserver\\.|"
-                + "jdk\\.management\\.|java\\.|javax\\.tools\\.|tools\\.jackson\\.|com\\.fasterxml\\.jackson\\.annotation\\.");
+            "com\\.sun\\.net\\.httpserver\\.|com\\.sun\\.source\\.|"
+                + "jdk\\.management\\.|java\\.|javax\\.(tools|lang)\\.|tools\\.jackson\\.|com\\.fasterxml\\.jackson\\.annotation\\.");
 
     private static final DescribedPredicate<JavaClass> HAS_RULES = JavaClass.Predicates.resideInAnyPackage(
                     "node..", "kv..", "sim..", "bench..", "cli..", "workshop..", "play..", "brokercheck..", "tools..")

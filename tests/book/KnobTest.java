@@ -30,9 +30,9 @@ import site.Leadership;
 import site.RecordedRun;
 import site.RecordedRun.Fault;
 import site.RecordedRun.Message;
-import site.TunedNode;
 import testing.Matrix;
 import tools.jackson.databind.node.ObjectNode;
+import tools.score.TunedNode;
 
 /** A knob's table has the runs that its chapter declares, and its command repeats them. */
 class KnobTest {
@@ -71,7 +71,9 @@ class KnobTest {
                 refresh(knob));
         String table = Files.readString(knob.table());
         assertTrue(table.contains("with " + String.join(" ", knob.options()) + "\n"), refresh(knob));
-        int solutionMillis = new TunedNode(ROOT, knob.designs().getFirst()).originalMillis();
+        Knob.Design solution = knob.designs().getFirst();
+        int solutionMillis =
+                solution.duration(new TunedNode(solution.file())).value().intValue();
         assertTrue(table.contains("|*" + solutionMillis + "* "), refresh(knob));
     }
 
@@ -127,7 +129,7 @@ class KnobTest {
     @Test
     void aMissingDurationIsReported() {
         var design = new Knob.Design("star", "RENAMED", Path.of("challenges/3d.java"));
-        BrokenBook broken = assertThrows(BrokenBook.class, () -> new TunedNode(ROOT, design));
+        BrokenBook broken = assertThrows(BrokenBook.class, () -> design.duration(new TunedNode(design.file())));
         assertTrue(broken.problems().getFirst().contains("RENAMED"));
     }
 

@@ -1,46 +1,60 @@
 package tools.score;
 
+import bench.check.Target;
 import bench.run.Stage;
 import bench.source.SourceProblem;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import tools.gallery.Exhibit;
 import tools.gallery.Variant;
 
 /**
- * An answer to a stage: ours, or a variant.
+ * A node to measure: a stage's solution, one of its variants, or a user's file or program.
  *
- * @param name the file's, without {@code .java}
- * @param idea what a variant does, in a line; empty for our answer
- * @param source who published it; empty for our answer
- * @param knownProblem what is wrong with it, though few seeds show that: "lost within 25 seeds"; else empty
- * @param survives the faults that a variant's header claims it survives; empty if it makes no such claim
+ * @param name its name in tables
+ * @param header what the course knows about it; empty for a user's node
  */
-public record Entrant(String name, Path file, String idea, String source, String knownProblem, List<String> survives) {
+public record Entrant(String name, Stage stage, Path file, Optional<Header> header) {
     /**
-     * Our answer to {@code stage}, and after it all variants by their names.
+     * What a variant's header says.
      *
-     * @param root the clone's top folder
-     * @throws SourceProblem where a variant's header cannot be understood
+     * @param source who published the design
+     * @param knownProblem a bug that few seeds show, such as "lost within 25 seeds", or an empty string
+     * @param survives the faults that it claims to survive; empty if it makes no such claim
+     */
+    public record Header(String idea, String source, String knownProblem, List<String> survives) {
+        static final Header NONE = new Header("", "", "", List.of());
+    }
+
+    public static Entrant ofUser(String name, Stage stage, Path file) {
+        return new Entrant(name, stage, file, Optional.empty());
+    }
+
+    /** @param root the course's top folder */
+    public static Entrant solution(Stage stage, Path root) {
+        Path file = root.resolve("challenges").resolve(stage.id() + ".java");
+        return new Entrant(stage.id(), stage, file, Optional.of(Header.NONE));
+    }
+
+    /**
+     * Returns the stage's solution, followed by its variants.
+     *
+     * @throws SourceProblem if a variant's header is malformed
      */
     public static List<Entrant> of(Stage stage, Path root) throws SourceProblem {
-        var entrants = new ArrayList<Entrant>();
-        entrants.add(new Entrant(
-                stage.id(), root.resolve("challenges").resolve(stage.id() + ".java"), "", "", "", List.of()));
-        for (var variant : Variant.of(stage, root))
-            entrants.add(new Entrant(
-                    variant.toString().replace(".java", ""),
-                    variant.file(),
-                    variant.idea(),
-                    variant.source(),
-                    problem(variant),
-                    variant.survives()));
+        var entrants = new ArrayList<>(List.of(solution(stage, root)));
+        for (Variant variant : Variant.of(stage, root)) {
+            var header = new Header(variant.idea(), variant.source(), knownProblem(variant), variant.survives());
+            entrants.add(
+                    new Entrant(variant.toString().replace(".java", ""), stage, variant.file(), Optional.of(header)));
+        }
         return entrants;
     }
 
-    /** As the variant's head tells it of the stage's run; one under other faults says nothing of that. */
-    private static String problem(Variant variant) {
+    /** A failure under other faults says nothing about the stage's own runs, so it does not count. */
+    private static String knownProblem(Variant variant) {
         return variant.exhibits().stream()
                 .filter(exhibit -> exhibit.run().startsWith(variant.stage().id())
                         && !exhibit.run().contains("--faults"))
@@ -54,5 +68,26 @@ public record Entrant(String name, Path file, String idea, String source, String
         String anomaly = exhibit.claims().getFirst().anomaly();
         boolean isOfficialRun = exhibit.run().equals(stage.id());
         return isOfficialRun ? anomaly + " within " + exhibit.mostSeeds() + " seeds" : anomaly + " in another run";
+    }
+
+    public boolean isUsers() {
+        return header.isEmpty();
+    }
+
+    /** Whether it is Java source, and not an executable. */
+    public boolean isSource() {
+        return file.toString().endsWith(".java");
+    }
+
+    public Entrant named(String other) {
+        return new Entrant(other, stage, file, header);
+    }
+
+    Entrant copiedTo(Path copy) {
+        return new Entrant(name, stage, copy, header);
+    }
+
+    public Target target() {
+        return new Target(file.toString(), file, Optional.of(stage));
     }
 }

@@ -1,36 +1,31 @@
 package tools.score;
 
-import static java.util.stream.Collectors.joining;
-
-import java.util.List;
 import node.Json;
-import tools.measure.kit.Grid;
 
-/** What was measured: data, and the tables in which a person reads it. */
-public sealed interface Paper permits Scores, Sweeps {
+/** The result of {@code score}, as data and as text. */
+public interface Paper {
     String title();
 
-    /** What the columns mean. */
+    /** Explains the columns and the method. */
     String legend();
 
-    List<Grid> grids();
+    /** Returns the tables, without the title and the legend. */
+    String body(Markup markup);
 
-    /** The data, names in snake case. */
+    /** Returns the record that the JSON is written from. */
+    default Object data() {
+        return this;
+    }
+
     default String toJson() {
-        return Json.MAPPER.writerWithDefaultPrettyPrinter().writeValueAsString(this) + "\n";
+        return Json.MAPPER.writerWithDefaultPrettyPrinter().writeValueAsString(data()) + "\n";
     }
 
     default String toMarkdown() {
-        return "# " + title() + "\n\n" + legend() + "\n\n"
-                + grids().stream().map(Grid::toMarkdown).collect(joining("\n"));
+        return "# " + title() + "\n\n" + legend() + "\n\n" + body(Markup.MARKDOWN);
     }
 
     default String toAsciiDoc() {
-        return "= " + title() + "\n\n" + legend() + "\n\n" + toAsciiDocPart();
-    }
-
-    /** The tables alone, for a page that includes them. */
-    default String toAsciiDocPart() {
-        return grids().stream().map(Grid::toAsciiDoc).collect(joining("\n"));
+        return "= " + title() + "\n\n" + legend() + "\n\n" + body(Markup.ASCIIDOC);
     }
 }

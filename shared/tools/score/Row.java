@@ -3,22 +3,30 @@ package tools.score;
 import bench.checker.Anomaly;
 import bench.report.Cost;
 import bench.run.Durability;
+import bench.run.Verdict;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+import workshop.judge.Figure;
+import workshop.judge.Reading;
 
 /**
- * What an answer costs and withstands, over all seeds.
+ * What a node costs and which faults it survives, over all seeds.
  *
  * @param verdict over all of the stage's runs: {@code pass}, {@code fail} or {@code vacuous}
- * @param problem the first that fails it, or what it is warned of, or what more seeds are known to show; empty where there is
- *     nothing
- * @param cost of the stage's first run
- * @param survived faults that, one at a time beside those of the stage's last run, leave it right
- * @param failedUnder faults that do not
- * @param unseen faults under which no seed shows anything, most often since they find nothing to strike
- * @param durability which crashes an acknowledged write outlives; null where clients write nothing
- * @param codeLines without imports, comments and blank lines
- * @param boundPerOp server messages an operation that no answer can do without; see {@link Bound}
- * @param isOnFront whether no other right answer is as good in everything and better in something; see {@link Front}
+ * @param problem the first failure or warning, or a bug that more seeds are known to show; empty if there is none
+ * @param cost measured in the stage's first run
+ * @param survived the faults that it survives when each is added to the stage's last run
+ * @param failedUnder the faults that break it
+ * @param unseen the faults under which every seed was vacuous, usually because they found nothing to hit
+ * @param durability which crashes an acknowledged write survives; null if that was not measured
+ * @param codeLines without imports, comments and blank lines; 0 for a program
+ * @param boundPerOp the {@link Bound} on server messages per operation
+ * @param isOnFront whether it is on the Pareto {@link Front}
+ * @param origin null in the table of a whole stage
  */
 public record Row(
         String name,
@@ -33,15 +41,47 @@ public record Row(
         Durability durability,
         long codeLines,
         double boundPerOp,
-        boolean isOnFront) {
-    /** Passes, and nothing is to be said against it: nodes that share nothing pass too, and cost nothing. */
+        boolean isOnFront,
+        @JsonInclude(JsonInclude.Include.NON_NULL) Origin origin) {
+    /** A row may come from a damaged file. */
+    public Row {
+        Stream.of(name, verdict, problem, cost.serverMsgsPerOp(), survived, failedUnder, unseen)
+                .forEach(Objects::requireNonNull);
+    }
+
+    public boolean passes() {
+        return verdict.equals(Verdict.PASS.word());
+    }
+
+    /** Whether it passes without a warning. Nodes that share nothing can pass too, and cost nothing. */
     boolean isRight() {
-        return verdict.equals("pass") && problem.isEmpty();
+        return passes() && problem.isEmpty();
+    }
+
+    boolean ranAsProcesses() {
+        return origin != null && origin.asProcesses();
+    }
+
+    Map<Figure, Reading> readings() {
+        Map<String, List<Double>> bySeed = origin == null ? Map.of() : origin.bySeed();
+        var readings = new EnumMap<Figure, Reading>(Figure.class);
+        Figure.of(cost)
+                .forEach((figure, value) ->
+                        readings.put(figure, new Reading(value, bySeed.getOrDefault(figure.key(), List.of()))));
+        return readings;
     }
 
     Row onFront() {
+        return copy(name, true, origin);
+    }
+
+    public Row with(String newName, Origin newOrigin) {
+        return copy(newName, isOnFront, newOrigin);
+    }
+
+    private Row copy(String newName, boolean newIsOnFront, Origin newOrigin) {
         return new Row(
-                name,
+                newName,
                 idea,
                 source,
                 verdict,
@@ -53,7 +93,8 @@ public record Row(
                 durability,
                 codeLines,
                 boundPerOp,
-                true);
+                newIsOnFront,
+                newOrigin);
     }
 
     /** Names the first anomaly that fails a run, or else the first warning. It is empty if there is neither. */
@@ -68,7 +109,7 @@ public record Row(
                                 : "warned: " + anomalies.getFirst().type());
     }
 
-    static String verdictCell(String verdict, String problem) {
+    public static String verdictCell(String verdict, String problem) {
         return problem.isEmpty() ? verdict : verdict + " (" + problem + ")";
     }
 }

@@ -112,12 +112,13 @@ public record Scores(
         return "Scores";
     }
 
+    /** These tables have too many columns to wrap them for a terminal. */
     @Override
-    public List<Grid> grids() {
-        return Stream.concat(
-                        stages.stream().flatMap(OfStage::grids),
-                        Stream.ofNullable(deltas).map(Deltas::grid))
-                .toList();
+    public String body(Markup markup) {
+        return Markup.join(stages.stream()
+                .flatMap(OfStage::grids)
+                .map(grid -> markup == Markup.TERMINAL ? grid.toText() : markup.section(grid))
+                .toList());
     }
 
     @Override

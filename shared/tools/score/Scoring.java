@@ -1,11 +1,5 @@
 package tools.score;
 
-import bench.check.CheckRequest;
-import bench.check.CheckResult;
-import bench.check.Checks;
-import bench.check.Monitor;
-import bench.check.Plan;
-import bench.check.SeedChoice;
 import bench.check.StopRule;
 import bench.check.Subject;
 import bench.report.Cost;
@@ -16,22 +10,23 @@ import bench.run.Verdict;
 import bench.source.NodeSource;
 import bench.source.SourceProblem;
 import bench.workload.Options;
-import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import sim.fault.Fault;
 
 /**
- * Measures answers on the same seeds.
+ * Measures nodes on the same seeds.
  *
- * @param seeds how many of each of the stage's runs
- * @param faultSeeds how many of a run under each fault; a fifth as many of a long one
- * @param isQuick whether runs under faults are fewer and smaller, and are skipped for a variant that fails anyway
- * @param whenOneIsDone called after each run, from any thread
+ * @param seeds the number of seeds for each of the stage's runs
+ * @param faultSeeds the number of seeds under each fault; a long run gets a fifth as many
+ * @param isQuick whether runs under faults are fewer and smaller, and are skipped for a node that fails anyway
  */
-public record Scoring(int seeds, int faultSeeds, boolean isQuick, Runnable whenOneIsDone) {
-    /** In so many operations a fault has found what it can find more often than in a short run. */
+public record Scoring(int seeds, int faultSeeds, boolean isQuick) {
+    /** The method of the chapters' tables. */
+    public static final Scoring QUICK = new Scoring(3, 10, true);
+
+    /** A run with more operations gives a fault more chances, so it needs fewer seeds. */
     private static final double LONG_RUN_OPS = 10_000;
 
     /** Operations times nodes in a quick run under a fault. The time that a run takes grows with both. */
@@ -40,14 +35,43 @@ public record Scoring(int seeds, int faultSeeds, boolean isQuick, Runnable whenO
     /** The sizes of all quick runs under one fault, summed: two seeds of a large run, and more of a small one. */
     private static final double QUICK_FAULT_BUDGET = 2 * QUICK_RUN_SIZE;
 
-    /** How many runs an answer takes. */
-    public int runs(Stage stage) {
-        return stage.runs().size() * seeds
-                + Fault.STANDARD.size() * faultSeeds(first(stage).options());
+    /** @throws Runs.Stopped if {@code runs} is stopped */
+    public Row measure(Entrant entrant, Subject subject, Runs runs) throws SourceProblem {
+        Trial first = entrant.stage().runs().getFirst().with(List.of());
+        boolean isSimulated = subject.simulator().isPresent();
+        int faultRuns = isSimulated ? Fault.STANDARD.size() * faultSeeds(first.options()) : 0;
+        try (var _ = runs.begin(entrant.name(), Judged.runCount(entrant, subject, seeds) + faultRuns)) {
+            Judged judged = Judged.of(entrant, subject, seeds, runs);
+            boolean triesFaults = isSimulated && !(isQuick && judged.verdict() == Verdict.FAIL);
+            Map<Fault, Verdict> faults = triesFaults ? underFaults(entrant, subject, judged, runs) : Map.of();
+            Entrant.Header header = entrant.header().orElse(Entrant.Header.NONE);
+            boolean looksCorrect =
+                    judged.verdict() == Verdict.PASS && judged.problem().isEmpty();
+            return new Row(
+                    entrant.name(),
+                    header.idea(),
+                    header.source(),
+                    judged.verdict().word(),
+                    looksCorrect ? header.knownProblem() : judged.problem(),
+                    Cost.of(judged.measured()),
+                    faultsWith(Verdict.PASS, faults),
+                    faultsWith(Verdict.FAIL, faults),
+                    faultsWith(Verdict.VACUOUS, faults),
+                    subject.simulator()
+                            .flatMap(simulator -> Durability.of(simulator.nodes(), first))
+                            .orElse(null),
+                    entrant.isSource() ? CodeLines.in(NodeSource.read(entrant.file())) : 0,
+                    Bound.serverMessagesPerOp(first.options(), first.limits()),
+                    false,
+                    Origin.of(entrant, !isSimulated, judged.measured()));
+        }
     }
 
-    private static Trial first(Stage stage) {
-        return stage.runs().getFirst().with(List.of());
+    private static List<String> faultsWith(Verdict verdict, Map<Fault, Verdict> faults) {
+        return Fault.STANDARD.stream()
+                .filter(fault -> faults.get(fault) == verdict)
+                .map(Fault::word)
+                .toList();
     }
 
     private int faultSeeds(Options options) {
@@ -59,69 +83,32 @@ public record Scoring(int seeds, int faultSeeds, boolean isQuick, Runnable whenO
         return ops > LONG_RUN_OPS ? Math.ceilDiv(faultSeeds, 5) : faultSeeds;
     }
 
-    /** @throws SourceProblem where an answer does not compile */
-    public List<Row> score(Stage stage, List<Entrant> entrants) throws SourceProblem {
-        var rows = new ArrayList<Row>();
-        for (var entrant : entrants) rows.add(measure(stage, entrant));
-        return Front.mark(rows);
-    }
-
-    private Row measure(Stage stage, Entrant entrant) throws SourceProblem {
-        var source = NodeSource.read(entrant.file());
-        var subject = Subject.simulated(entrant.file());
-        // Each run gets its own seeds, so that its figures do not depend on the stage's other runs.
-        var results = stage.runs().stream()
-                .map(run -> run(request(subject, run.with(List.of()), seeds)))
-                .toList();
-        var verdict = results.stream()
-                .map(CheckResult::verdict)
-                .max(Verdict::compareTo)
-                .orElseThrow();
-        Map<Verdict, List<String>> underFaults = isQuick && verdict == Verdict.FAIL
-                ? Map.of(Verdict.PASS, List.of(), Verdict.FAIL, List.of(), Verdict.VACUOUS, List.of())
-                : underFaults(stage, entrant, subject, results.getLast().verdict());
-        var problem = Row.problemOf(
-                results.stream().flatMap(result -> result.anomalies().stream()).toList());
-        return new Row(
-                entrant.name(),
-                entrant.idea(),
-                entrant.source(),
-                verdict.word(),
-                verdict == Verdict.PASS && problem.isEmpty() ? entrant.knownProblem() : problem,
-                Cost.of(results.getFirst().measured()),
-                underFaults.get(Verdict.PASS),
-                underFaults.get(Verdict.FAIL),
-                underFaults.get(Verdict.VACUOUS),
-                Durability.of(subject.simulator().orElseThrow().nodes(), first(stage))
-                        .orElse(null),
-                CodeLines.in(source),
-                Bound.serverMessagesPerOp(first(stage).options(), first(stage).limits()),
-                false);
-    }
-
-    /**
-     * What an answer comes to under which faults, each beside those of the stage's last run, which has cuts if any has.
-     *
-     * @param ofLastRun where its partitions fail the answer, it does not count that the shorter ones of the fault do not
-     */
-    private Map<Verdict, List<String>> underFaults(Stage stage, Entrant entrant, Subject subject, Verdict ofLastRun) {
-        boolean hasCuts = stage.runs().getLast().with(List.of()).options().partition();
-        var faults = new EnumMap<Verdict, List<String>>(Verdict.class);
-        for (var verdict : Verdict.values()) faults.put(verdict, new ArrayList<>());
-        for (var fault : Fault.STANDARD) {
-            var trial = faultTrial(stage.runs().getLast(), fault);
-            var verdict = run(request(subject, trial, faultSeeds(trial.options()))
-                            .until(StopRule.When.RUN_FAILS))
-                    .verdict();
-            boolean isSuspected =
-                    !entrant.survives().isEmpty() && !entrant.survives().contains(fault.word());
+    /** Adds each fault in turn to the stage's last run, which is the one with partitions if any has them. */
+    private Map<Fault, Verdict> underFaults(Entrant entrant, Subject subject, Judged judged, Runs runs) {
+        Stage.Official last = entrant.stage().runs().getLast();
+        List<String> claimed = entrant.header().orElse(Entrant.Header.NONE).survives();
+        var verdicts = new EnumMap<Fault, Verdict>(Fault.class);
+        for (Fault fault : Fault.STANDARD) {
+            Trial trial = faultTrial(last, fault);
+            Verdict verdict = verdict(subject, trial, faultSeeds(trial.options()), runs);
+            // A quick run can be too small to show a failure that the header expects.
+            boolean isSuspected = !claimed.isEmpty() && !claimed.contains(fault.word());
             if (isQuick && isSuspected && isWorthRetrying(verdict, fault, trial)) {
-                verdict = fullVerdict(stage, subject, fault);
+                verdict = verdict(subject, last.with(List.of("--faults", fault.word())), faultSeeds, runs);
             }
-            boolean failsByCuts = fault == Fault.PARTITION && hasCuts && ofLastRun == Verdict.FAIL;
-            faults.get(failsByCuts ? Verdict.FAIL : verdict).add(fault.word());
+            verdicts.put(fault, verdict);
         }
-        return faults;
+        // The stage's own partitions are longer than the fault's, so failing those counts.
+        if (last.with(List.of()).options().partition()
+                && judged.official().getLast().verdict() == Verdict.FAIL) {
+            verdicts.put(Fault.PARTITION, Verdict.FAIL);
+        }
+        return verdicts;
+    }
+
+    private static Verdict verdict(Subject subject, Trial trial, int seeds, Runs runs) {
+        return runs.run(Runs.request(subject, trial, seeds).until(StopRule.When.RUN_FAILS))
+                .verdict();
     }
 
     /** With no server messages to hit, a single node or one that uses no service stays vacuous at any rate. */
@@ -131,21 +118,6 @@ public record Scoring(int seeds, int faultSeeds, boolean isQuick, Runnable whenO
             case VACUOUS -> trial.options().nodeCount() > 1 && fault != Fault.SERVICE_TIMEOUT;
             case FAIL -> false;
         };
-    }
-
-    /** Tries a fault at the full rate. A quick run can be too small to show a failure that the header expects. */
-    private Verdict fullVerdict(Stage stage, Subject subject, Fault fault) {
-        Trial trial = stage.runs().getLast().with(List.of("--faults", fault.word()));
-        return Checks.run(request(subject, trial, faultSeeds).until(StopRule.When.RUN_FAILS))
-                .verdict();
-    }
-
-    static CheckRequest request(Subject subject, Trial trial, int seeds) {
-        return CheckRequest.exactly(subject, List.of(trial), new SeedChoice.First(seeds));
-    }
-
-    private CheckResult run(CheckRequest request) {
-        return Checks.run(Plan.of(request), Monitor.counting(whenOneIsDone));
     }
 
     /** A quick run lowers the rate and keeps the duration, so that faults last as long as in a full run. */

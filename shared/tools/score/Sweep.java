@@ -3,6 +3,7 @@ package tools.score;
 import bench.run.Limits;
 import bench.run.Stage;
 import bench.run.Trial;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -64,13 +65,12 @@ public record Sweep(Dimension dimension, List<Integer> values) {
 
     private static Sweep parse(String word) {
         var range = RANGE.matcher(word);
-        var words = Stream.of(Dimension.values()).map(Dimension::word).toList();
         var dimension = Stream.of(Dimension.values())
                 .filter(each -> range.matches() && each.word().equals(range.group(1)))
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException("\"" + word
-                        + "\" is not a range to sweep. Write NAME=MIN..MAX, such as rate=10..1000. NAME must be one of "
-                        + String.join(", ", words) + ", and the numbers may have up to seven digits."));
+                        + "\" is not a range to sweep. Write NAME=MIN..MAX, such as rate=10..1000, with whole"
+                        + " numbers of up to seven digits."));
         int least = Integer.parseInt(range.group(2));
         int most = range.group(3) == null ? least : Integer.parseInt(range.group(3));
         if (least > most)
@@ -83,13 +83,9 @@ public record Sweep(Dimension dimension, List<Integer> values) {
     }
 
     private static List<Integer> steps(int least, int most) {
-        var steps = new ArrayList<Integer>();
-        steps.add(least);
-        for (int power = 1; power < most; power *= 10)
-            for (int digit : List.of(1, 2, 5))
-                if (least < digit * power && digit * power < most) steps.add(digit * power);
-        if (most > least) steps.add(most);
-        return steps;
+        return ConstantValues.steps(BigDecimal.valueOf(least), BigDecimal.valueOf(most)).stream()
+                .map(BigDecimal::intValueExact)
+                .toList();
     }
 
     /**

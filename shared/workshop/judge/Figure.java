@@ -14,6 +14,8 @@ public enum Figure {
     WORST_LAG("worst_lag_ms", "Worst lag (ms)", "%.0f"),
     WAIT("wait_ms", "Mean wait for a reply (ms)", "%.1f");
 
+    private static final double FEW_MESSAGES = 0.1;
+
     private final String key;
     private final String label;
     private final String format;
@@ -50,6 +52,7 @@ public enum Figure {
     }
 
     public String format(double value) {
-        return String.format(Locale.ROOT, format, value);
+        boolean needsMoreDigits = this == SERVER_MESSAGES && value > 0 && value < FEW_MESSAGES;
+        return String.format(Locale.ROOT, needsMoreDigits ? "%.3f" : format, value);
     }
 }

@@ -2,11 +2,16 @@ package tools.score;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import bench.check.Subject;
 import bench.run.Stage;
+import bench.source.NodeSource;
 import bench.source.SourceProblem;
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -18,8 +23,14 @@ final class ScoreTest {
     @Test
     void whatIsKeptIsWhatIsMeasured() throws SourceProblem, IOException {
         var stage = Stage.find("1").orElseThrow();
-        var rows = new Scoring(3, 10, true, () -> {}).score(stage, Entrant.of(stage, Path.of("")));
-        var scores = new Scores(3, 10, List.of(Scores.OfStage.of(stage, rows)));
+        var runs = new Runs(new PrintWriter(Writer.nullWriter()));
+        var rows = new ArrayList<Row>();
+        for (Entrant entrant : Entrant.of(stage, Path.of(""))) {
+            Row row = Scoring.QUICK.measure(
+                    entrant, Subject.simulated(entrant.target(), NodeSource.read(entrant.file())), runs);
+            rows.add(row.with(row.name(), null));
+        }
+        var scores = new Scores(3, 10, List.of(Scores.OfStage.of(stage, Front.mark(rows))));
         var command = "./jbang score 1 --quick --keep";
         var refresh = "run ./jbang book --measure 1";
         assertEquals(
@@ -27,6 +38,8 @@ final class ScoreTest {
                 Files.readString(KEPT.resolve("1.json")),
                 refresh);
         assertEquals(
-                "// " + command + "\n" + scores.toAsciiDocPart(), Files.readString(KEPT.resolve("1.adoc")), refresh);
+                "// " + command + "\n" + scores.body(Markup.ASCIIDOC),
+                Files.readString(KEPT.resolve("1.adoc")),
+                refresh);
     }
 }
