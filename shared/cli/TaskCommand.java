@@ -12,12 +12,13 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import workshop.CarryForward;
 import workshop.ChapterLink;
+import workshop.RuleText;
 import workshop.Workspace;
 
 /** Shows what an exercise asks for. */
 @Command(
         name = "task",
-        description = "Shows an exercise's task, and which file to edit.",
+        description = "Shows an exercise's task and rules, and which file to edit.",
         exitCodeList = {
             "0:the task was shown",
             "64:bad command line, or there is no code to carry forward",
@@ -43,6 +44,8 @@ final class TaskCommand extends Verb {
         print(choice.heading());
         print("");
         choice.exercise().task().lines().forEach(this::print);
+        print("");
+        RuleText.of(choice.exercise()).forEach(this::print);
         print("");
         print("Chapter:   " + ChapterLink.of(choice.exercise()));
         choice.workspace()

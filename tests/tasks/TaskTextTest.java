@@ -11,7 +11,6 @@ import bench.task.Task;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,9 +20,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 class TaskTextTest {
     private static final boolean REWRITES = System.getenv("WRITE_TASKS") != null;
 
-    /** A rule with more anomalies says where to find their names. */
-    private static final int MAX_NAMES = 10;
-
     static List<String> stages() {
         return Stage.ALL.stream().map(Stage::id).toList();
     }
@@ -32,12 +28,24 @@ class TaskTextTest {
     @MethodSource("stages")
     void theChapterListsItsRules(String stage) throws IOException {
         String link = stage.equals("1") ? "" : "\nThe xref:1.adoc#common-rules[rules of every stage] apply too.\n";
-        assertRegion(stage, "rules", text(Task.of(stage).orElseThrow().ownRules()) + stepRules(stage) + link);
+        assertRegion(stage, "rules", Rule.listOf(Task.of(stage).orElseThrow().ownRules()) + link);
+    }
+
+    static List<String> stagesWithStepRules() {
+        return stages().stream()
+                .filter(stage -> !StepRule.upTo(stage).isEmpty())
+                .toList();
+    }
+
+    @ParameterizedTest
+    @MethodSource("stagesWithStepRules")
+    void theChapterListsItsStepRulesApart(String stage) throws IOException {
+        assertRegion(stage, "step-rules", stepRules(stage));
     }
 
     @Test
     void chapter1ListsTheCommonRules() throws IOException {
-        assertRegion("1", "common-rules", text(Task.COMMON_RULES));
+        assertRegion("1", "common-rules", Rule.listOf(Task.COMMON_RULES));
     }
 
     private static void assertRegion(String stage, String tag, String expected) throws IOException {
@@ -58,25 +66,8 @@ class TaskTextTest {
         }
     }
 
-    private static String text(List<Rule> rules) {
-        var sections = new ArrayList<String>();
-        for (Rule.Kind kind : Rule.Kind.values()) {
-            String items = rules.stream()
-                    .filter(rule -> rule.kind() == kind)
-                    .map(TaskTextTest::item)
-                    .collect(joining());
-            if (!items.isEmpty()) {
-                sections.add(heading(kind) + "\n\n" + items);
-            }
-        }
-        return String.join("\n", sections);
-    }
-
     private static String stepRules(String stage) {
         List<StepRule> rules = StepRule.upTo(stage);
-        if (rules.isEmpty()) {
-            return "";
-        }
         String items = rules.stream()
                 .filter(rule -> rule.stage().equals(stage))
                 .map(rule -> "* " + rule.sentence() + "\n")
@@ -88,29 +79,11 @@ class TaskTextTest {
                 .map(other -> "xref:%s.adoc#the-task[%s]".formatted(other, other))
                 .collect(joining(", "));
         return """
-
             If you keep the starter's messages and fields, the judge also watches each step of each node.
             Adding messages of your own turns some of that off, and the judge says so.
             Breaking one of these xref:../docs/how-the-judge-works.adoc#step-rules[step rules] is a warning \
             (`broken rule`), which stops `watch` and `--strict`:
 
             """ + items + (earlier.isEmpty() ? "" : "* The step rules of " + earlier + " still hold.\n");
-    }
-
-    private static String heading(Rule.Kind kind) {
-        return switch (kind) {
-            case FAILS -> "Required:";
-            case WARNS -> "Required by `watch` and `--strict`, and otherwise a warning:";
-            case ALLOWS -> "Allowed:";
-            case NOT_CHECKED -> "Not checked:";
-        };
-    }
-
-    private static String item(Rule rule) {
-        if (!rule.isEnforced() || rule.anomalies().size() > MAX_NAMES) {
-            return "* " + rule.sentence() + "\n";
-        }
-        return "* " + rule.sentence().replaceFirst("\\.$", "") + " (`" + String.join("`, `", rule.anomalies())
-                + "`).\n";
     }
 }

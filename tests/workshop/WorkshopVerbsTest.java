@@ -7,7 +7,10 @@ import static testing.Texts.assertContains;
 import static workshop.Workspaces.CATALOG;
 import static workshop.Workspaces.exercise;
 
+import bench.steps.StepRule;
 import bench.support.ExitCodes;
+import bench.task.Rule;
+import bench.task.Task;
 import cli.Check;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -44,6 +47,18 @@ class WorkshopVerbsTest {
         var out = inWorkspace("task").out();
 
         assertContains(out, "Exercise 2-bug", exercise("2-bug").task(), "Stage2Bug.java --strict --faults crash");
+    }
+
+    @Test
+    void taskListsEveryRuleButKeepsTheStepRulesBack() {
+        String out = inWorkspace("task", "8b").out().replaceAll("\\s+", " ");
+
+        for (Rule rule : Task.of("8b").orElseThrow().ownRules()) {
+            assertContains(out, rule.sentence().replaceAll("[`_]|\\.$", ""));
+        }
+        for (StepRule rule : StepRule.upTo("8b")) {
+            assertFalse(out.contains(rule.sentence()), out);
+        }
     }
 
     @Test

@@ -17,7 +17,8 @@ final class RaftTasks {
             "out of service",
             "unresponsive");
 
-    static final Rule REFUSALS = allows("Otherwise a node may fail requests during faults, so it need not retry.");
+    static final Rule REFUSALS = allows(
+            "During faults, a node may fail any request that no rule above requires it to serve. It need not retry.");
 
     private static final Rule SLOW_ELECTIONS =
             allows("An election timeout may be anything from 150 ms to a few seconds.");

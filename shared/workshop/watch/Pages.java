@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import workshop.ChapterLink;
 import workshop.ExerciseSource;
+import workshop.RuleText;
 import workshop.Status;
 import workshop.exercise.Exercise;
 
@@ -20,6 +21,12 @@ final class Pages {
         lines.add(Line.BLANK);
         lines.add(Line.aside("The chapter begins with the full specification: " + ChapterLink.of(exercise)));
         lines.add(Line.aside(instruction));
+        return lines;
+    }
+
+    static List<Line> taskWithRules(Exercise exercise, String instruction) {
+        var lines = new ArrayList<>(task(exercise, instruction));
+        lines.addAll(section("What is checked", String.join("\n", RuleText.of(exercise))));
         return lines;
     }
 

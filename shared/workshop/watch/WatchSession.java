@@ -366,7 +366,7 @@ public final class WatchSession {
             livePage = LivePage.NONE;
             switch (action) {
                 case RESULT -> screen.showResult();
-                case TASK -> screen.showPage(Pages.task(exercise, solutions.instruction(exercise)), 0);
+                case TASK -> screen.showPage(Pages.taskWithRules(exercise, solutions.instruction(exercise)), 0);
                 case HINT -> showHints(wereHintsInView);
                 case EXPLAIN -> showExplanation();
                 case LOG -> showLog();
