@@ -1,43 +1,28 @@
-///usr/bin/env jbang "$0" "$@" ; exit $?
-//JAVA 25+
-//SOURCES Shards.java SteadyLoad.java
-//SOURCES ../../shared/tools/install/Install.java
-//MAIN scenarios.ShardingCosts
-
 package scenarios;
 
 import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
+import static scenarios.Costs.inCluster;
+import static scenarios.Costs.load;
 
-import bench.source.NodeSource;
 import bench.source.Nodes;
 import bench.source.SourceProblem;
-import bench.support.ExitCodes;
-import bench.support.Repository;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
-import java.util.function.BooleanSupplier;
-import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import node.Node;
 import sim.Cluster;
-import sim.Simulator;
 import sim.fault.NodeSelector;
 import tools.jackson.databind.node.IntNode;
 
-/** Measures the table of trade-offs in one of the chapters 9a to 9c. The chapters describe the methods. */
-public final class ShardingCosts {
+/** Measures the trade-offs of chapters 9a to 9c. The chapters describe the methods. */
+final class ShardingCosts {
     private static final int NODES = 9;
     private static final int REQUESTS = 300;
-    private static final int MOVES = 21;
 
     private enum Move {
         NONE,
@@ -47,23 +32,7 @@ public final class ShardingCosts {
 
     private ShardingCosts() {}
 
-    public static void main(String[] arguments) throws IOException, SourceProblem {
-        String stage = String.join(" ", arguments);
-        List<String> rows = switch (stage) {
-            case "9a" -> groups();
-            case "9b" -> moves();
-            case "9c" -> transactions();
-            default -> List.of();
-        };
-        if (rows.isEmpty()) {
-            System.err.println("Usage: ./jbang run docs/scenarios/ShardingCosts.java 9a|9b|9c");
-            System.exit(ExitCodes.USAGE);
-        }
-        Path file = Repository.root().resolve("docs/measured/stages/" + stage + "-costs.adoc");
-        Files.writeString(file, "// written by ./jbang book --measure\n|===\n" + String.join("\n", rows) + "\n|===\n");
-    }
-
-    private static List<String> groups() throws SourceProblem {
+    static List<String> groups() throws SourceProblem {
         return List.of(
                 "|design |server messages per put |1 down |2 down |3 down |4 down |5 down |6 down",
                 groupsRow("One group of nine", load("variants/9a-one-group")),
@@ -102,7 +71,7 @@ public final class ShardingCosts {
         return 100.0 * puts.stream().filter(Shards::succeeds).count() / puts.size();
     }
 
-    private static List<String> moves() throws SourceProblem {
+    static List<String> moves() throws SourceProblem {
         Nodes nodes = load("9b");
         return List.of(
                 "|event |a key of shard 0 (ms) |another key of the source group (ms)",
@@ -114,16 +83,11 @@ public final class ShardingCosts {
     private static String moveRow(String event, Nodes nodes, Move move) {
         var row = new StringBuilder("|" + event);
         for (String key : List.of("0", "3")) {
-            long[] gaps = LongStream.rangeClosed(1, MOVES)
-                    .map(seed -> inCluster(nodes, NODES, seed, cluster -> longestGapMillis(cluster, key, move)))
-                    .sorted()
-                    .toArray();
-            row.append(" |" + gaps[MOVES / 2] + " (" + gaps[0] + " to " + gaps[MOVES - 1] + ")");
+            row.append(" |" + Costs.medianAndRange(nodes, NODES, cluster -> longestGapMillis(cluster, key, move)));
         }
         return row.toString();
     }
 
-    /** Returns the longest time between two successes of a client that sends one put after another. */
     private static long longestGapMillis(Cluster<Node> cluster, String key, Move move) {
         var shards = new Shards(cluster);
         shards.findLeadersFrom("n8");
@@ -131,28 +95,16 @@ public final class ShardingCosts {
         if (move != Move.NONE) {
             cluster.client("n8").send(new Shards.MoveShard(0, 1));
         }
-        BooleanSupplier isCrashDue = () -> move == Move.MOVER_CRASHES
-                && cluster.isRunning(mover)
-                && shards.heldBy(0).contains("frozen");
-        Duration lastSuccess = cluster.elapsed();
-        long longest = 0;
-        for (int i = 0; i < 30; i++) {
-            var put = cluster.client("n8").send(new Shards.Put(key, "x"));
-            while (!put.isDone()) {
-                cluster.step();
-                if (isCrashDue.getAsBoolean()) {
-                    cluster.crash(mover);
-                }
+        return Costs.longestGapMillis(cluster, 30, () -> cluster.client("n8").send(new Shards.Put(key, "x")), () -> {
+            if (move == Move.MOVER_CRASHES
+                    && cluster.isRunning(mover)
+                    && shards.heldBy(0).contains("frozen")) {
+                cluster.crash(mover);
             }
-            if (Shards.succeeds(put)) {
-                longest = Math.max(longest, cluster.elapsed().minus(lastSuccess).toMillis());
-                lastSuccess = cluster.elapsed();
-            }
-        }
-        return Math.max(longest, cluster.elapsed().minus(lastSuccess).toMillis());
+        });
     }
 
-    private static List<String> transactions() throws SourceProblem {
+    static List<String> transactions() throws SourceProblem {
         Nodes sharded = load("9c");
         return List.of(
                 "|design |median latency (ms) |server messages per txn |commits under load",
@@ -190,19 +142,6 @@ public final class ShardingCosts {
             return "|" + design + " |" + alone.medianMillis() + " |" + perRequest(alone.serverMessages() - idleMessages)
                     + " |" + contended.percentSucceeded() + "%";
         });
-    }
-
-    private static <T> T inCluster(Nodes nodes, int size, long seed, Function<Cluster<Node>, T> measurement) {
-        try (var simulator = new Simulator(seed)) {
-            Cluster<Node> cluster = simulator.latency(ofMillis(5)).cluster(size, nodes);
-            cluster.runFor(ofSeconds(1).plusMillis(simulator.random().nextInt(100))); // at any phase of the timers
-            return measurement.apply(cluster);
-        }
-    }
-
-    private static Nodes load(String name) throws SourceProblem {
-        return NodeSource.read(Repository.root().resolve("challenges/" + name + ".java"))
-                .load();
     }
 
     private static String perRequest(long messages) {

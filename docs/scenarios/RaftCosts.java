@@ -1,0 +1,134 @@
+package scenarios;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.time.Duration.ofSeconds;
+
+import bench.source.NodeSource;
+import bench.source.Nodes;
+import bench.source.SourceProblem;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+import node.Node;
+import sim.Cluster;
+import sim.PendingReply;
+import sim.fault.NodeSelector;
+
+/** Measures the trade-offs of chapters 8d and 8e. The chapters describe the methods. */
+final class RaftCosts {
+    private static final int NODES = 3;
+    private static final int WRITES = 1000;
+    private static final int KEYS = 100;
+    private static final String SNAPSHOT_INTERVAL = "SNAPSHOT_INTERVAL = 50;";
+
+    private static final int WRITES_PER_CHANGE = 30;
+    private static final Duration DOWNTIME = ofSeconds(2);
+    private static final String NEW_NODE = "n0b";
+
+    /** @param server a follower that stays a member, and receives all requests */
+    private record Members(Cluster<Node> cluster, String leader, String server, String follower) {
+        static Members of(Cluster<Node> cluster) {
+            String leader =
+                    cluster.select(NodeSelector.labelled("role", "leader")).getFirst();
+            var followers = new ArrayList<>(cluster.nodeIds());
+            followers.remove(leader);
+            return new Members(cluster, leader, followers.getFirst(), followers.getLast());
+        }
+
+        PendingReply<?> write() {
+            return cluster.client(server).send(new Raft.Write(1, 7));
+        }
+
+        PendingReply<?> add() {
+            cluster.add(NEW_NODE);
+            return cluster.client(server).send(new Raft.AddMember(NEW_NODE));
+        }
+
+        PendingReply<?> remove(String member) {
+            return cluster.client(server).send(new Raft.RemoveMember(member));
+        }
+    }
+
+    private RaftCosts() {}
+
+    static List<String> snapshots() throws SourceProblem {
+        var rows = new ArrayList<>(List.of("|a snapshot every |largest file (kB) |bytes written per write"));
+        NodeSource solution = NodeSource.read(Costs.file("8d"));
+        if (!solution.text().contains(SNAPSHOT_INTERVAL)) {
+            throw new IllegalStateException("8d.java does not contain " + SNAPSHOT_INTERVAL);
+        }
+        for (int interval : List.of(2, 10, 50, 250)) {
+            String text = solution.text().replace(SNAPSHOT_INTERVAL, "SNAPSHOT_INTERVAL = " + interval + ";");
+            Nodes nodes = new NodeSource(solution.file(), text).load();
+            rows.add("|" + interval + " entries" + Costs.inCluster(nodes, NODES, 1, RaftCosts::diskUse));
+        }
+        rows.add("|never" + Costs.inCluster(Costs.load("8c"), NODES, 1, RaftCosts::diskUse));
+        return rows;
+    }
+
+    /** Looks at the leader's file after each step. A file that does not begin with its old contents was rewritten. */
+    private static String diskUse(Cluster<Node> cluster) {
+        String leader = Members.of(cluster).leader();
+        String before = "";
+        long largest = 0;
+        long written = 0;
+        for (int i = 0; i < WRITES; i++) {
+            PendingReply<?> reply = cluster.client(leader).send(new Raft.Write(i % KEYS, i));
+            while (!reply.isDone()) {
+                cluster.step();
+                String now = new String(cluster.files(leader).get("raft.wal"), ISO_8859_1);
+                written += now.startsWith(before) ? now.length() - before.length() : now.length();
+                largest = Math.max(largest, now.length());
+                before = now;
+            }
+            reply.await();
+        }
+        return " |" + Math.round(largest / 1000.0) + " |" + written / WRITES;
+    }
+
+    static List<String> membershipChanges() throws SourceProblem {
+        Nodes nodes = Costs.load("8e");
+        return List.of(
+                "|event |longest wait for a write (ms)",
+                row("No change", nodes, members -> longestGapMillis(members, () -> {})),
+                row("A node is added", nodes, members -> gapDuring(members, members.add())),
+                row("A follower is removed", nodes, members -> gapDuring(members, members.remove(members.follower))),
+                row("The leader is removed", nodes, members -> gapDuring(members, members.remove(members.leader))),
+                row(
+                        "Add first: the leader of four members crashes",
+                        nodes,
+                        members -> gapAfter(members, members.add())),
+                row(
+                        "Remove first: the leader of two members crashes",
+                        nodes,
+                        members -> gapAfter(members, members.remove(members.follower))));
+    }
+
+    private static String row(String event, Nodes nodes, Function<Members, Long> gap) {
+        return "|" + event + " |" + Costs.medianAndRange(nodes, NODES, cluster -> gap.apply(Members.of(cluster)));
+    }
+
+    private static long gapDuring(Members members, PendingReply<?> change) {
+        long gap = longestGapMillis(members, () -> {});
+        change.await();
+        return gap;
+    }
+
+    /** Completes the change, and then takes the leader down for {@link #DOWNTIME}. */
+    private static long gapAfter(Members members, PendingReply<?> change) {
+        change.await();
+        Cluster<Node> cluster = members.cluster;
+        Duration restartTime = cluster.elapsed().plus(DOWNTIME);
+        cluster.crash(members.leader);
+        return longestGapMillis(members, () -> {
+            if (!cluster.isRunning(members.leader) && cluster.elapsed().compareTo(restartTime) >= 0) {
+                cluster.restart(members.leader);
+            }
+        });
+    }
+
+    private static long longestGapMillis(Members members, Runnable afterEachStep) {
+        return Costs.longestGapMillis(members.cluster, WRITES_PER_CHANGE, members::write, afterEachStep);
+    }
+}
