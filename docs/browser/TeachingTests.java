@@ -12,12 +12,20 @@ import java.util.regex.Pattern;
 
 /** Tries what a teacher takes into the room: the slides and the cheat sheet. */
 record TeachingTests(Visitor visitor, Exhibition exhibition) {
-    private static final int PROJECTOR_WIDTH = 1366;
+    private static final int PROJECTOR_WIDTH = 1280;
+    private static final int PROJECTOR_HEIGHT = 720;
     private static final Pattern PDF_PAGE = Pattern.compile("/Type /Page\\b");
+    private static final String OVERFLOW = """
+        async html => {
+          for (let frames = 0; frames < 2; frames++) await new Promise(requestAnimationFrame);
+          return html.scrollHeight - html.clientHeight;
+        }\
+        """;
 
     void run() {
         try (BrowserContext context = visitor.context(PROJECTOR_WIDTH)) {
             Page page = context.newPage();
+            page.setViewportSize(PROJECTOR_WIDTH, PROJECTOR_HEIGHT);
             visitor.test("the arrows move through the three-hour plan", page, _ -> present(page, 0));
             visitor.test("the arrows move through the Raft plan", page, _ -> present(page, 1));
             visitor.test("the cheat sheet prints on one page", page, this::print);
@@ -38,6 +46,8 @@ record TeachingTests(Visitor visitor, Exhibition exhibition) {
                         .locator(".in-slide input[type=radio]")
                         .last()
                         .check();
+                Object overflow = deck.frameLocator("iframe").locator("html").evaluate(OVERFLOW);
+                require(overflow.equals(0), "the player of slide " + slide + " is " + overflow + " px too high");
             } else {
                 require(deck.locator(".slide p").count() > 0, "slide " + slide + " is empty");
             }

@@ -6,6 +6,8 @@
   /** @type {Record<string, number>} A presenter's remote control sends Page Up and Page Down. */
   const STEPS = { ArrowLeft: -1, PageUp: -1, ArrowRight: 1, PageDown: 1 };
   const KINDS = ["question", "exhibit", "exercise"];
+  /** A player that would have to be smaller than this scrolls instead. */
+  const MIN_SCALE = 0.6;
 
   /** @typedef {{time: string, kind: string, cell: HTMLElement}} Slide */
 
@@ -118,6 +120,22 @@
     }
   }
 
+  /** Shrinks the page whenever it outgrows its frame. It grows back only with the frame, so that buttons keep their place. */
+  function fitToFrame() {
+    let scale = 1;
+    const shrink = () => {
+      const room = innerHeight / document.body.getBoundingClientRect().height;
+      scale = Math.max(MIN_SCALE, scale * Math.min(1, room));
+      document.body.style.scale = String(scale);
+    };
+    new ResizeObserver(shrink).observe(document.body);
+    addEventListener("resize", () => {
+      scale = 1;
+      document.body.style.scale = "1";
+      shrink();
+    });
+  }
+
   // In a slide's frame, a chapter shows one player, once the other scripts have made it.
   addEventListener("DOMContentLoaded", () => {
     const id = new URLSearchParams(location.search).get("only");
@@ -125,6 +143,7 @@
     if (parts.length >= 2) {
       document.documentElement.classList.add("in-slide");
       document.body.replaceChildren(create("article", {}, parts[0], parts[1]));
+      fitToFrame();
       // A page that was opened from a file has no origin to name.
       captureKeys(document.documentElement, key => parent.postMessage(key, "*"));
     }
