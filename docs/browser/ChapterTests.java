@@ -12,6 +12,11 @@ import java.util.List;
 /** Tests the parts of a chapter that the reader can operate. */
 record ChapterTests(Visitor visitor, Exhibition exhibition) {
     private static final int PHONE_WIDTH = 400;
+    private static final int LAPTOP_WIDTH = 1366;
+    private static final int LAPTOP_HEIGHT = 768;
+
+    /** The chapters with the longest tasks and the highest diagrams. */
+    private static final List<String> LONG_CHAPTERS = List.of("1", "4", "5b", "8c");
 
     void run() {
         try (BrowserContext context = visitor.context(PHONE_WIDTH)) {
@@ -22,11 +27,34 @@ record ChapterTests(Visitor visitor, Exhibition exhibition) {
             }
             visitor.test("a knob starts at the solution, and copies the selected command", page, this::copy);
             visitor.test("a quiz compares the reader's answer with the checker's", page, this::answer);
+            visitor.test("a link to the rules of every stage unfolds them", page, this::followLinkToRules);
+            page.setViewportSize(LAPTOP_WIDTH, LAPTOP_HEIGHT);
+            for (String chapter : LONG_CHAPTERS) {
+                visitor.test(chapter + " soon reaches a failure that fits the screen", page, _ -> skim(page, chapter));
+            }
         }
         var withoutScripts = new Browser.NewContextOptions().setJavaScriptEnabled(false);
         try (BrowserContext context = exhibition.browser().newContext(withoutScripts)) {
             visitor.test("a knob is a table without JavaScript", context.newPage(), this::readTable);
             visitor.test("an answer unfolds by keyboard without JavaScript", context.newPage(), this::unfold);
+        }
+    }
+
+    private void followLinkToRules(Page page) throws Visitor.Wrong {
+        page.navigate(exhibition.address("1.html") + "#common-rules");
+        int unfolded = page.locator(".fine-print[open]").count();
+        require(
+                unfolded == 1 && page.locator("#common-rules li").first().isVisible(),
+                "unfolds " + unfolded + " parts");
+    }
+
+    private void skim(Page page, String chapter) throws Visitor.Wrong {
+        page.navigate(exhibition.address(chapter + ".html"));
+        double top = page.locator("#a-first-attempt").boundingBox().y;
+        require(top < 3 * LAPTOP_HEIGHT, "the first attempt begins at " + top + " px");
+        for (Locator diagram : page.locator("svg.spacetime").all()) {
+            double height = diagram.boundingBox().height;
+            require(height < LAPTOP_HEIGHT, "a diagram is " + height + " px high");
         }
     }
 

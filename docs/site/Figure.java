@@ -47,7 +47,7 @@ public enum Figure {
     String format(double value) {
         String format = switch (this) {
             case SERVERS, ALL, BUSIEST -> value > 0 && value < 0.1 ? "%.3f" : "%.2f";
-            case OK -> "%.1f";
+            case OK, WAIT -> "%.1f";
             default -> "%.0f";
         };
         return String.format(Locale.ROOT, format, value);

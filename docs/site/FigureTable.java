@@ -3,63 +3,73 @@ package site;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.DoubleSummaryStatistics;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
-/** The metrics table of a chapter: one row for each solution that the chapter compares. */
+/**
+ * The metrics table of a chapter. It has a row for each design in the chapter's {@code :compare:} attribute, and a
+ * column for each key in {@code :columns:}, which names the trade-offs that the chapter's text discusses.
+ * Scores have no stress runs, so {@code :fail-under-stress:} lists the designs that only those runs show to be wrong.
+ */
 final class FigureTable {
     private static final Pattern IDEA = Pattern.compile("^// idea: (.+)$", Pattern.MULTILINE);
 
-    /** A client that waits less than this has waited for nothing but the network between it and its node. */
-    private static final double NOTABLE_WAIT_MILLIS = 10;
+    private record Column(String heading, boolean isNumber, Function<Score, String> cell) {}
 
-    private static final double NOTABLE_SUCCESS_PERCENT = 99.95;
+    private static final Map<String, Column> COLUMNS = columnsByKey();
 
     private final Path root;
     private final StageScores compared;
+    private final List<Column> columns = new ArrayList<>();
+    private final List<String> failingUnderStress;
 
-    FigureTable(Path root, StageScores compared) {
+    /** @throws BrokenBook if the chapter names an unknown column */
+    FigureTable(Path root, StageScores compared, String chapter) {
         this.root = root;
         this.compared = compared;
+        this.failingUnderStress = StageScores.wordsOf("fail-under-stress", chapter);
+        List<String> chosen = StageScores.wordsOf("columns", chapter);
+        List<String> keys = chosen.isEmpty() ? List.of(Figure.SERVERS.key()) : chosen;
+        if (!COLUMNS.keySet().containsAll(keys)) {
+            throw new BrokenBook(List.of("challenges/" + compared.stage() + ".adoc: :columns: is " + keys
+                    + ". Choose the table's columns from " + String.join(", ", COLUMNS.keySet()) + "."));
+        }
+        keys.forEach(key -> columns.add(COLUMNS.get(key)));
+    }
+
+    private static Map<String, Column> columnsByKey() {
+        var columns = new LinkedHashMap<String, Column>();
+        for (Figure figure : Figure.values()) {
+            columns.put(figure.key(), new Column(figure.heading(), true, score -> score.formatted(figure)));
+        }
+        columns.put("durability", new Column("a write survives a crash", false, FigureTable::durability));
+        columns.put("faults", new Column("faults that break it", false, FigureTable::faults));
+        return columns;
     }
 
     String adoc() throws IOException {
-        List<Figure> columns = Stream.of(Figure.values()).filter(this::isShown).toList();
         var table = new StringBuilder("// written by ./jbang book --measure\n");
         table.append(".Figures are from the official run, simulated with %d seeds. A verdict may rest on more runs."
                 .formatted(compared.seeds()));
         table.append(" The xref:../docs/measured/scores.adoc#stage-%s[full scores]".formatted(compared.stage()));
-        table.append(" include every variant and the faults that break it.\n");
-        table.append("[caption=\"\",cols=\"<8,<3%s\",options=\"header\"]\n".formatted(",>2".repeat(columns.size())));
+        table.append(" have more figures, every variant, and the faults that break it.\n");
+        table.append("[caption=\"\",cols=\"<8,<3");
+        columns.forEach(column -> table.append(column.isNumber ? ",>2" : ",<3"));
+        table.append("\",options=\"header\"]\n");
         table.append("|===\n|design |verdict");
         columns.forEach(column -> table.append(" |").append(column.heading()));
         for (Score score : compared.scores()) {
             table.append("\n\n|").append(design(score)).append("\n|").append(verdict(score));
-            columns.forEach(column -> table.append("\n|").append(score.formatted(column)));
+            for (Column column : columns) {
+                table.append("\n|").append(score.stoppedEarly() ? "-" : column.cell.apply(score));
+            }
         }
         return table.append("\n|===\n").toString();
-    }
-
-    /** Some columns appear only where they show a difference between the rows. */
-    private boolean isShown(Figure figure) {
-        DoubleSummaryStatistics values = compared.scores().stream()
-                .filter(score -> score.figures().containsKey(figure))
-                .mapToDouble(score -> score.figures().get(figure))
-                .summaryStatistics();
-        if (values.getCount() == 0) {
-            return false;
-        }
-        return switch (figure) {
-            case SERVERS, ALL, LINES -> true;
-            case P50, MAX, LAG -> values.getMax() >= 1;
-            case WAIT -> values.getMax() > NOTABLE_WAIT_MILLIS;
-            case OK -> values.getMin() < NOTABLE_SUCCESS_PERCENT;
-            case OPS -> values.getMin() < values.getMax() / 2;
-            case BUSIEST, P95 -> false;
-        };
     }
 
     /** Returns the variant's {@code // idea:} line, with the file's name below it. */
@@ -74,10 +84,30 @@ final class FigureTable {
         return label + " +\n`" + file + "`";
     }
 
-    private static String verdict(Score score) {
+    /** A design is wrong if any run shows a bug in it, even if the runs that were measured all pass. */
+    private String verdict(Score score) {
+        if (failingUnderStress.contains(score.name())) {
+            return "_wrong_ (in the stress runs)";
+        }
         if (score.problem().isEmpty()) {
             return score.verdict();
         }
-        return score.verdict() + " (_" + score.problem() + "_)";
+        return switch (score.anomaly()) {
+            case "too slow", "too many messages", "unavailable", "wrong final read" -> "_" + score.anomaly() + "_";
+            case Score.NODE_FAILURE -> "_wrong_";
+            default -> "_wrong_ (" + score.anomaly() + ")";
+        };
+    }
+
+    private static String durability(Score score) {
+        return switch (score.durability()) {
+            case "one crash" -> "of one node";
+            case "all crash" -> "of all nodes";
+            default -> score.durability();
+        };
+    }
+
+    private static String faults(Score score) {
+        return score.failedUnder().isEmpty() ? "none seen" : String.join(", ", score.failedUnder());
     }
 }

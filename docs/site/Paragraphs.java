@@ -7,8 +7,8 @@ import java.util.regex.Pattern;
 final class Paragraphs {
     private static final Pattern FIRST_PARAGRAPH = Pattern.compile("\n  (Problem|Why): ");
 
-    /** A paragraph continues below its label. Quoted source lines are indented less. */
-    private static final Pattern CONTINUATION = Pattern.compile("\n {7,}(?=\\S)");
+    /** A paragraph continues below its label. Quoted source lines are indented less, but not their file's name. */
+    private static final Pattern CONTINUATION = Pattern.compile("\n {7,}(?=\\S)(?![^\\n,:]+\\.java\n\\W*\\d+ \\|)");
 
     private Paragraphs() {}
 

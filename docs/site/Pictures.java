@@ -63,7 +63,7 @@ public final class Pictures {
                         List.of("stage " + stage + " has no scores yet: run ./jbang book --measure " + stage)))
                 .only(StageScores.comparedIn(text));
         var plot = new Plot(stage, compared.scores());
-        String table = new FigureTable(root, compared).adoc();
+        String table = new FigureTable(root, compared, text).adoc();
         Map<String, Supplier<String>> bySuffix = Map.of(
                 ".adoc", () -> table,
                 ".svg", plot::front,

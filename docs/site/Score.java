@@ -12,11 +12,19 @@ import tools.jackson.databind.JsonNode;
  * @param verdict {@code pass}, {@code fail} or {@code vacuous}
  * @param problem the anomaly that it fails with or is warned about; empty if there is none
  * @param failedUnder the faults that break it
+ * @param durability the crashes that an acknowledged write survives; empty if that was not measured
  */
 public record Score(
-        String name, String verdict, String problem, Map<Figure, Double> figures, List<String> failedUnder) {
+        String name,
+        String verdict,
+        String problem,
+        Map<Figure, Double> figures,
+        List<String> failedUnder,
+        String durability) {
     /** The name by which pages refer to the stage's own solution, as in {@code {answer-servers}}. */
     public static final String ANSWER = "answer";
+
+    static final String NODE_FAILURE = "node failure";
 
     /** @param row a row of {@code score --json} */
     static Score of(JsonNode row) {
@@ -29,7 +37,8 @@ public record Score(
                 row.path("verdict").asString(""),
                 row.path("problem").asString(""),
                 figures,
-                row.path("failed_under").valueStream().map(JsonNode::asString).toList());
+                row.path("failed_under").valueStream().map(JsonNode::asString).toList(),
+                row.path("durability").asString(""));
     }
 
     /** Returns {@code tree4} for {@code 3d-tree4}, and {@link #ANSWER} for {@code 3d}. */
@@ -49,6 +58,16 @@ public record Score(
     /** Returns whether it passes with no warning and no known bug. */
     boolean isCorrect() {
         return passes() && problem.isEmpty();
+    }
+
+    /** Returns the name of its problem, without the words on which runs showed it. */
+    String anomaly() {
+        return problem.replaceAll("^warned: | in another run$| within \\d+ seeds$", "");
+    }
+
+    /** Returns whether a node's failure ended the measured runs, so that their figures cannot be compared. */
+    boolean stoppedEarly() {
+        return problem.equals(NODE_FAILURE);
     }
 
     /** Returns its name in a plot. */

@@ -20,8 +20,6 @@ import tools.jackson.databind.json.JsonMapper;
  * @param scores the stage's own solution first
  */
 public record StageScores(String stage, int seeds, double bound, List<Score> scores) {
-    private static final Pattern COMPARE = Pattern.compile("^:compare:(.*)$", Pattern.MULTILINE);
-
     /** Returns the file that holds a stage's scores, relative to the repository. */
     static Path file(String stage) {
         return Measurement.FOLDER.resolve("score").resolve(stage + ".json");
@@ -61,7 +59,13 @@ public record StageScores(String stage, int seeds, double bound, List<Score> sco
 
     /** Returns the names of the variants that a chapter lists in its {@code :compare:} attribute. */
     public static List<String> comparedIn(String chapter) {
-        Matcher attribute = COMPARE.matcher(chapter);
+        return wordsOf("compare", chapter);
+    }
+
+    /** Returns the words of an attribute in a chapter's header; none if it is missing. */
+    static List<String> wordsOf(String name, String chapter) {
+        Matcher attribute =
+                Pattern.compile("^:" + name + ":(.*)$", Pattern.MULTILINE).matcher(chapter);
         if (!attribute.find() || attribute.group(1).isBlank()) {
             return List.of();
         }

@@ -50,6 +50,13 @@ for (const picture of document.querySelectorAll(".imageblock .content")) {
   }
 }
 
+// A link to a folded part of a task unfolds it.
+{
+  const unfold = () => document.querySelector(":target")?.closest(".fine-print")?.toggleAttribute("open", true);
+  addEventListener("load", unfold);
+  addEventListener("hashchange", unfold);
+}
+
 // Centres the current page in the sidebar. scrollIntoView would move the text too.
 {
   const sidebar = document.getElementById("map");

@@ -22,8 +22,8 @@
   answers.filter(answer => answer.closest(".quiz")).forEach(offerChoices);
 
   addEventListener("beforeprint", () => {
-    const folded = answers.filter(answer => !answer.open);
-    folded.forEach(answer => answer.toggleAttribute("open", true));
-    addEventListener("afterprint", () => folded.forEach(answer => answer.toggleAttribute("open", false)), { once: true });
+    const folded = [...answers, ...document.querySelectorAll(".fine-print")].filter(each => !each.hasAttribute("open"));
+    folded.forEach(each => each.toggleAttribute("open", true));
+    addEventListener("afterprint", () => folded.forEach(each => each.toggleAttribute("open", false)), { once: true });
   });
 }

@@ -91,6 +91,7 @@ class ChaptersTest {
         assertTrue(table.contains("scores.adoc#stage-" + chapter.name() + "["), table);
         long rows = table.lines().filter(line -> line.endsWith(".java`")).count();
         assertEquals(1 + StageScores.comparedIn(text).size(), rows, "run ./jbang book --redraw");
+        assertFalse(table.contains("|pass ("), "a design with a known bug must be called wrong: " + table);
     }
 
     @ParameterizedTest(name = "{0}")

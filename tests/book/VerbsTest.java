@@ -137,6 +137,22 @@ class VerbsTest {
         assertTrue(Files.exists(index));
     }
 
+    @Test
+    void theNameOfAQuotedFileKeepsItsOwnLine() {
+        var explanation = Jsoup.parseBodyFragment("""
+            <pre><code data-lang="console">a.java  ✗ lost
+              Why: the partition dropped the only
+                   message.
+                    a.java
+               39 | send(peer, deliver);
+                    Base.java
+               45 | seen.add(message);
+            </code></pre>\
+            """);
+        assertContains(
+                TerminalPage.of(explanation, 34, false), "message.\n          a.java\n", ");\n          Base.java\n");
+    }
+
     /** What is told is set anew, a long event goes on below, and the command is whole, since it is copied. */
     @Test
     void aStoryIsReadOnANarrowTerminal() {
