@@ -29,6 +29,7 @@
 //SOURCES ../../shared/tools/score/Constant.java
 //SOURCES ../../shared/tools/score/ConstantFinder.java
 //SOURCES ../../shared/tools/score/TunedNode.java
+//SOURCES ../../shared/workshop/WorkspaceSearch.java
 //MAIN site.Book
 
 package site;

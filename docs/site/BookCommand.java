@@ -15,7 +15,7 @@ import picocli.CommandLine.Spec;
 /** Builds the course as a site, from the chapters beside the answers and the pages in {@code docs/}. */
 @Command(
         name = "book",
-        description = "Builds the course as a static website that works offline.",
+        description = "Builds the course, or your own notebook, as a static website that works offline.",
         footer = {"", "For a PDF, print a page from the browser."},
         exitCodeOnInvalidInput = Book.USAGE,
         sortOptions = false,
@@ -24,7 +24,16 @@ final class BookCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;
 
-    @Option(names = "--out", paramLabel = "DIR", description = "Write the site to this folder (default: build/book).")
+    @Option(
+            names = "--notebook",
+            description = "Build your workspace's notebook instead of the course: the pages that score --notebook"
+                    + " began, with your code and plots.")
+    private boolean notebook;
+
+    @Option(
+            names = "--out",
+            paramLabel = "DIR",
+            description = "Write the site to this folder (default: build/book, or target/notebook in the workspace).")
     private Path out;
 
     @Option(names = "--open", description = "Open the site in a browser.")
@@ -87,8 +96,9 @@ final class BookCommand implements Callable<Integer> {
             return 0;
         }
         if (measure || real || failures || redraw) {
-            if (out != null || open || serve)
-                throw new Book.Refusal("--measure does not build the site: leave out --out, --open and --serve");
+            if (out != null || open || serve || notebook)
+                throw new Book.Refusal(
+                        "--measure does not build the site: leave out --notebook, --out, --open and --serve");
             new Measurement(root, stdout).run(Course.named(root, pages), scope());
             return 0;
         }
@@ -96,9 +106,15 @@ final class BookCommand implements Callable<Integer> {
             throw new Book.Refusal("pages can be named only with --measure: leave out " + String.join(" ", pages));
         if (!serve && spec.commandLine().getParseResult().hasMatchedOption("--port"))
             throw new Book.Refusal("--port needs --serve: add --serve, or leave out --port");
-        if (serve) serve(root);
-        else build(root);
+        Path top = notebook ? NotebookSite.findWorkspace(root) : root;
+        if (serve) serve(root, top);
+        else build(root, top);
         return 0;
+    }
+
+    /** @param top the folder of the pages: the workspace or the course */
+    private Publication publication(Path root, Path top, Press press) {
+        return notebook ? new NotebookSite(root, top, press, this::tell) : new Site(root, press);
     }
 
     private Measurement.Scope scope() {
@@ -114,23 +130,26 @@ final class BookCommand implements Callable<Integer> {
         return redraw ? Measurement.Scope.NOTHING : Measurement.Scope.SIMULATED;
     }
 
-    private void build(Path root) throws IOException, InterruptedException {
-        var folder = out != null ? out : root.resolve("build/book");
+    private void build(Path root, Path top) throws IOException, InterruptedException {
+        var folder = out != null ? out : top.resolve(notebook ? "target/notebook" : "build/book");
         var output = SiteFolder.at(folder);
         try (var press = new Press()) {
-            output.replaceBy(new Site(root, press).build());
+            output.replaceBy(publication(root, top, press).build());
         }
         var index = folder.resolve("index.html");
         spec.commandLine().getOut().println(index);
         if (open) open(index.toUri().toString());
     }
 
-    private void serve(Path root) throws IOException, InterruptedException {
+    private void serve(Path root, Path top) throws IOException, InterruptedException {
         if (out != null) throw new Book.Refusal("--serve writes no files: leave out --out");
         if (port < 0 || port > 65_535) throw new Book.Refusal("--port is " + port + "; it must be between 0 and 65535");
         try (var press = new Press();
                 var server = new Server(
-                        root, new Site(root, press), port, spec.commandLine().getErr())) {
+                        top,
+                        publication(root, top, press),
+                        port,
+                        spec.commandLine().getErr())) {
             server.start();
             spec.commandLine().getOut().println(server.url());
             if (open) open(server.url());

@@ -234,13 +234,17 @@ public final class Course {
         return entries().filter(entry -> entry.isWritten(root)).toList();
     }
 
+    static List<String> stageNames() {
+        return entries().filter(Entry::isChapter).map(Entry::name).toList();
+    }
+
     static Optional<Part> part(Entry entry) {
         return PARTS.stream().filter(part -> part.entries().contains(entry)).findFirst();
     }
 
     /** With the part that it belongs to: {@code Broadcast: Single node}. */
     static String fullTitle(Entry entry) {
-        var part = part(entry).orElseThrow().title();
+        var part = part(entry).map(Part::title).orElse("");
         return entry.isChapter() && !part.equals(entry.title()) ? part + ": " + entry.title() : entry.title();
     }
 

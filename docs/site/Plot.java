@@ -4,7 +4,10 @@ import com.fasterxml.jackson.annotation.JsonValue;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.function.IntFunction;
+import java.util.function.IntPredicate;
 import java.util.stream.DoubleStream;
+import java.util.stream.IntStream;
 
 /** Answers to a stage by what they cost and how long they take; the table has the same figures for who cannot see it. */
 public final class Plot {
@@ -57,18 +60,34 @@ public final class Plot {
     private final List<Answer> answers;
 
     public Plot(String stage, List<Score> scores) {
+        this(stage, scores, i -> scores.get(i).label(), i -> scores.get(i).isAnswer());
+    }
+
+    /** Plots designs under names of the caller's choice. The first is the reference. */
+    Plot(String stage, List<Score> scores, List<String> names) {
+        this(stage, scores, names::get, i -> i == 0);
+    }
+
+    private Plot(String stage, List<Score> scores, IntFunction<String> name, IntPredicate isOurs) {
         this.stage = stage;
         this.isOfLogs = scores.stream().anyMatch(score -> score.figures().containsKey(Figure.LAG));
         Figure time = isOfLogs ? Figure.LAG : Figure.P50;
-        this.answers = scores.stream().map(score -> answer(score, time)).toList();
+        this.answers = IntStream.range(0, scores.size())
+                .mapToObj(i -> answer(scores.get(i), name.apply(i), isOurs.test(i), time))
+                .toList();
     }
 
-    private static Answer answer(Score score, Figure time) {
+    /** Returns whether the workload has a latency or a lag, which {@link #front} needs. */
+    boolean hasTimes() {
+        return answers.stream().anyMatch(Answer::isTimed);
+    }
+
+    private static Answer answer(Score score, String name, boolean isOurs, Figure time) {
         Map<Figure, Double> figures = score.figures();
         Kind ofVariant = score.isCorrect() ? Kind.RIGHT : Kind.WRONG;
         return new Answer(
-                score.label(),
-                score.isAnswer() ? Kind.OURS : ofVariant,
+                name,
+                isOurs ? Kind.OURS : ofVariant,
                 Math.max(LEAST_MILLIS, figures.getOrDefault(time, Double.NaN)),
                 Math.max(LEAST_MILLIS, figures.getOrDefault(Figure.P95, 0d)),
                 Math.max(LEAST_MILLIS, figures.getOrDefault(Figure.MAX, 0d)),

@@ -76,24 +76,44 @@ public final class Press implements AutoCloseable {
         sources.begin(root);
         var file = root.resolve(source);
         requireText(source, file);
-        var attributes = Attributes.builder()
-                .attribute("attribute-missing", "warn")
+        var attributes = attributes();
+        attributes.setAttribute("attribute-missing", "warn");
+        Numbers.attributes(root, source).forEach(attributes::setAttribute);
+        repositoryAddress(root).ifPresent(address -> attributes.setAttribute("repository", address));
+        // Only the unsafe mode sets pictures into the page.
+        var document = asciidoctor.loadFile(file.toFile(), options(SafeMode.UNSAFE, attributes));
+        var sheet = convert(root, source, document);
+        return new Sheet(sheet.title(), sheet.body(), sheet.problems(), material(root, source, file));
+    }
+
+    /** Prints a text that may read no file: each include becomes a link. */
+    Sheet printConfined(Path root, Path source, String text) {
+        records.clear();
+        sources.beginWithoutIncludes();
+        return convert(root, source, asciidoctor.load(text, options(SafeMode.SECURE, attributes())));
+    }
+
+    private static Attributes attributes() {
+        return Attributes.builder()
                 .attribute("showtitle", true)
                 .attribute("idprefix", "")
                 .attribute("idseparator", "-")
                 .attribute("icons", "font") // an admonition has its name as a text
                 .build();
-        Numbers.attributes(root, source).forEach(attributes::setAttribute);
-        repositoryAddress(root).ifPresent(address -> attributes.setAttribute("repository", address));
-        var document = asciidoctor.loadFile(
-                file.toFile(),
-                Options.builder()
-                        .safe(SafeMode.UNSAFE) // pictures are set into the page
-                        .toFile(false)
-                        .standalone(false)
-                        .sourcemap(true)
-                        .attributes(attributes)
-                        .build());
+    }
+
+    private static Options options(SafeMode mode, Attributes attributes) {
+        return Options.builder()
+                .safe(mode)
+                .toFile(false)
+                .standalone(false)
+                .sourcemap(true)
+                .attributes(attributes)
+                .build();
+    }
+
+    private Sheet convert(Path root, Path source, org.asciidoctor.ast.Document document) {
+        var file = root.resolve(source);
         var body = Jsoup.parseBodyFragment(document.convert());
         body.outputSettings().prettyPrint(false);
         name(body.select("div.imageblock"), document.findBy(Map.of("context", ":image")));
@@ -107,7 +127,7 @@ public final class Press implements AutoCloseable {
                         + ": put the image's alt text in quotes, or what follows a comma is read as its width");
         var heading = body.selectFirst("h1");
         if (heading == null) problems.add(source + ":1: the page has no title: begin it with \"= Title\"");
-        return new Sheet(heading == null ? "" : heading.text(), body, problems, material(root, source, file));
+        return new Sheet(heading == null ? "" : heading.text(), body, problems, List.of(source));
     }
 
     private static Optional<String> repositoryAddress(Path root) throws IOException {

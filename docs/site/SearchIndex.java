@@ -66,7 +66,7 @@ final class SearchIndex {
 
     /** Adds a chapter's part where its title lacks it, as in "8c: Persistence (Raft)". */
     private static String withPart(Course.Entry entry, String title) {
-        String part = Course.part(entry).orElseThrow().title();
+        String part = Course.part(entry).map(Course.Part::title).orElse("");
         boolean namesPart = title.toLowerCase(Locale.ROOT).contains(part.toLowerCase(Locale.ROOT));
         return entry.isChapter() && !namesPart ? title + " (" + part + ")" : title;
     }

@@ -25,10 +25,6 @@ import org.jsoup.nodes.Entities;
 public final class Server implements AutoCloseable {
     private static final Duration LOOK_EVERY = Duration.ofMillis(200);
 
-    /** Where the book is written, and the code that it shows; the front page of the forge shows pictures too. */
-    private static final List<String> WATCHED =
-            List.of("challenges", "docs", "shared", "tests", "README.adoc"); // chapters include of all folders
-
     private static final Map<String, String> TYPES = Map.of(
             "html", "text/html; charset=utf-8",
             "css", "text/css; charset=utf-8",
@@ -52,7 +48,7 @@ public final class Server implements AutoCloseable {
         """;
 
     private final Path root;
-    private final Site site;
+    private final Publication site;
     private final PrintWriter err;
     private final LoopbackServer http;
 
@@ -65,7 +61,7 @@ public final class Server implements AutoCloseable {
      * @param port 0 for any that is free
      * @throws Book.Refusal where the port is in use
      */
-    public Server(Path root, Site site, int port, PrintWriter err) throws IOException {
+    public Server(Path root, Publication site, int port, PrintWriter err) throws IOException {
         this.root = root;
         this.site = site;
         this.err = err;
@@ -101,7 +97,7 @@ public final class Server implements AutoCloseable {
 
     private Map<Path, FileTime> stamps() {
         var stamps = new TreeMap<Path, FileTime>();
-        for (var watched : WATCHED) {
+        for (var watched : site.inputs()) {
             try (Stream<Path> tree = Files.walk(root.resolve(watched))) {
                 tree.forEach(file -> stamps.put(file, stamp(file)));
             } catch (IOException | UncheckedIOException e) {

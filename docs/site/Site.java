@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 import org.jsoup.nodes.Document;
 
 /** All pages of the book, with their links checked. */
-public final class Site {
+public final class Site implements Publication {
     private static final List<String> THEME =
             List.of("pictures.css", "book.css", "book.js", "knob.js", "questions.js", "search.js", "slides.js");
 
@@ -52,10 +52,11 @@ public final class Site {
      *
      * @throws BrokenBook where it has a mistake, with all that were found
      */
+    @Override
     public Map<String, byte[]> build() throws IOException {
         if (!written.equals(Course.written(root))) sourcePages.clear(); // all have the map
         written = Course.written(root);
-        var template = new Template(written);
+        var template = new Template(Course.PARTS, written, " in Java");
         var problems = new ArrayList<String>();
         var pages = new LinkedHashMap<Course.Entry, Document>();
         var shown = new HashSet<Path>();
@@ -96,8 +97,22 @@ public final class Site {
         for (var page : pages.entrySet()) files.put(page.getKey().name() + ".html", bytes(page.getValue()));
         files.put(SearchIndex.FILE, new SearchIndex(pages, links.sources()).bytes());
         for (var image : links.images()) files.put(Links.imageFile(image), Files.readAllBytes(root.resolve(image)));
-        for (var file : THEME)
+        files.putAll(theme(root));
+        return files;
+    }
+
+    /** Chapters include code from all folders, and the README shows pictures too. */
+    @Override
+    public List<String> inputs() {
+        return List.of("challenges", "docs", "shared", "tests", "README.adoc");
+    }
+
+    /** Returns the style sheets and scripts of every page, by their names. */
+    static Map<String, byte[]> theme(Path root) throws IOException {
+        var files = new TreeMap<String, byte[]>();
+        for (String file : THEME) {
             files.put(file, Files.readAllBytes(root.resolve("docs/theme").resolve(file)));
+        }
         return files;
     }
 

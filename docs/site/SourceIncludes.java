@@ -22,11 +22,18 @@ public final class SourceIncludes extends IncludeProcessor {
     private final List<String> problems = new ArrayList<>();
     private final List<String> targets = new ArrayList<>();
     private Path root = Path.of("");
+    private boolean isEnabled;
 
     void begin(Path root) {
         this.root = root;
         problems.clear();
         targets.clear();
+        isEnabled = true;
+    }
+
+    void beginWithoutIncludes() {
+        begin(root);
+        isEnabled = false;
     }
 
     /** All that the page that was printed last includes, as it names it. */
@@ -42,7 +49,7 @@ public final class SourceIncludes extends IncludeProcessor {
     @Override
     public boolean handles(String target) {
         targets.add(target);
-        return target.endsWith(".java");
+        return isEnabled && target.endsWith(".java");
     }
 
     @Override

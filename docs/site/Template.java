@@ -29,9 +29,9 @@ final class Template {
         <body>
         <a class="skip" href="#text">Skip to the content</a>
         <header>
-        <a class="home">Gossip Glomers<span> in Java</span></a>
+        <a class="home">Gossip Glomers<span></span></a>
         <div role="search" hidden>
-        <input type="search" aria-label="Search the course" aria-keyshortcuts="/"
+        <input type="search" aria-label="Search this site" aria-keyshortcuts="/"
            placeholder="Search (/)" autocomplete="off">
         <div class="found" hidden><p role="status"></p><ol></ol></div>
         </div>
@@ -45,10 +45,15 @@ final class Template {
 
     private static final int WORDS_A_MINUTE = 200;
 
+    private final List<Course.Part> parts;
     private final List<Course.Entry> written;
+    private final String subtitle;
 
-    Template(List<Course.Entry> written) {
+    /** @param subtitle follows "Gossip Glomers" in the header */
+    Template(List<Course.Part> parts, List<Course.Entry> written, String subtitle) {
+        this.parts = parts;
         this.written = written;
+        this.subtitle = subtitle;
     }
 
     Document page(Course.Entry entry, Press.Sheet sheet) {
@@ -80,8 +85,9 @@ final class Template {
         var page = Jsoup.parse(FRAME.formatted(Entities.escape(title)));
         page.outputSettings().prettyPrint(false);
         page.selectFirst("a.home").attr("href", "/" + written.getFirst().source());
+        page.selectFirst("a.home > span").text(subtitle);
         var map = page.getElementById("map");
-        for (var part : Course.PARTS) {
+        for (var part : parts) {
             var section = new Element("section");
             section.appendElement("h2").text(part.title());
             var list = section.appendElement("ol");

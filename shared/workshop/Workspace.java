@@ -23,13 +23,10 @@ import workshop.exercise.Exercise;
  * same workspace. Only the methods that record something write to the folder.
  */
 public final class Workspace {
-    public static final String DEFAULT_FOLDER = "workshop";
+    public static final String DEFAULT_FOLDER = WorkspaceSearch.DEFAULT_FOLDER;
 
     /** Holds what belongs to this machine only: the lock file, and the path of the course. */
     static final String STATE_FOLDER = ".workshop";
-
-    /** The workspace's own launcher sets this variable to its folder. */
-    private static final String FOLDER_VARIABLE = "GOSSIP_GLOMERS_WORKSPACE";
 
     private static final String PROGRAM_FOLDER = ".gossip-glomers";
 
@@ -83,7 +80,7 @@ public final class Workspace {
      */
     public static Optional<Workspace> findForProgram(Catalog catalog) {
         var folder = Path.of(PROGRAM_FOLDER);
-        boolean isFound = System.getenv(FOLDER_VARIABLE) == null && Files.isDirectory(folder);
+        boolean isFound = System.getenv(WorkspaceSearch.FOLDER_VARIABLE) == null && Files.isDirectory(folder);
         return isFound ? Optional.of(forProgram(folder, catalog)) : Optional.empty();
     }
 
@@ -123,22 +120,9 @@ public final class Workspace {
                 + Repository.launcher() + " start " + Shell.quoted(folder.toString()));
     }
 
-    /**
-     * Finds the workspace that a command means when it names none: the one whose launcher was run, the one around the
-     * working directory, or {@code workshop/} in the working directory or in the course.
-     */
+    /** Finds the workspace that a command means when it names none. */
     public static Optional<Workspace> find(Catalog catalog) {
-        var here = Path.of("").toAbsolutePath();
-        var candidates = new ArrayList<Path>();
-        Optional.ofNullable(System.getenv(FOLDER_VARIABLE)).map(Path::of).ifPresent(candidates::add);
-        for (var around = here; around != null; around = around.getParent()) {
-            candidates.add(around);
-        }
-        candidates.add(here.resolve(DEFAULT_FOLDER));
-        candidates.add(Repository.root().resolve(DEFAULT_FOLDER));
-        return candidates.stream()
-                .map(candidate -> candidate.toAbsolutePath().normalize())
-                .map(candidate -> candidate.startsWith(here) ? here.relativize(candidate) : candidate)
+        return WorkspaceSearch.candidates(Repository.root()).stream()
                 .map(candidate -> new Workspace(candidate, catalog))
                 .filter(Workspace::exists)
                 .findFirst();

@@ -1,0 +1,89 @@
+package site;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+
+/**
+ * The files of a workspace that its notebook may show. The course's files are never among them, and neither is the given
+ * code, because both hold solutions. All paths are relative to the workspace.
+ */
+final class LearnerFiles {
+    private static final long MAX_BYTES = 16 << 20;
+
+    /** The name of a version is the learner's choice, so it does not count. */
+    private static final Pattern FROM_COURSE = Pattern.compile("(versions/[^/]+/[^/]+/)?+(.*/)?(given|challenges)/.*");
+
+    private static final Pattern SOURCES = Pattern.compile("(?m)^//SOURCES (.*)$");
+
+    private final Path workspace;
+    private final Path course;
+
+    LearnerFiles(Path workspace, Path course) throws IOException {
+        this.workspace = workspace.toRealPath();
+        this.course = course.toRealPath();
+    }
+
+    /** Returns the file that {@code path} names from the file {@code origin}, if it may be shown. */
+    Optional<Path> find(Path origin, String path) {
+        try {
+            Path file = origin.resolveSibling(path).normalize();
+            return mayShow(workspace.resolve(file).toRealPath()) ? Optional.of(file) : Optional.empty();
+        } catch (IOException | InvalidPathException e) {
+            return Optional.empty();
+        }
+    }
+
+    private boolean mayShow(Path realPath) throws IOException {
+        boolean isInCourseBelowWorkspace = course.startsWith(workspace) && realPath.startsWith(course);
+        return realPath.startsWith(workspace)
+                && !isInCourseBelowWorkspace
+                && !FROM_COURSE
+                        .matcher(withSlashes(workspace.relativize(realPath)))
+                        .matches()
+                && Files.isRegularFile(realPath)
+                && Files.size(realPath) <= MAX_BYTES;
+    }
+
+    /** Returns a node's file, followed by the helpers that it names in {@code //SOURCES} and that may be shown. */
+    List<Path> withHelpers(Path node) throws IOException {
+        var found = new ArrayList<>(List.of(node));
+        for (int next = 0; next < found.size(); next++) {
+            Path file = found.get(next);
+            for (MatchResult directive : SOURCES.matcher(text(file)).results().toList()) {
+                for (String path : directive.group(1).strip().split("\\s+")) {
+                    find(file, path)
+                            .filter(helper -> isJava(helper) && !found.contains(helper))
+                            .ifPresent(found::add);
+                }
+            }
+        }
+        return found;
+    }
+
+    byte[] bytes(Path file) throws IOException {
+        return Files.readAllBytes(workspace.resolve(file));
+    }
+
+    /** Returns a file's text with LF line endings. A byte that is not UTF-8 becomes a replacement character. */
+    String text(Path file) throws IOException {
+        return new String(bytes(file), StandardCharsets.UTF_8)
+                .replaceFirst("^\uFEFF", "")
+                .replace("\r\n", "\n");
+    }
+
+    static boolean isJava(Path file) {
+        return file.toString().endsWith(".java");
+    }
+
+    static String withSlashes(Path path) {
+        return path.toString().replace(path.getFileSystem().getSeparator(), "/");
+    }
+}

@@ -1,0 +1,168 @@
+package site;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.jsoup.Jsoup;
+import org.jsoup.nodes.Document;
+import org.jsoup.nodes.Element;
+import org.jsoup.safety.Cleaner;
+import org.jsoup.safety.Safelist;
+import workshop.WorkspaceSearch;
+
+/**
+ * A learner's notebook in the course's theme: the pages in the workspace's {@code notebook}, with plots and code. As on
+ * GitHub, includes become links and raw HTML is cleaned. A mistake in a page gets a warning, and the site is still built.
+ */
+public final class NotebookSite implements Publication {
+    private static final Path FOLDER = Path.of("notebook");
+    private static final String README = "(?i)readme\\.(adoc|asciidoc)";
+    private static final String INDEX = "index";
+
+    /** What Asciidoctor writes for ordinary markup. {@link NotebookLinks} checks the addresses. */
+    private static final Safelist ALLOWED = Safelist.relaxed()
+            .addTags("details", "summary", "hr", "mark", "kbd", "del", "s")
+            .addAttributes(":all", "class", "id", "title")
+            .addAttributes("code", "data-lang")
+            .removeProtocols("a", "href", "ftp", "http", "https", "mailto")
+            .removeProtocols("img", "src", "http", "https");
+
+    private final Path course;
+    private final Path workspace;
+    private final Press press;
+    private final Consumer<String> warnings;
+
+    public NotebookSite(Path course, Path workspace, Press press, Consumer<String> warnings) {
+        this.course = course;
+        this.workspace = workspace;
+        this.press = press;
+        this.warnings = warnings;
+    }
+
+    /** @throws Book.Refusal if there is no workspace, or if it has no notebook yet */
+    static Path findWorkspace(Path course) {
+        Path workspace = WorkspaceSearch.candidates(course).stream()
+                .filter(folder -> Stream.of(".workshop", "progress.json", "notebook/measured")
+                        .anyMatch(sign -> Files.exists(folder.resolve(sign))))
+                .findFirst()
+                .orElseThrow(() -> new Book.Refusal(
+                        "there is no workspace here. Change to yours, or create one with: ./jbang start"));
+        if (!Files.isDirectory(workspace.resolve(FOLDER))) {
+            throw new Book.Refusal("there is no " + workspace.resolve(FOLDER)
+                    + " folder yet. Pass an exercise, and then write its page with: ./jbang score --notebook");
+        }
+        return workspace;
+    }
+
+    @Override
+    public List<String> inputs() {
+        return List.of(FOLDER.toString(), "README.adoc", "src", "versions");
+    }
+
+    @Override
+    public Map<String, byte[]> build() throws IOException {
+        var files = new LearnerFiles(workspace, course);
+        Map<Course.Entry, Press.Sheet> sheets = printAll(files);
+        List<Course.Entry> entries = List.copyOf(sheets.keySet());
+        var template = new Template(List.of(new Course.Part("Notebook", entries)), entries, ": my notebook");
+        var links = new NotebookLinks(files, entries, warnings);
+        var pages = new LinkedHashMap<Course.Entry, Document>();
+        var site = new TreeMap<>(Site.theme(course));
+        for (Course.Entry entry : entries) {
+            Document page = template.page(entry, sheets.get(entry));
+            links.resolve(entry.source(), page);
+            pages.put(entry, page);
+            site.put(entry.name() + ".html", bytes(page));
+        }
+        for (Map.Entry<Path, String> source : Map.copyOf(links.sources()).entrySet()) {
+            Document page = template.source(source.getKey(), files.text(source.getKey()));
+            links.resolve(source.getKey(), page);
+            site.put(source.getValue(), bytes(page));
+        }
+        for (Map.Entry<Path, String> image : links.images().entrySet()) {
+            site.put(image.getValue(), files.bytes(image.getKey()));
+        }
+        site.put(SearchIndex.FILE, new SearchIndex(pages, List.of()).bytes());
+        return site;
+    }
+
+    /** Returns the front page, the stages in the course's order, and then any other pages. */
+    private Map<Course.Entry, Press.Sheet> printAll(LearnerFiles files) throws IOException {
+        List<String> stages = Course.stageNames();
+        var sources = new ArrayList<>(list(files, FOLDER, "[^.].*\\.adoc"));
+        List<Path> readmes = Stream.concat(
+                        list(files, FOLDER, README).stream(), list(files, Path.of(""), README).stream())
+                .toList();
+        sources.removeAll(readmes);
+        sources.sort(Comparator.comparingInt(
+                source -> stages.contains(stem(source)) ? stages.indexOf(stem(source)) : stages.size()));
+
+        var pages = new LinkedHashMap<Course.Entry, Press.Sheet>();
+        for (Path source : sources) {
+            String name = stages.contains(stem(source)) ? stem(source) : NotebookLinks.safeName("page", source);
+            Press.Sheet sheet = print(files, source, name);
+            pages.put(new Course.Entry(name, sheet.title(), "", "", source), sheet);
+        }
+        Press.Sheet front =
+                readmes.isEmpty() ? contents(List.copyOf(pages.keySet())) : print(files, readmes.getFirst(), INDEX);
+        Path frontSource = readmes.isEmpty() ? Path.of("README.adoc") : readmes.getFirst();
+        pages.putFirst(new Course.Entry(INDEX, "Summary", "", "", frontSource), front);
+        return pages;
+    }
+
+    private List<Path> list(LearnerFiles files, Path folder, String namePattern) throws IOException {
+        try (Stream<Path> children = Files.list(workspace.resolve(folder))) {
+            return children.map(Path::getFileName)
+                    .filter(name -> name.toString().matches(namePattern))
+                    .flatMap(
+                            name -> files.find(Path.of(""), folder.resolve(name).toString()).stream())
+                    .sorted()
+                    .toList();
+        }
+    }
+
+    private static String stem(Path source) {
+        return source.getFileName().toString().replaceFirst("\\.\\w+$", "");
+    }
+
+    private Press.Sheet print(LearnerFiles files, Path source, String name) throws IOException {
+        Press.Sheet printed = press.printConfined(workspace, source, NotebookData.withPlaceholders(files.text(source)));
+        printed.problems().forEach(warnings);
+        Document body = new Cleaner(ALLOWED).clean(printed.body());
+        body.outputSettings().prettyPrint(false);
+        body.select("#map, #text").removeAttr("id"); // The theme has these ids.
+        if (body.selectFirst("h1") == null) {
+            body.body().prependElement("h1").text(stem(source));
+        }
+        new NotebookData(files, source, name).addTo(body);
+        Listings.dress(body);
+        return new Press.Sheet(body.expectFirst("h1").text(), body, List.of(), List.of());
+    }
+
+    /** The front page of a workspace whose README is not AsciiDoc. */
+    private static Press.Sheet contents(List<Course.Entry> pages) {
+        Document body =
+                Jsoup.parseBodyFragment("<h1>My Gossip Glomers notebook</h1><div class=\"ulist\"><ul></ul></div>");
+        Element list = body.expectFirst("ul");
+        for (Course.Entry page : pages) {
+            list.appendElement("li")
+                    .appendElement("a")
+                    .attr("href", NotebookLinks.addressOf(page.source()))
+                    .text(page.title());
+        }
+        return new Press.Sheet(body.expectFirst("h1").text(), body, List.of(), List.of());
+    }
+
+    private static byte[] bytes(Document page) {
+        return page.outerHtml().getBytes(StandardCharsets.UTF_8);
+    }
+}
