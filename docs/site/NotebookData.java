@@ -71,7 +71,8 @@ final class NotebookData {
             String plot = placeholder.expectFirst("img").attr("src").substring(PLACEHOLDER.length());
             if (plot.matches("\\d{1,4}")) {
                 List<String> svgs = new SweepPlot(sweeps.path(Integer.parseInt(plot))).svgs();
-                svgs.forEach(svg -> placeholder.before(figure(svg, "A hollow point is a value that fails.")));
+                svgs.forEach(svg ->
+                        placeholder.before(figure(svg, "A hollow point is a value that fails or has a warning.")));
             } else {
                 tradeOffs().ifPresent(placeholder::before);
             }

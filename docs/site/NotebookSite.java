@@ -143,9 +143,18 @@ public final class NotebookSite implements Publication {
         if (body.selectFirst("h1") == null) {
             body.body().prependElement("h1").text(stem(source));
         }
+        body.select(".admonitionblock > table").forEach(NotebookSite::flattenAdmonition);
         new NotebookData(files, source, name).addTo(body);
         Listings.dress(body);
         return new Press.Sheet(body.expectFirst("h1").text(), body, List.of(), List.of());
+    }
+
+    /** Asciidoctor lays out a NOTE as a table, which the theme would style as a table of figures. */
+    private static void flattenAdmonition(Element table) {
+        table.before(new Element("div")
+                .addClass("title")
+                .text(table.select("td.icon > i").attr("title")));
+        table.select("td.content").stream().findFirst().ifPresent(content -> table.replaceWith(content.tagName("div")));
     }
 
     /** The front page of a workspace whose README is not AsciiDoc. */

@@ -32,16 +32,20 @@ final class SweepPlot {
                         new Series(Figure.MAX, "max", "max_millis"),
                         new Series(Figure.P50, "median", "median_millis"),
                         new Series(Figure.LAG, "max lag", ""))
-                .filter(series -> !points(series).isEmpty())
+                .filter(this::hasLine)
                 .toList();
         var messages = new Series(Figure.SERVERS, "messages", "server_messages_per_op");
-        if (!points(messages).isEmpty()) {
+        if (hasLine(messages)) {
             plots.add(svg(Figure.SERVERS.heading(), List.of(messages)));
         }
         if (!times.isEmpty()) {
             plots.add(svg(times.getFirst().figure() == Figure.LAG ? "lag (ms)" : "latency (ms)", times));
         }
         return plots;
+    }
+
+    private boolean hasLine(Series series) {
+        return points(series).size() > 1;
     }
 
     private String svg(String quantity, List<Series> lines) {
@@ -72,7 +76,7 @@ final class SweepPlot {
         var start = new Point(points.getFirst().x(), limit, "--ink");
         var end = new Point(points.getLast().x(), limit, "--ink");
         chart.add("geom: 'line', linetype: 'dashed'", 0.6, List.of(start, end));
-        chart.mark(series.name() + " limit", start);
+        chart.mark(series.name() + " limit", end);
     }
 
     private Chart.Axis valueAxis(List<Point> points) {
