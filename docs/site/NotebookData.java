@@ -100,7 +100,9 @@ final class NotebookData {
         String hollow = "A hollow point is a version that fails or has a warning.";
         return Optional.of(
                 plot.hasTimes()
-                        ? figure(plot.front(), "Lower and further left is better. " + hollow)
+                        ? figure(
+                                plot.front(),
+                                "Lower and further left is better, and the line joins the best designs. " + hollow)
                         : figure(plot.messages(), hollow));
     }
 
