@@ -50,6 +50,9 @@ public record Comparison(List<Row> versions, List<Row> others, Markup markup) {
             items.add("Caution: the verdict is " + Row.verdictCell(after.verdict(), after.problem())
                     + ". Treat the gains with care: the workshop accepts no warning.");
         }
+        if (before.ranAsProcesses() != after.ranAsProcesses()) {
+            items.add("Caution: only one of them ran in real time, which adds to its latency and its wait.");
+        }
         deltas.better().forEach(phrase -> items.add("Better: " + phrase));
         deltas.worse().forEach(phrase -> items.add("Worse: " + phrase));
         if (!deltas.same().isEmpty()) {
