@@ -86,7 +86,7 @@ public record Comparison(List<Row> versions, List<Row> others, Markup markup) {
                         .findFirst()
                         .orElse(""))
                 .toList();
-        return line(markup == Markup.TERMINAL ? "  change" : "_change_", "", cells, "");
+        return line(markup == Markup.TERMINAL ? "  change" : "(change)", "", cells, "");
     }
 
     private static List<String> line(String name, String verdict, List<String> figures, String faults) {
