@@ -14,7 +14,8 @@ import java.util.regex.Pattern;
 /**
  * The metrics table of a chapter. It has a row for each design in the chapter's {@code :compare:} attribute, and a
  * column for each key in {@code :columns:}, which names the trade-offs that the chapter's text discusses.
- * Scores have no stress runs, so {@code :fail-under-stress:} lists the designs that only those runs show to be wrong.
+ * An attribute such as {@code :wrong-in-turn: half a transaction} says what is wrong with that design, where its score
+ * has no anomaly, or another one than the chapter teaches.
  */
 final class FigureTable {
     private static final Pattern IDEA = Pattern.compile("^// idea: (.+)$", Pattern.MULTILINE);
@@ -26,13 +27,13 @@ final class FigureTable {
     private final Path root;
     private final StageScores compared;
     private final List<Column> columns = new ArrayList<>();
-    private final List<String> failingUnderStress;
+    private final String chapter;
 
     /** @throws BrokenBook if the chapter names an unknown column */
     FigureTable(Path root, StageScores compared, String chapter) {
         this.root = root;
         this.compared = compared;
-        this.failingUnderStress = StageScores.wordsOf("fail-under-stress", chapter);
+        this.chapter = chapter;
         List<String> chosen = StageScores.wordsOf("columns", chapter);
         List<String> keys = chosen.isEmpty() ? List.of(Figure.SERVERS.key()) : chosen;
         if (!COLUMNS.keySet().containsAll(keys)) {
@@ -86,15 +87,15 @@ final class FigureTable {
 
     /** A design is wrong if any run shows a bug in it, even if the runs that were measured all pass. */
     private String verdict(Score score) {
-        if (failingUnderStress.contains(score.name())) {
-            return "_wrong_ (in the stress runs)";
+        List<String> flaw = StageScores.wordsOf("wrong-" + score.name(), chapter);
+        if (!flaw.isEmpty()) {
+            return "_wrong_ (" + String.join(" ", flaw) + ")";
         }
         if (score.problem().isEmpty()) {
             return score.verdict();
         }
         return switch (score.anomaly()) {
             case "too slow", "too many messages", "unavailable", "wrong final read" -> "_" + score.anomaly() + "_";
-            case Score.NODE_FAILURE -> "_wrong_";
             default -> "_wrong_ (" + score.anomaly() + ")";
         };
     }

@@ -24,8 +24,6 @@ public record Score(
     /** The name by which pages refer to the stage's own solution, as in {@code {answer-servers}}. */
     public static final String ANSWER = "answer";
 
-    static final String NODE_FAILURE = "node failure";
-
     /** @param row a row of {@code score --json} */
     static Score of(JsonNode row) {
         var figures = new EnumMap<Figure, Double>(Figure.class);
@@ -67,7 +65,7 @@ public record Score(
 
     /** Returns whether a node's failure ended the measured runs, so that their figures cannot be compared. */
     boolean stoppedEarly() {
-        return problem.equals(NODE_FAILURE);
+        return problem.equals("node failure");
     }
 
     /** Returns its name in a plot. */

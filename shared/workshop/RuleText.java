@@ -26,8 +26,9 @@ public final class RuleText {
             rules.addAll(Task.COMMON_RULES);
         }
         String text = Rule.listOf(rules).replace(":\n\n", ":\n");
+        text += "\nThe chapter's task defines the terms, and says what each reply promises and in which runs.\n";
         if (!stage.equals(FIRST_STAGE)) {
-            text += "\nThe rules of every stage apply too. Exercise " + FIRST_STAGE + " lists them.\n";
+            text += "The rules of every stage apply too. Exercise " + FIRST_STAGE + " lists them.\n";
         }
         if (!StepRule.upTo(stage).isEmpty()) {
             text += "The judge also names any step rule that a node breaks. The chapter folds those away, because they"

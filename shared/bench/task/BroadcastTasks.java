@@ -41,13 +41,19 @@ final class BroadcastTasks {
 
     private static final Task FAST = MANY_NODES.extendedTo(
             "3d",
-            fails("The nodes send fewer than 30 server messages per operation.", "too many messages"),
+            fails(
+                    "The nodes send fewer than 30 server messages per operation. This limit and the next two apply"
+                            + " only without partitions.",
+                    "too many messages"),
             fails("The median stable latency is below 400 ms.", "too slow"),
             fails("The maximum stable latency is below 600 ms.", "too slow"));
 
     private static final Task FRUGAL = MANY_NODES.extendedTo(
             "3e",
-            fails("The nodes send fewer than 20 server messages per operation.", "too many messages"),
+            fails(
+                    "The nodes send fewer than 20 server messages per operation. This limit and the next two apply"
+                            + " only without partitions.",
+                    "too many messages"),
             fails("The median stable latency is below 1 s.", "too slow"),
             fails("The maximum stable latency is below 2 s.", "too slow"));
 
