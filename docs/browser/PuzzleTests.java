@@ -5,6 +5,7 @@ import static browser.Visitor.require;
 import com.microsoft.playwright.BrowserContext;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
+import com.microsoft.playwright.options.BoundingBox;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -18,11 +19,12 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** Tests the puzzles. Building the book has played some games in the simulator, and the page must show the same. */
 record PuzzleTests(Visitor visitor, Exhibition exhibition, Path root) {
-    private static final List<String> CHAPTERS = List.of("3c", "4", "5b", "5c", "6b", "8a", "8b", "8c");
-    private static final List<String> SAMPLE_CHAPTERS = List.of("3c", "8b");
-    private static final int SAMPLE_GAMES = 2;
+    private static final List<String> SAMPLE_PUZZLES = List.of("LoseAValue", "OverwriteAMajority");
+    private static final int SAMPLE_GAMES = 1;
     private static final int PHONE_WIDTH = 400;
+    private static final int PHONE_HEIGHT = 740;
     private static final int MAX_COMPRESSED_BYTES = 300_000;
+    private static final int MAX_CODE_LINES = 25;
 
     /** Presses a move's button, and returns what the page shows then, as a {@link Shown}. */
     private static final String MOVE = """
@@ -36,12 +38,19 @@ record PuzzleTests(Visitor visitor, Exhibition exhibition, Path root) {
             values: all(".cluster-state [data-field]").flatMap(field => valuesIn(field)
               .map(value => `${field.dataset.node} ${field.dataset.field} ${value.replace("Committed: ", "")}`)).sort(),
             results: all(".puzzle-results li").map(each => each.textContent),
-            verdict: all(".puzzle-verdict").map(each => each.textContent.replace(/^.*?this rule: /, "")).join(),
+            litLines: all(".puzzle-code .lit").map(line => [...line.children].map(each => each.textContent).join(": ")),
+            story: all(".puzzle-story").map(each => each.textContent).join(),
           });
         }\
         """;
 
-    private record Shown(List<String> moves, int arrows, List<String> values, List<String> results, String verdict) {}
+    private record Shown(
+            List<String> moves,
+            int arrows,
+            List<String> values,
+            List<String> results,
+            List<String> litLines,
+            String story) {}
 
     void run(boolean isFullRun) {
         JsonNode recorded = JsonMapper.shared()
@@ -49,48 +58,64 @@ record PuzzleTests(Visitor visitor, Exhibition exhibition, Path root) {
                 .findPath("puzzles");
         try (BrowserContext context = visitor.context(PHONE_WIDTH)) {
             Page page = context.newPage();
+            page.setViewportSize(PHONE_WIDTH, PHONE_HEIGHT);
             visitor.test("a puzzle is solved by keyboard, shared and remembered", page, this::solve);
+            visitor.test("a puzzle offers repairs, and then the next level", page, this::repair);
             visitor.test("a puzzle shows a shortest win, and survives a wrong link", page, this::askForHelp);
+            visitor.test("no puzzle is won by its first buttons, or has too much code", page, _ -> inspect(recorded));
             int games = isFullRun ? Integer.MAX_VALUE : SAMPLE_GAMES;
-            for (String chapter : isFullRun ? CHAPTERS : SAMPLE_CHAPTERS) {
+            for (String name : isFullRun ? recorded.propertyNames() : SAMPLE_PUZZLES) {
                 visitor.test(
-                        "the puzzle of " + chapter + " agrees with the simulator",
+                        "the puzzle " + name + " agrees with the simulator",
                         page,
-                        _ -> replay(page, chapter, recorded, games));
+                        _ -> replay(page, name, recorded.get(name), games));
             }
         }
     }
 
-    private void replay(Page page, String chapter, JsonNode recorded, int games) throws Visitor.Wrong {
-        page.navigate(exhibition.address(chapter + ".html"));
-        String name = page.getAttribute("[data-puzzle]", "data-puzzle");
+    private static void inspect(JsonNode recorded) throws Visitor.Wrong {
+        for (JsonNode puzzle : recorded) {
+            for (JsonNode design : puzzle.at("/page/designs")) {
+                String file = design.get("file").asString();
+                require(design.get("code").size() <= MAX_CODE_LINES, file + " shows too much code");
+                JsonNode positions = design.at("/graph/positions");
+                JsonNode position = positions.get(0);
+                while (!position.get("next").isEmpty()) {
+                    position = positions.get(position.at("/next/0").asInt());
+                }
+                require(position.get("verdict").isNull(), "pressing the first button breaks " + file);
+            }
+        }
+    }
+
+    private void replay(Page page, String name, JsonNode recorded, int games) throws Visitor.Wrong {
         int bytes = compressedSizeOf("puzzle-" + name + ".js", "puzzle.js", "scenario.css");
         require(bytes <= MAX_COMPRESSED_BYTES, "loads " + bytes + " compressed bytes");
-        require(page.locator("script[src^=puzzle-]").count() == 0, "loads before it is reached");
         Locator puzzle = page.locator(".puzzle-player");
-        puzzle.scrollIntoViewIfNeeded();
-        List<String> shownFields = texts(recorded.get(name).at("/page/fields"));
-        for (int design = 0; design < 2; design++) {
-            puzzle.locator("input[type=radio]").nth(design).check();
-            for (JsonNode game : recorded.get(name)
-                    .get("samples")
-                    .get(design)
+        JsonNode designs = recorded.at("/page/designs");
+        for (int index = 0; index < designs.size(); index++) {
+            JsonNode design = designs.get(index);
+            page.navigate(exhibition.address("index.html") + "#play2-" + name + "-" + index);
+            page.waitForURL(url -> url.endsWith(design.get("checksum").asString()));
+            for (JsonNode game : recorded.get("samples")
+                    .get(index)
                     .valueStream()
                     .limit(games)
                     .toList()) {
                 puzzle.locator("button:text-is('Start again')").click();
-                for (int i = 0; i < game.get("moves").size(); i++) {
-                    String json = (String)
-                            puzzle.evaluate(MOVE, labelOf(game.get("moves").get(i)));
+                for (JsonNode step : game.get("steps")) {
+                    String json = (String) puzzle.evaluate(MOVE, labelOf(step.get("move")));
                     Shown shown = JsonMapper.shared().readValue(json, Shown.class);
-                    Shown expected = expected(game.get("positions").get(i), shownFields);
+                    Shown expected = expected(step, design);
                     require(shown.equals(expected), page.url() + " shows\n" + shown + "\ninstead of\n" + expected);
                 }
             }
         }
     }
 
-    private static Shown expected(JsonNode position, List<String> shownFields) {
+    private static Shown expected(JsonNode step, JsonNode design) {
+        JsonNode position = step.get("position");
+        List<String> shownFields = texts(design.at("/setup/fields"));
         var values = new ArrayList<String>();
         for (JsonNode field : position.get("fields")) {
             String server = field.get("server").asString();
@@ -99,16 +124,19 @@ record PuzzleTests(Visitor visitor, Exhibition exhibition, Path root) {
                 texts(field.get("elements")).forEach(value -> values.add(server + " " + name + " " + value));
             }
         }
-        JsonNode verdict = position.get("verdict");
+        var litLines = new ArrayList<String>();
+        for (JsonNode lit : step.get("lines")) {
+            JsonNode line = design.get("code").get(lit.get("index").asInt());
+            litLines.add(String.join(" ", texts(lit.get("nodes"))) + ": "
+                    + line.get("text").asString().strip());
+        }
         return new Shown(
                 position.get("moves").valueStream().map(PuzzleTests::labelOf).toList(),
                 position.get("flights").size(),
                 values.stream().sorted().toList(),
                 texts(position.get("results")),
-                verdict.isNull()
-                        ? ""
-                        : verdict.get("rule").asString().replace("`", "") + "The judge: "
-                                + verdict.get("evidence").asString());
+                litLines,
+                position.at("/verdict/story").asString("").replace("`", ""));
     }
 
     private static String labelOf(JsonNode move) {
@@ -121,28 +149,62 @@ record PuzzleTests(Visitor visitor, Exhibition exhibition, Path root) {
 
     private void solve(Page page) throws Visitor.Wrong {
         page.navigate(exhibition.address("index.html"));
+        BoundingBox lastMove = page.locator(".puzzle-row").last().boundingBox();
+        require(lastMove.y + lastMove.height <= PHONE_HEIGHT, "has moves below a phone's first screen");
         page.locator("button:text-is('Drop')").first().focus();
         List.of("Enter", "Enter", "Enter").forEach(page.keyboard()::press);
-        require(page.textContent(".puzzle-verdict").contains("No value is lost"), "names no rule");
+        require(page.textContent(".puzzle-story").contains("n1 miss 7"), "does not say who missed what");
+        require(page.textContent(".puzzle-rule").contains("final reads"), "names no rule");
+        require(page.locator(".puzzle-levels .puzzle-solved").count() == 1, "does not tick the level");
         visitor.requireAccessible(page);
 
         page.navigate(page.url().replace("index.html", "3c.html"));
         page.locator(".puzzle-verdict").waitFor();
-        require(page.isVisible(".puzzle-solved"), "has forgotten the win");
+        require(page.isVisible(".puzzle-title .puzzle-solved"), "has forgotten the win");
         page.click("button:text-is('Undo')");
         require(!page.isVisible(".puzzle-verdict"), "does not undo the last move");
     }
 
+    private void repair(Page page) throws Visitor.Wrong {
+        page.navigate(exhibition.address("3c.html"));
+        require(page.locator("script[src^=puzzle-]").count() == 0, "loads before it is reached");
+        page.locator(".puzzle-player").scrollIntoViewIfNeeded();
+        pressShowMe(page, 3);
+        require(page.textContent(".puzzle-onward").contains("3c-bug"), "does not warn of the exercise's bug");
+        page.getByText("Next level: which change repairs this?").click();
+        visitor.requireAccessible(page);
+        page.getByLabel("Attack: Retry from an outbox").click();
+        page.getByText("Nothing breaks this").click();
+        require(page.textContent(".puzzle-note").contains("5 moves"), "accepts a wrong repair");
+
+        page.getByText("Other repairs").click();
+        page.getByLabel("Attack: Retry in one task").click();
+        require(!page.innerText(".puzzle-player").contains("3c.java"), "gives the solution away");
+        page.getByText("Nothing breaks this").click();
+        require(page.textContent(".puzzle-verdict").contains("proves nothing"), "claims too much for the solution");
+        page.getByText("Next level: Miss an add").click();
+        page.getByText("Make the final read at n1 miss an add.").waitFor();
+    }
+
     private void askForHelp(Page page) throws Visitor.Wrong {
-        page.navigate(exhibition.address("5c.html") + "#play1-0.99");
+        for (String staleLink : List.of("#play1-0.1.1", "#play2-SkipAMessage-0-old.1")) {
+            page.navigate(exhibition.address("index.html"));
+            page.navigate(exhibition.address("5c.html") + staleLink);
+            page.getByText("This puzzle has changed").waitFor();
+        }
+        page.navigate(page.url() + ".99");
         page.getByText("Move 1 of this link is not possible").waitFor();
         page.click("button:text-is('Hint')");
-        require(page.textContent(".puzzle-note").contains("an offset"), "gives no hint");
-        page.getByText("The shortest win has 3 moves").waitFor();
-        page.click("button:text-is('Show me')", new Page.ClickOptions().setClickCount(3));
+        require(page.textContent(".puzzle-note").contains("The shortest win has 4 moves"), "gives no hint");
+        pressShowMe(page, 4);
+        require(page.isVisible(".puzzle-verdict"), "shows no win");
         require(!page.isVisible(".puzzle-solved"), "counts a shown win as solved");
-        page.getByText("Now try the solution").click();
-        require(page.textContent(".puzzle-scope").contains("proves nothing"), "claims too much for the solution");
+    }
+
+    private static void pressShowMe(Page page, int times) {
+        for (int press = 0; press < times; press++) {
+            page.click("button:text-is('Show me')");
+        }
     }
 
     private int compressedSizeOf(String... files) {

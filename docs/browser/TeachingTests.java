@@ -43,9 +43,9 @@ record TeachingTests(Visitor visitor, Exhibition exhibition) {
             if (deck.locator("iframe").count() > 0) {
                 // This also moves the focus into the frame, from where the next key must still work.
                 deck.frameLocator("iframe")
-                        .locator(".in-slide input[type=radio]")
+                        .locator(".in-slide :is(input[type=radio], .puzzle-row button)")
                         .last()
-                        .check();
+                        .click();
                 Object overflow = deck.frameLocator("iframe").locator("html").evaluate(OVERFLOW);
                 require(overflow.equals(0), "the player of slide " + slide + " is " + overflow + " px too high");
             } else {

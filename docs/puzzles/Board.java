@@ -16,44 +16,61 @@ import java.util.Optional;
 import sim.event.Recorder;
 import sim.event.Trace;
 
-/**
- * A puzzle with one of its two designs loaded.
- *
- * @param rules those of the task that the reader tries to break
- */
-record Board(Puzzle puzzle, Path file, Nodes nodes, Workload<?> workload, Options options, List<Rule> rules) {
-    static Board load(Puzzle puzzle, Path file) throws SourceProblem {
+/** One of a puzzle's designs, loaded for one of its setups. Each question about some moves runs new nodes. */
+final class Board {
+    final Puzzle puzzle;
+    final Setup setup;
+    final Design design;
+    final Workload<?> workload;
+    final Options options;
+    final List<StepRule> stepRules;
+    final List<Excerpt.Line> code;
+    final List<Excerpt.Line> change;
+
+    /** Those of the task that the reader tries to break. */
+    private final List<Rule> rules = new ArrayList<>();
+
+    private final Rule assertions;
+    private final Nodes nodes;
+    private final Nodes probedNodes;
+
+    Board(Path root, Puzzle puzzle, Setup setup, Design design) throws SourceProblem {
+        this.puzzle = puzzle;
+        this.setup = setup;
+        this.design = design;
         Options official = Stage.find(puzzle.stage)
                 .orElseThrow()
                 .runs()
                 .getFirst()
                 .with(List.of())
                 .options();
-        int clients = Math.max(puzzle.nodeCount, puzzle.callers.size() + puzzle.finalReaders.size());
+        int clients = Math.max(setup.nodeCount, setup.callers.size() + setup.finalReaders.size());
+        options = official.scaledTo(setup.nodeCount, clients, official.rate(), official.timeLimit());
+        workload = Stage.workloadOf(puzzle.stage);
+
         Task task = Task.of(puzzle.stage).orElseThrow();
-        var rules = new ArrayList<Rule>();
-        puzzle.ruleBeginnings.forEach(beginning -> rules.add(ruleOf(task, beginning)));
-        rules.add(task.ruleFor(Game.NODE_FAILURE).orElseThrow());
-        return new Board(
-                puzzle,
-                file,
-                NodeSource.read(file).load(),
-                Stage.workloadOf(puzzle.stage),
-                official.scaledTo(puzzle.nodeCount, clients, official.rate(), official.timeLimit()),
-                rules);
-    }
-
-    private static Rule ruleOf(Task task, String beginning) {
-        return task.rules().stream()
-                .filter(rule -> rule.isEnforced() && rule.sentence().startsWith(beginning))
-                .findFirst()
-                .orElseThrow(() -> new IllegalStateException("no rule of the task begins with \"" + beginning + "\""));
-    }
-
-    List<StepRule> stepRules() {
-        return StepRule.upTo(puzzle.stage).stream()
+        rules.addAll(puzzle.rulesIn(task));
+        assertions = task.ruleFor(Game.NODE_FAILURE).orElseThrow();
+        rules.add(assertions);
+        stepRules = StepRule.upTo(puzzle.stage).stream()
                 .filter(step -> rules.stream().anyMatch(rule -> rule.sentence().equals(step.sentence())))
                 .toList();
+
+        NodeSource source = NodeSource.read(root.resolve(design.file));
+        nodes = source.load();
+        probedNodes = source.loadProbed();
+        code = Excerpt.of(source, design.blocks);
+        change = Excerpt.of(source, design.changedBlocks);
+    }
+
+    String fileName() {
+        return Path.of(design.file).getFileName().toString();
+    }
+
+    /** Whether any rule is about what the clients see. */
+    boolean judgesHistory() {
+        return rules.stream()
+                .anyMatch(rule -> !rule.equals(assertions) && !rule.anomalies().contains(StepRule.ANOMALY));
     }
 
     Optional<Position.Verdict> verdictOn(String anomaly, String evidence) {
@@ -63,14 +80,40 @@ record Board(Puzzle puzzle, Path file, Nodes nodes, Workload<?> workload, Option
                 .map(rule -> new Position.Verdict(rule.sentence(), evidence));
     }
 
-    /** Runs new nodes through the moves, and returns what the reader would see. */
-    Position positionAfter(List<Move> moves) {
-        Trace trace = Trace.withoutLines(Long.MAX_VALUE);
-        return new Game(this, trace).play(moves, game -> game.position(Fields.of(trace, puzzle.fields)));
+    /** Replaces the judge's evidence with the puzzle's own sentence, unless the win is a failure that it does not expect. */
+    Position.Verdict narrate(Position.Verdict verdict, Outcome outcome) {
+        String story = puzzle.narrator
+                .filter(_ -> !verdict.rule().equals(assertions.sentence()))
+                .map(narrator -> narrator.apply(outcome))
+                .orElse("The judge: " + verdict.story());
+        return new Position.Verdict(verdict.rule(), story);
     }
 
-    /** Runs new nodes through the moves, untraced. Two games have the same result if only independent moves differ. */
-    String fingerprintAfter(List<Move> moves) {
-        return new Game(this, Recorder.NONE).play(moves, Game::fingerprint);
+    /** Needs no trace, and so is the cheapest question. */
+    Game.Summary summaryAfter(List<Move> moves) {
+        return new Game(this, nodes, Recorder.NONE).play(moves, Game::summary);
+    }
+
+    Position positionAfter(List<Move> moves) {
+        Trace trace = Trace.withoutLines(Long.MAX_VALUE);
+        return new Game(this, nodes, trace).play(moves, game -> game.position(trace));
+    }
+
+    /** Returns the lines that the last move lights up. The trace counts time in moves, to look closely only at that. */
+    List<ActiveLines.Lit> linesOfLast(List<Move> moves) {
+        if (code.isEmpty()) {
+            return List.of();
+        }
+        Trace trace = Trace.withLinesFrom(moves.size());
+        var game = new Game(this, probedNodes, trace);
+        var lines = new ActiveLines(trace, code);
+        trace.keepTimeBy(game::movesBegun);
+        trace.leaveStepsTo(() -> true); // It then skips the slow search for the lines that read fields.
+        trace.subscribe(event -> {
+            if (event.timeNanos() == moves.size()) {
+                lines.note(event);
+            }
+        });
+        return game.play(moves, _ -> lines.lit());
     }
 }

@@ -19,44 +19,45 @@ import sim.engine.Engine;
 final class Callers<A> {
     /** One client. Its number is its process in the history. */
     final class Session {
-        private final Puzzle.Caller caller;
+        private final Setup.Caller caller;
         private final int number = sessions.size();
         private final Client<A> client = workload.client(options);
-        private final List<String> results = new ArrayList<>();
+        private final List<Exchange> exchanges = new ArrayList<>();
         private boolean isWaiting;
 
-        private Session(Puzzle.Caller caller) {
+        private Session(Setup.Caller caller) {
             this.caller = caller;
             engine.clients().open("c" + (options.nodeCount() + number), client);
         }
 
+        Setup.Caller caller() {
+            return caller;
+        }
+
         String name() {
-            return caller.name() + " at " + caller.node();
+            return caller.fullName();
         }
 
         Optional<String> nextRequest() {
             return isWaiting
                     ? Optional.empty()
-                    : caller.requests().stream().skip(results.size()).findFirst();
+                    : caller.requests().stream().skip(exchanges.size()).findFirst();
         }
 
         void sendNext() {
             String request = nextRequest().orElseThrow();
             String[] nameAndValue = (request + " ").split(" ", 2);
             A action = JsonActions.read(workload.notation(), nameAndValue[0], nameAndValue[1]);
-            String line = name() + ": " + label(request) + " ⇒ ";
             int repliesBefore = network.receivedBy(client.id()).size();
             isWaiting = true;
-            results.add(line + "waiting");
+            exchanges.add(new Exchange(caller, label(request), true, Optional.empty()));
             engine.loop().after(0, () -> {
                 perform(action);
                 isWaiting = false;
                 Optional<Message> reply = network.receivedBy(client.id()).stream()
                         .skip(repliesBefore)
                         .findFirst();
-                results.set(
-                        results.size() - 1,
-                        line + reply.map(HeldNetwork::describe).orElse("no reply"));
+                exchanges.set(exchanges.size() - 1, new Exchange(caller, label(request), false, reply));
             });
         }
 
@@ -95,7 +96,7 @@ final class Callers<A> {
         return request.replaceAll("[\\[\\]\", ]+|null", " ").strip().replaceFirst("^(\\w+) \\1", "$1");
     }
 
-    Session connect(Puzzle.Caller caller) {
+    Session connect(Setup.Caller caller) {
         sessions.add(new Session(caller));
         return sessions.getLast();
     }
@@ -108,8 +109,8 @@ final class Callers<A> {
         finalPhase = ops.size();
     }
 
-    List<String> results() {
-        return sessions.stream().flatMap(session -> session.results.stream()).toList();
+    List<Exchange> exchanges() {
+        return sessions.stream().flatMap(session -> session.exchanges.stream()).toList();
     }
 
     List<Anomaly> anomalies() {

@@ -1,15 +1,58 @@
 package puzzles;
 
-/** Stage 8a: without votes, nothing stops two nodes from claiming the same term. */
+import bench.steps.ElectionRules;
+import java.util.List;
+import puzzles.Action.Timer;
+
+/** Stage 8a: only the votes of a majority, all from the same term, keep two nodes from claiming that term. */
 final class ElectTwoLeaders extends Puzzle {
     ElectTwoLeaders() {
-        super("8a-no-votes.java", 3);
-        goal("Give one term two leaders.", "Only the one winner");
-        hint("A node that has heard of term 1 would begin term 2. Which node can miss it?");
-        defence("The solution needs the votes of a majority, and each node has one vote per term.");
+        super("8a", "Elect two leaders", 3);
+        goal("Give one term two leaders.", ElectionRules.ONE_LEADER);
+        narrate(ElectTwoLeaders::tell);
+
+        situation("The link between n0 and n2 is broken. On the other links, heartbeats arrive at once.");
         show("votedFor", "leader");
         cut("n0", "n2");
         hold("request_vote");
-        allowTimers(2, "n. electionTimer", "Time out");
+        allow(2, Move.Kind.TIMER);
+        offer("Time out", Timer.election("n0"), Timer.election("n1"), Timer.election("n2"));
+        firstAttempt("challenges/variants/8a-no-votes.java")
+                .code("void startElection(", "int majority(", "void receiveVote(", "private void receiveHeartbeat(")
+                .hint("A node that has seen term 1 would begin term 2. Which node can miss it?")
+                .explain("`majority()` returns 1, so a candidate needs no vote but its own.");
+
+        playRepairsIn(duringAnElection());
+        temptingRepair("Count the granted votes", "challenges/exercises/8a-bug-votes.java")
+                .code("void receiveVote(", "void receiveVoteRequest(")
+                .change("void receiveVote(", "int majority(")
+                .hint("n1 has a new vote in each term. Keep its vote of term 1 in flight until term 2.")
+                .explain("`receiveVote` never compares `reply.term()` with `currentTerm`, so it counts a vote from an"
+                        + " earlier term.")
+                .givesAway("8a-bug");
+        solution("Count the votes of a majority", "challenges/8a.java")
+                .code("void receiveVote(", "void receiveVoteRequest(")
+                .change("void receiveVote(", "int majority(")
+                .explain("A candidate counts only votes of its current term, and each node has one vote per term.");
+    }
+
+    private static Setup duringAnElection() {
+        var setup = new Setup(3);
+        setup.situation(
+                "n0 stands for term 1, and both peers have voted, but its link to n2 broke. A node that times out"
+                        + " stands for the next term. Its requests arrive at once.");
+        setup.prepare(Timer.election("n0"));
+        setup.show("votedFor", "votes");
+        setup.cut("n0", "n2");
+        setup.hold("request_vote_reply");
+        setup.allow(2, Move.Kind.TIMER);
+        setup.offer("Time out", Timer.election("n0"), Timer.election("n2"));
+        return setup;
+    }
+
+    private static String tell(Outcome outcome) {
+        List<String> leaders = outcome.serversWhere("role", "LEADER");
+        return "You made both %s leader of term %s."
+                .formatted(String.join(" and ", leaders), outcome.valueOf(leaders.getFirst(), "currentTerm"));
     }
 }

@@ -1,11 +1,12 @@
 package puzzles;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.IntStream;
+import java.util.function.IntUnaryOperator;
 import java.util.stream.Stream;
 
 /** Every position of a board, found breadth first. Positions in which each node has had the same inputs are one. */
@@ -13,25 +14,35 @@ final class Exploration {
     private static final int MAX_POSITIONS = 5_000;
 
     /**
-     * The graph as {@code docs/theme/puzzle.js} reads it. Positions have many parts in common, so they refer to them
-     * by index. The first position is the start.
+     * The graph as {@code docs/theme/puzzle-graph.js} reads it. Positions have many parts in common, so they refer to
+     * them by index. The first position is the start.
      */
     record Graph(
-            String file,
             List<Position.Field> fields,
             List<Position.Flight> flights,
             List<String> results,
             List<Move> moves,
+            List<List<ActiveLines.Lit>> lights,
             List<Vertex> positions) {}
 
-    /** @param next the position after each of the moves */
+    /**
+     * @param next the position after each of the moves
+     * @param lights the lines that each of the moves lights up
+     */
     record Vertex(
             List<Integer> fields,
             List<Integer> flights,
             List<Integer> results,
             Optional<Position.Verdict> verdict,
             List<Integer> moves,
-            List<Integer> next) {}
+            List<Integer> next,
+            List<Integer> lights) {}
+
+    /** @param path a shortest way there */
+    private record Found(List<Move> path, List<Move> moves, boolean isWon, List<Edge> edges) {}
+
+    /** @param effect see {@link Game.Summary#lastMove} */
+    private record Edge(List<Move> path, String effect, int target) {}
 
     /** Numbers values in the order in which they first appear. */
     private static final class Table<T> {
@@ -52,59 +63,74 @@ final class Exploration {
 
     private final Board board;
     private final Table<String> fingerprints = new Table<>();
-    private final Table<Position.Field> fields = new Table<>();
-    private final Table<Position.Flight> flights = new Table<>();
-    private final Table<String> results = new Table<>();
-    private final Table<Move> moves = new Table<>();
-    private final List<Vertex> vertices = new ArrayList<>();
-
-    /** A shortest way to each position that has been found. */
-    private final List<List<Move>> paths = new ArrayList<>();
+    private final List<Found> found = new ArrayList<>();
 
     Exploration(Board board) {
         this.board = board;
         reach(List.of());
-        while (vertices.size() < paths.size()) {
-            vertices.add(expand(paths.get(vertices.size())));
+        for (int index = 0; index < found.size(); index++) {
+            Found position = found.get(index);
+            for (Move move : position.moves()) {
+                position.edges()
+                        .add(reach(Stream.concat(position.path().stream(), Stream.of(move))
+                                .toList()));
+            }
         }
     }
 
-    private int reach(List<Move> path) {
-        int index = fingerprints.indexOf(board.fingerprintAfter(path));
+    private Edge reach(List<Move> path) {
+        Game.Summary summary = board.summaryAfter(path);
+        int index = fingerprints.indexOf(summary.fingerprint());
         if (index == MAX_POSITIONS) {
             throw new IllegalStateException(
-                    board.file().getFileName() + " has more than " + MAX_POSITIONS + " positions; allow fewer moves");
+                    board.fileName() + " has more than " + MAX_POSITIONS + " positions; allow fewer moves");
         }
-        if (index == paths.size()) {
-            paths.add(path);
+        if (index == found.size()) {
+            found.add(new Found(path, summary.moves(), summary.verdict().isPresent(), new ArrayList<>()));
         }
-        return index;
-    }
-
-    private Vertex expand(List<Move> path) {
-        Position position = board.positionAfter(path);
-        var next = new ArrayList<Integer>();
-        for (Move move : position.moves()) {
-            next.add(reach(Stream.concat(path.stream(), Stream.of(move)).toList()));
-        }
-        return new Vertex(
-                fields.indexesOf(position.fields()),
-                flights.indexesOf(position.flights()),
-                results.indexesOf(position.results()),
-                position.verdict(),
-                moves.indexesOf(position.moves()),
-                next);
+        return new Edge(path, summary.lastMove(), index);
     }
 
     Optional<List<Move>> shortestWin() {
-        return IntStream.range(0, vertices.size())
-                .filter(index -> vertices.get(index).verdict().isPresent())
-                .mapToObj(paths::get)
-                .findFirst();
+        return found.stream().filter(Found::isWon).map(Found::path).findFirst();
     }
 
+    /** Plays until no move is left. {@code chooser} gets the number of moves, and returns the index of one. */
+    List<Move> game(IntUnaryOperator chooser) {
+        var moves = new ArrayList<Move>();
+        Found position = found.getFirst();
+        while (!position.moves().isEmpty()) {
+            int choice = chooser.applyAsInt(position.moves().size());
+            moves.add(position.moves().get(choice));
+            position = found.get(position.edges().get(choice).target());
+        }
+        return moves;
+    }
+
+    /** Traces a game for each position, and for each move that runs code in a new state. */
     Graph graph() {
-        String file = board.file().getFileName().toString();
-        return new Graph(file, fields.values(), flights.values(), results.values(), moves.values(), vertices);
+        var fields = new Table<Position.Field>();
+        var flights = new Table<Position.Flight>();
+        var results = new Table<String>();
+        var moves = new Table<Move>();
+        var lights = new Table<List<ActiveLines.Lit>>();
+        var lightsByEffect = new HashMap<String, List<ActiveLines.Lit>>();
+        var vertices = new ArrayList<Vertex>();
+        for (Found each : found) {
+            Position position = board.positionAfter(each.path());
+            List<List<ActiveLines.Lit>> lines = each.edges().stream()
+                    .map(edge -> lightsByEffect.computeIfAbsent(edge.effect(), _ -> board.linesOfLast(edge.path())))
+                    .toList();
+            vertices.add(new Vertex(
+                    fields.indexesOf(position.fields()),
+                    flights.indexesOf(position.flights()),
+                    results.indexesOf(position.results()),
+                    position.verdict(),
+                    moves.indexesOf(position.moves()),
+                    each.edges().stream().map(Edge::target).toList(),
+                    lights.indexesOf(lines)));
+        }
+        return new Graph(
+                fields.values(), flights.values(), results.values(), moves.values(), lights.values(), vertices);
     }
 }

@@ -2,10 +2,12 @@ package puzzles;
 
 import java.time.Duration;
 import java.util.Comparator;
+import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.Queue;
 import node.Loop;
 import sim.event.Recorder;
+import sim.runtime.NodeEnvironment;
 
 /**
  * A loop whose clock stands still, so that no timer fires unless the reader says so. A node's state then depends only on
@@ -27,6 +29,8 @@ final class FrozenTime extends Loop {
     private long horizonNanos;
     private Await<Void> idle;
     private boolean isClosed;
+    private Optional<String> slowDisk = Optional.empty();
+    private Optional<Runnable> heldSync = Optional.empty();
 
     FrozenTime(Recorder recorder) {
         this.recorder = recorder;
@@ -62,7 +66,38 @@ final class FrozenTime extends Loop {
     @Override
     public void after(long delayNanos, Runnable task) {
         scheduled++;
-        queue.add(new Due(delayNanos <= INSTANT.toNanos() ? nowNanos : nowNanos + delayNanos, scheduled, task));
+        boolean isInstant = delayNanos <= INSTANT.toNanos();
+        if (isInstant && delayNanos > 0 && isOnSlowDisk()) {
+            heldSync = Optional.of(task);
+        } else {
+            queue.add(new Due(isInstant ? nowNanos : nowNanos + delayNanos, scheduled, task));
+        }
+    }
+
+    private boolean isOnSlowDisk() {
+        return slowDisk.filter(node -> node.equals(NodeEnvironment.current().nodeId()))
+                .isPresent();
+    }
+
+    /** From now on, this node's syncs wait for {@link #finishSync}. It may have only one under way at a time. */
+    void holdSyncsOf(String node) {
+        slowDisk = Optional.of(node);
+    }
+
+    /** Returns the node whose sync is waiting. */
+    Optional<String> syncingNode() {
+        return heldSync.flatMap(_ -> slowDisk);
+    }
+
+    void finishSync() {
+        after(0, heldSync.orElseThrow());
+        heldSync = Optional.empty();
+    }
+
+    void abandonSyncOf(String node) {
+        if (slowDisk.equals(Optional.of(node))) {
+            heldSync = Optional.empty();
+        }
     }
 
     /** Stops the nodes. The caller of {@link #runFor} still resumes, to see why. */

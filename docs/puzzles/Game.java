@@ -1,5 +1,6 @@
 package puzzles;
 
+import bench.source.Nodes;
 import bench.steps.StepJudge;
 import bench.steps.Violation;
 import java.time.Duration;
@@ -15,11 +16,13 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import node.Message;
+import node.Node;
 import puzzles.Move.Kind;
 import sim.engine.Engine;
 import sim.engine.SimulatedServer;
 import sim.event.NodeTimer;
 import sim.event.Recorder;
+import sim.event.Trace;
 import sim.fault.Act;
 import sim.fault.Effect;
 import sim.fault.Fault;
@@ -28,31 +31,54 @@ import sim.fault.Fault;
 final class Game {
     static final String NODE_FAILURE = "node failure";
 
+    /**
+     * What the explorer needs to know after some moves.
+     *
+     * @param fingerprint the same for two games if only the order of independent moves differs. It includes the
+     *     verdict, which may depend on an order that no node can tell.
+     * @param lastMove the same for two games if their last moves run the same lines
+     */
+    record Summary(String fingerprint, String lastMove, List<Move> moves, Optional<Position.Verdict> verdict) {}
+
     private static final long SEED = 1;
     private static final Duration QUIET_PERIOD = Duration.ofSeconds(10);
 
     private final Board board;
-    private final Puzzle puzzle;
+    private final Setup setup;
     private final FrozenTime time;
+    private final Inputs inputs = new Inputs();
     private final HeldNetwork network;
     private final Engine engine;
+    private final Map<String, SimulatedServer<Node>> servers = new LinkedHashMap<>();
     private final Callers<?> callers;
     private final Optional<StepJudge> steps;
     private final Map<Kind, Integer> budget = new EnumMap<>(Kind.class);
+    private int movesBegun;
     private boolean isFinished;
 
-    Game(Board board, Recorder recorder) {
+    Game(Board board, Nodes nodes, Recorder recorder) {
         this.board = board;
-        puzzle = board.puzzle();
+        setup = board.setup;
         time = new FrozenTime(recorder);
-        network = new HeldNetwork(time, puzzle.heldTypes);
-        engine = new Engine(new Engine.Config(SEED, puzzle.nodeIds()), time, network, recorder);
-        engine.createServersWith(id -> new SimulatedServer<>(engine, id, board.nodes()));
-        callers = new Callers<>(engine, network, board.workload(), board.options());
-        steps = Optional.of(board.stepRules())
+        network = new HeldNetwork(time, setup, inputs);
+        engine = new Engine(new Engine.Config(SEED, setup.nodeIds()), time, network, recorder);
+        setup.nodeIds().forEach(id -> servers.put(id, new SimulatedServer<>(engine, id, nodes)));
+        engine.createServersWith(servers::get);
+        callers = new Callers<>(engine, network, board.workload, board.options);
+        steps = Optional.of(board.stepRules)
                 .filter(rules -> !rules.isEmpty())
-                .map(rules -> new StepJudge(engine, puzzle.stage, rules, time::close));
+                .map(rules -> new StepJudge(engine, board.puzzle.stage, rules, this::stopAfterThisStep));
         steps.ifPresent(engine::observeWith);
+    }
+
+    /** The node's own invariant would end it halfway through the step, and the picture would not show the damage. */
+    private void stopAfterThisStep() {
+        engine.forgetInvariants();
+        time.close();
+    }
+
+    int movesBegun() {
+        return movesBegun;
     }
 
     /** Plays the opening and the moves, and returns what {@code look} sees then. */
@@ -60,7 +86,11 @@ final class Game {
         var seen = new AtomicReference<T>();
         time.after(0, () -> {
             open();
-            moves.forEach(this::make);
+            for (Move move : moves) {
+                movesBegun++;
+                inputs.beginMove();
+                make(move);
+            }
             seen.set(look.apply(this));
         });
         try {
@@ -74,10 +104,11 @@ final class Game {
 
     private void open() {
         engine.startAll((node, error) -> engine.incidents().fail(node + ": " + error.getMessage()));
-        puzzle.callers.forEach(callers::connect);
+        setup.callers.forEach(callers::connect);
         time.runFor(Duration.ZERO);
-        puzzle.budget.keySet().forEach(kind -> budget.put(kind, puzzle.opening.size()));
-        for (String part : puzzle.opening) {
+        setup.preparation.forEach(this::perform);
+        setup.budget.keySet().forEach(kind -> budget.put(kind, setup.opening.size()));
+        for (String part : setup.opening) {
             Set<Move> possible = choices().keySet();
             make(possible.stream()
                     .filter(move -> move.toString().contains(part))
@@ -85,8 +116,32 @@ final class Game {
                     .orElseThrow(
                             () -> new IllegalStateException("the opening's \"" + part + "\" is none of " + possible)));
         }
-        budget.putAll(puzzle.budget);
-        network.cut(puzzle.cutLink);
+        budget.putAll(setup.budget);
+        network.cut(setup.cutLink);
+        setup.slowDisk.ifPresent(time::holdSyncsOf);
+    }
+
+    private void perform(Action action) {
+        switch (action) {
+            case Action.Request(Setup.Caller client) ->
+                callers.sessions().get(setup.callers.indexOf(client)).sendNext();
+            case Action.Deliver(String from, String to, String type) -> network.deliver(network.oldest(from, to, type));
+            case Action.Drop(String from, String to, String type) -> network.drop(network.oldest(from, to, type));
+            case Action.DeliverAll() -> {
+                while (network.first().isPresent()) {
+                    network.deliver(network.first().orElseThrow());
+                    time.runFor(Duration.ZERO);
+                }
+            }
+            case Action.Timer(String node, String name) ->
+                fire(
+                        node,
+                        engine.server(node).runningTimers().stream()
+                                .filter(timer -> timer.name().equals(name))
+                                .findFirst()
+                                .orElseThrow(() -> new IllegalStateException(node + " has no running timer " + name)));
+        }
+        time.runFor(Duration.ZERO);
     }
 
     private void make(Move move) {
@@ -113,9 +168,9 @@ final class Game {
             }
         });
         engine.nodeIds().forEach(node -> addChoicesAt(node, choices));
-        if (!puzzle.finalReaders.isEmpty()
+        if (!setup.finalReaders.isEmpty()
                 && waiting.isEmpty()
-                && !callers.results().isEmpty()) {
+                && !callers.exchanges().isEmpty()) {
             choices.put(new Move(Kind.FINISH, "End the run", "Wait 10 s, then read"), this::finish);
         }
         return choices;
@@ -124,14 +179,18 @@ final class Game {
     private void addChoicesAt(String node, Map<Move, Runnable> choices) {
         if (allows(Kind.TIMER)) {
             for (NodeTimer timer : engine.server(node).runningTimers()) {
-                String name = node + " " + timer.name();
-                if (name.matches(puzzle.timerPattern)) {
-                    String label = name.replaceFirst(puzzle.timerPattern, puzzle.timerLabel);
-                    choices.putIfAbsent(new Move(Kind.TIMER, node, label), () -> fire(node, timer));
-                }
+                setup.labelOf(new Action.Timer(node, timer.name()))
+                        .map(label -> new Move(Kind.TIMER, node, label))
+                        .ifPresent(move -> choices.putIfAbsent(move, () -> fire(node, timer)));
             }
         }
-        if (allows(Kind.CRASH)) {
+        if (time.syncingNode().equals(Optional.of(node))) {
+            choices.put(new Move(Kind.SYNC, node, "Finish the disk's sync"), () -> {
+                inputs.add(node, "sync");
+                time.finishSync();
+            });
+        }
+        if (allows(Kind.CRASH) && setup.mayCrash.test(node)) {
             choices.put(new Move(Kind.CRASH, node, "Crash and restart"), () -> crashAndRestart(node));
         }
     }
@@ -142,7 +201,7 @@ final class Game {
 
     /** The pause before a retry is no choice of its own. */
     private void fire(String node, NodeTimer timer) {
-        network.noteInput(node, timer.name());
+        inputs.add(node, timer.name());
         time.after(0, timer::fire);
         time.runFor(Duration.ZERO);
         engine.server(node).runningTimers().stream()
@@ -152,6 +211,7 @@ final class Game {
 
     private void crashAndRestart(String node) {
         var crash = new Act(Fault.CRASH, time.nanoTime(), new Effect.Crash(node));
+        time.abandonSyncOf(node);
         engine.faults().begin(crash);
         time.runFor(Duration.ZERO);
         engine.faults().end(crash);
@@ -160,10 +220,11 @@ final class Game {
 
     private void finish() {
         isFinished = true;
+        engine.nodeIds().forEach(node -> inputs.add(node, "quiet period"));
         network.heal();
         time.runFor(QUIET_PERIOD);
         callers.beginFinalPhase();
-        for (Puzzle.Caller reader : puzzle.finalReaders) {
+        for (Setup.Caller reader : setup.finalReaders) {
             callers.connect(reader).sendNext();
             time.runFor(Duration.ZERO);
         }
@@ -179,7 +240,7 @@ final class Game {
                     NODE_FAILURE,
                     callers.reword(engine.incidents().failures().getFirst().text()));
         }
-        if (!isFinished && !puzzle.finalReaders.isEmpty()) {
+        if (!board.judgesHistory() || (!isFinished && !setup.finalReaders.isEmpty())) {
             return Optional.empty();
         }
         return callers.anomalies().stream()
@@ -187,25 +248,39 @@ final class Game {
                 .findFirst();
     }
 
-    Position position(List<Position.Field> fields) {
+    Summary summary() {
+        Optional<Position.Verdict> verdict = verdict();
+        List<Move> moves = isFinished || verdict.isPresent()
+                ? List.of()
+                : List.copyOf(choices().keySet());
+        String fingerprint = inputs.fingerprint() + network.fingerprint() + budget + verdict;
+        return new Summary(fingerprint, inputs.fingerprintOfLastMove(), moves, verdict);
+    }
+
+    /** @param trace this game's recorder */
+    Position position(Trace trace) {
         var flights = new ArrayList<Position.Flight>();
         network.waiting().forEach((name, held) -> {
             Message message = held.message();
             flights.add(new Position.Flight(name, message.src(), message.dest(), message.type()));
         });
-        Optional<Position.Verdict> verdict = verdict();
-        List<Move> moves = isFinished || verdict.isPresent()
-                ? List.of()
-                : List.copyOf(choices().keySet());
-        var results = new ArrayList<>(callers.results());
-        if (!isFinished) {
-            engine.nodeIds().forEach(node -> network.lastUnheldReplyTo(node).ifPresent(results::add));
-        }
-        return new Position(fields, flights, results, verdict, moves);
+        List<Position.Field> fields = Fields.of(trace, setup, servers);
+        Summary summary = summary();
+        var outcome = new Outcome(fields, callers.exchanges());
+        Optional<Position.Verdict> verdict = summary.verdict().map(found -> board.narrate(found, outcome));
+        return new Position(fields, flights, results(), verdict, summary.moves());
     }
 
-    /** It includes the verdict, which may depend on the order of moves that no node can tell apart. */
-    String fingerprint() {
-        return network.fingerprint() + budget + verdict();
+    private List<String> results() {
+        var results = new ArrayList<String>();
+        callers.exchanges().stream()
+                .filter(exchange -> !setup.wording.hidden().contains(exchange.word(0)))
+                .forEach(exchange -> results.add(exchange.describe(setup.wording)));
+        if (isFinished) {
+            network.sentAfterHealing().forEach(name -> results.add("While you waited: " + name));
+        } else {
+            engine.nodeIds().forEach(node -> network.lastUnheldReplyTo(node).ifPresent(results::add));
+        }
+        return results;
     }
 }

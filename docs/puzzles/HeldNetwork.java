@@ -8,19 +8,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
-import java.util.Set;
-import java.util.StringJoiner;
-import java.util.TreeMap;
 import java.util.function.ObjLongConsumer;
 import node.Loop;
 import node.Message;
 import sim.engine.Envelope;
 import sim.engine.Transport;
 import sim.service.Choice;
-import tools.jackson.databind.node.ObjectNode;
 
-/** The network that the reader plays. It also keeps each endpoint's inputs, which identify a position. */
+/** The network that the reader plays. */
 final class HeldNetwork implements Transport {
+    /** A store replies from the oldest state that its consistency model allows. */
+    static final Choice OLDEST_STATE = (_, _) -> 0;
+
     /** @param number counts the messages on its link, and so does not depend on what other nodes did meanwhile */
     record Held(Message message, int number, Runnable arrival) {
         String link() {
@@ -29,30 +28,27 @@ final class HeldNetwork implements Transport {
     }
 
     private final Loop loop;
+    private final Setup setup;
+    private final Inputs inputs;
     private final List<Held> held = new ArrayList<>();
     private final Map<String, Integer> sentByLink = new HashMap<>();
     private final Map<String, List<Message>> received = new HashMap<>();
-    private final Map<String, StringBuilder> inputs = new TreeMap<>();
-    private Set<String> heldTypes;
+    private final List<Message> sentAfterHealing = new ArrayList<>();
     private List<String> cutLink = List.of();
+    private boolean isHealed;
 
-    HeldNetwork(Loop loop, Set<String> heldTypes) {
+    HeldNetwork(Loop loop, Setup setup, Inputs inputs) {
         this.loop = loop;
-        this.heldTypes = heldTypes;
+        this.setup = setup;
+        this.inputs = inputs;
     }
 
     private static String linkOf(Message message) {
         return message.src() + " → " + message.dest();
     }
 
-    /** Returns a message's type and fields, without the ids that only the nodes need. */
-    static String describe(Message message) {
-        var words = new StringJoiner(" ").add(message.type());
-        ObjectNode fields = message.body().deepCopy().remove(List.of("type", "msg_id", "in_reply_to"));
-        fields.findParents("session").forEach(command -> command.asObject().remove(List.of("session", "sequence")));
-        fields.forEachEntry(
-                (name, value) -> words.add(name + "=" + value.toString().replace("\"", "")));
-        return words.toString();
+    private String nameOf(Message message) {
+        return linkOf(message) + " " + setup.wording.describe(message);
     }
 
     @Override
@@ -63,35 +59,51 @@ final class HeldNetwork implements Transport {
         }
         int number = sentByLink.merge(linkOf(message), 1, Integer::sum);
         Runnable arrival = () -> {
-            noteInput(message.dest(), message.src() + "#" + number);
+            inputs.add(message.dest(), message.src() + "#" + number, envelope.involvesClient() ? "" : message.body());
             received.computeIfAbsent(message.dest(), _ -> new ArrayList<>()).add(message);
             mailbox.accept(envelope, 0);
         };
-        if (heldTypes.contains(message.type()) && !envelope.involvesClient()) {
-            hold(new Held(message, number, arrival));
-        } else {
+        if (!setup.heldTypes.contains(message.type()) || envelope.involvesClient()) {
             loop.after(0, arrival);
+        } else if (isHealed) {
+            sentAfterHealing.add(message);
+            loop.after(0, arrival);
+        } else {
+            hold(new Held(message, number, arrival));
         }
         return true;
     }
 
-    /** A store replies from the oldest state that its consistency model allows. */
     @Override
     public Optional<Choice> choiceOf(String store) {
-        return Optional.of((_, _) -> 0);
+        return Optional.of(OLDEST_STATE);
     }
 
     /** Returns the waiting messages by names that differ. */
     SequencedMap<String, Held> waiting() {
         var byName = new LinkedHashMap<String, Held>();
         for (Held each : held) {
-            String name = each.link() + " " + describe(each.message());
+            String name = nameOf(each.message());
             while (byName.containsKey(name)) {
                 name += " (again)";
             }
             byName.put(name, each);
         }
         return byName;
+    }
+
+    Held oldest(String from, String to, String type) {
+        return held.stream()
+                .filter(each -> each.message().src().equals(from)
+                        && each.message().dest().equals(to)
+                        && each.message().type().equals(type))
+                .findFirst()
+                .orElseThrow(() -> new IllegalStateException("no " + type + " from " + from + " to " + to
+                        + " is among the waiting messages " + waiting().keySet()));
+    }
+
+    Optional<Held> first() {
+        return held.stream().findFirst();
     }
 
     void hold(Held message) {
@@ -119,7 +131,12 @@ final class HeldNetwork implements Transport {
 
     void heal() {
         cutLink = List.of();
-        heldTypes = Set.of();
+        isHealed = true;
+    }
+
+    /** Names the messages that would have waited for the reader, had the network not healed. */
+    List<String> sentAfterHealing() {
+        return sentAfterHealing.stream().map(this::nameOf).distinct().toList();
     }
 
     List<Message> receivedBy(String endpoint) {
@@ -131,17 +148,15 @@ final class HeldNetwork implements Transport {
         return receivedBy(node).reversed().stream()
                 .filter(message ->
                         message.body().has("in_reply_to") || message.type().endsWith("_reply"))
-                .filter(reply -> !heldTypes.contains(reply.type()))
+                .filter(reply -> !setup.heldTypes.contains(reply.type()))
                 .findFirst()
-                .map(reply -> "Last reply to " + node + ", from " + reply.src() + ": " + describe(reply));
-    }
-
-    void noteInput(String endpoint, String input) {
-        inputs.computeIfAbsent(endpoint, _ -> new StringBuilder()).append(input).append(' ');
+                .map(reply -> "Last reply to " + node + ", from " + reply.src() + ": " + setup.wording.describe(reply));
     }
 
     String fingerprint() {
-        return inputs + " "
-                + held.stream().map(each -> each.link() + "#" + each.number()).toList();
+        return held.stream()
+                .map(each -> each.link() + "#" + each.number())
+                .toList()
+                .toString();
     }
 }

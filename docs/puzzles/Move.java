@@ -14,6 +14,7 @@ public record Move(Kind kind, String subject, String action) {
         DUPLICATE,
         TIMER,
         CRASH,
+        SYNC,
         FINISH
     }
 

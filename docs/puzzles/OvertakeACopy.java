@@ -1,18 +1,47 @@
 package puzzles;
 
+import static puzzles.Logs.send;
+
 /** Stage 5b: a message has its offset before every node has the message. */
 final class OvertakeACopy extends Puzzle {
     OvertakeACopy() {
-        super("5b-offsets-replicated.java", 2);
-        goal("Make the consumer skip a message.", "A poll begins with");
-        hint("You need not deliver messages in order. Let the consumer poll while n0's log has a hole in the middle.");
-        defence("In the solution, one node owns the log, and stores a message as it assigns the offset.");
-        show("logs");
-        hold("replicate", "forward");
-        client("Producer A", "n1", "send [[\"send\", \"k1\", 10]]", "send [[\"send\", \"k1\", 30]]");
-        client("Producer B", "n1", "send [[\"send\", \"k1\", 20]]");
-        client("Consumer", "n0", "assign [\"k1\"]", "poll [[\"poll\"]]");
-        open("assign", "send k1 10", "Deliver");
-        allow(1, Move.Kind.DUPLICATE);
+        super("5b", "Overtake a copy", 2);
+        goal(Logs.GOAL, Logs.SKIPS);
+        narrate(Logs::tellSkip);
+        legend(Logs.LEGEND);
+
+        situation("The log has the message 10. The consumer has one poll.");
+        startWithOneMessage(this);
+        firstAttempt("docs/puzzles/nodes/5b-copies.java")
+                .code("SendOk append(", "on(Replicate.class", "List<Entry> page(")
+                .hint("You need not deliver messages in order. Let the consumer poll while n0's log has a hole.")
+                .explain("`page` returns all that n0 has, even beyond a hole that a slower copy will fill.");
+
+        var twoProducers = new Setup(2);
+        twoProducers.situation(
+                "The log has the message 10. There are two producers now, and the consumer has one poll.");
+        startWithOneMessage(twoProducers);
+        twoProducers.client("Producer B", "n1", send(40));
+        playRepairsIn(twoProducers);
+        temptingRepair("Reply only when the peer has its copy", "docs/puzzles/nodes/5b-awaits-copies.java")
+                .code("SendOk append(", "on(Replicate.class", "List<Entry> page(")
+                .change("SendOk append(")
+                .hint("A producer now waits for its copy to arrive. Does anything else wait? The judge needs every"
+                        + " reply.")
+                .explain("`retry` holds up only its own request. Another producer's copy can still overtake, and `page`"
+                        + " still reads beyond the hole.");
+        solution("Forward each send to the log's owner", "challenges/5b.java")
+                .code("private SendOk handleSend(", "private long append(", "private List<Entry> page(")
+                .change("private SendOk handleSend(")
+                .explain(
+                        "The owner stores a message in the step that assigns its offset, so its log never has a hole.");
+    }
+
+    private static void startWithOneMessage(Setup setup) {
+        Action subscribe = Logs.consumer(setup);
+        Action produce = setup.client("Producer A", "n1", send(10), send(20), send(30));
+        setup.prepare(subscribe, produce, new Action.DeliverAll());
+        setup.show("logs");
+        setup.hold("replicate", "forward");
     }
 }

@@ -1,118 +1,147 @@
 package puzzles;
 
+import bench.steps.StepRule;
+import bench.task.Rule;
+import bench.task.Task;
 import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
-import java.util.stream.IntStream;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * A goal that a reader can reach against a chapter's first attempt, but not against its solution. A subclass calls the
- * methods below in its constructor. Every position is explored, so each further choice multiplies the work.
+ * A goal that a reader can reach against a first attempt and against some tempting repairs, but not against the
+ * solution. A subclass calls the methods of this class and of {@link Setup} in its constructor.
  *
- * <p>To add a puzzle, add its class to {@code ALL} in {@link Puzzles}, and its chapter to
- * {@code docs/browser/PuzzleTests.java}. After the chapter's first attempt, add a paragraph with the role
- * {@code [.puzzle]} that links to the file. A page can have one.
+ * <p>To add a puzzle, add its class to {@link Puzzles#ALL}, which lists its levels on the front page. After the
+ * chapter's first attempt, add a paragraph with the role {@code [.puzzle]} that links to the file. A page can have one.
+ * Nodes that only a puzzle uses go into {@code docs/puzzles/nodes}.
  *
- * <p>{@code ./jbang book} runs both designs through every position, and fails if the first attempt cannot be broken or
- * the solution can. The clock stands still and the seed is fixed, so positions in which each node has had the same inputs
- * are merged. A design may have 5,000 positions: hold few types of message, and prepare the start with {@link #open}. A
- * shared address lists its moves by number, so a change to a puzzle or its nodes can change what an address shows.
+ * <p>{@code ./jbang book} runs each design through every position, and fails if a wrong design cannot be broken or the
+ * solution can. The clock stands still and the seed is fixed, so positions in which each node has had the same inputs
+ * are merged. A design may have 5,000 positions: hold few types of message, and {@linkplain #prepare prepare} the start.
  */
-public abstract class Puzzle {
-    /** One client, which makes its requests in order. Each is a name and a JSON value, as in {@code play}. */
-    record Caller(String name, String node, List<String> requests) {}
-
+public abstract class Puzzle extends Setup {
     final String stage;
-    final String firstAttempt;
-    final int nodeCount;
-    final List<Caller> callers = new ArrayList<>();
-    final Map<Move.Kind, Integer> budget = new EnumMap<>(Move.Kind.class);
-    String goal;
-    String hint;
-    String defence = "";
-    List<String> ruleBeginnings = List.of();
-    List<String> fields = List.of();
-    Set<String> heldTypes = Set.of();
-    List<String> cutLink = List.of();
-    List<String> opening = List.of();
-    List<Caller> finalReaders = List.of();
-    String timerPattern = "";
-    String timerLabel = "";
+    final String title;
 
-    /** @param firstAttempt the name of a file in {@code challenges/variants}, which begins with its stage */
-    Puzzle(String firstAttempt, int nodeCount) {
-        this.stage = firstAttempt.split("-")[0];
-        this.firstAttempt = firstAttempt;
-        this.nodeCount = nodeCount;
+    /** The first attempt, and then the repairs in the order in which the page offers them. */
+    final List<Design> designs = new ArrayList<>();
+
+    String goal;
+    String legend = "";
+    Optional<Function<Outcome, String>> narrator = Optional.empty();
+    private Setup repairSetup = this;
+
+    /** Each finds one of the rules that the reader tries to break. */
+    private List<Function<Task, Rule>> ruleFinders = List.of();
+
+    Puzzle(String stage, String title, int nodeCount) {
+        super(nodeCount);
+        this.stage = stage;
+        this.title = title;
+    }
+
+    /**
+     * Sets a variant against its stage's solution, without code or other repairs.
+     *
+     * @param variant the name of a file in {@code challenges/variants}, which begins with its stage
+     */
+    Puzzle(String variant, int nodeCount) {
+        this(variant.split("-")[0], "Break " + variant, nodeCount);
+        firstAttempt("challenges/variants/" + variant);
+        solution("The solution", "challenges/" + stage + ".java");
+    }
+
+    final Design firstAttempt(String file) {
+        designs.addFirst(new Design(Design.Kind.FIRST_ATTEMPT, "First attempt", file));
+        return designs.getFirst();
+    }
+
+    /** Adds a repair that withstands the obvious attack, but not every attack. */
+    final Design temptingRepair(String title, String file) {
+        designs.add(new Design(Design.Kind.TEMPTING_REPAIR, title, file));
+        return designs.getLast();
+    }
+
+    final Design solution(String title, String file) {
+        designs.add(new Design(Design.Kind.SOLUTION, title, file));
+        return designs.getLast();
+    }
+
+    /** The repairs and the solution share this setup, so that it does not tell them apart. */
+    final void playRepairsIn(Setup setup) {
+        repairSetup = setup;
+    }
+
+    /** The reader wins by breaking this step rule, or a node's assertion. */
+    final void goal(String sentence, StepRule stepRule) {
+        goal = sentence;
+        ruleFinders = List.of(ruleBeginningWith(stepRule.sentence()));
+    }
+
+    /** The reader wins by breaking a rule of the task that forbids one of these anomalies, or a node's assertion. */
+    final void goal(String sentence, List<String> anomalies) {
+        goal = sentence;
+        ruleFinders = anomalies.stream().map(Puzzle::ruleAgainst).toList();
     }
 
     /** The reader wins by breaking a rule of the task that begins with one of these texts, or a node's assertion. */
-    final void goal(String sentence, String... rules) {
+    final void goal(String sentence, String... beginnings) {
         goal = sentence;
-        ruleBeginnings = List.of(rules);
+        ruleFinders = Stream.of(beginnings).map(Puzzle::ruleBeginningWith).toList();
     }
 
+    private static Function<Task, Rule> ruleAgainst(String anomaly) {
+        return finder(rule -> rule.anomalies().contains(anomaly), "forbids the anomaly \"" + anomaly + "\"");
+    }
+
+    private static Function<Task, Rule> ruleBeginningWith(String text) {
+        return finder(rule -> rule.sentence().startsWith(text), "begins with \"" + text + "\"");
+    }
+
+    private static Function<Task, Rule> finder(Predicate<Rule> isWanted, String description) {
+        return task -> task.rules().stream()
+                .filter(Rule::isEnforced)
+                .filter(isWanted)
+                .findFirst()
+                .orElseThrow(() -> new IllegalStateException("no rule of the task " + description));
+    }
+
+    /** Sets how a win is told: in one sentence, which says what the reader did to whom. The default is the judge's. */
+    final void narrate(Function<Outcome, String> sentence) {
+        narrator = Optional.of(sentence);
+    }
+
+    /** Explains the picture. */
+    final void legend(String sentences) {
+        legend = sentences;
+    }
+
+    /** Sets the hint for the first attempt. */
     final void hint(String sentence) {
-        hint = sentence;
+        designs.getFirst().hint(sentence);
     }
 
     /** Says why the solution withstands the moves that break the first attempt. */
     final void defence(String sentence) {
-        defence = sentence;
+        solutionDesign().explain(sentence);
     }
 
-    /** Names the fields that the picture shows. */
-    final void show(String... names) {
-        fields = List.of(names);
+    final Design solutionDesign() {
+        return designs.stream()
+                .filter(design -> design.kind == Design.Kind.SOLUTION)
+                .findFirst()
+                .orElseThrow(() -> new IllegalStateException("the puzzle has no solution"));
     }
 
-    /** Messages of these types wait for the reader if they are between servers. All others arrive at once. */
-    final void hold(String... types) {
-        heldTypes = Set.of(types);
+    final Setup setupOf(Design design) {
+        return design.kind == Design.Kind.FIRST_ATTEMPT ? this : repairSetup;
     }
 
-    /** After the opening, the link between these two nodes loses every message. */
-    final void cut(String node, String other) {
-        cutLink = List.of(node, other);
-    }
-
-    final void client(String name, String node, String... requests) {
-        callers.add(new Caller(name, node, List.of(requests)));
-    }
-
-    final void allow(int times, Move.Kind kind) {
-        budget.put(kind, times);
-    }
-
-    /**
-     * Lets the reader fire some timers.
-     *
-     * @param pattern matches a node and its timer's name, as in {@code n0 electionTimer}
-     * @param label may refer to the pattern's groups
-     */
-    final void allowTimers(int times, String pattern, String label) {
-        allow(times, Move.Kind.TIMER);
-        timerPattern = pattern;
-        timerLabel = label;
-    }
-
-    /** Prepares the first position with moves that cost nothing. Each text is a part of a move's description. */
-    final void open(String... moves) {
-        opening = List.of(moves);
-    }
-
-    /** The verdict waits for a last move, in which ten seconds pass without faults, and then these nodes are read. */
-    final void endWithReads(String request, String... nodes) {
-        finalReaders = Stream.of(nodes)
-                .map(node -> new Caller("Last client", node, List.of(request)))
-                .toList();
-    }
-
-    List<String> nodeIds() {
-        return IntStream.range(0, nodeCount).mapToObj(number -> "n" + number).toList();
+    final List<Rule> rulesIn(Task task) {
+        return ruleFinders.stream().map(finder -> finder.apply(task)).toList();
     }
 
     public String name() {

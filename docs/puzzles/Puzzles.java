@@ -5,13 +5,14 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SplittableRandom;
-import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Explores the chapters' puzzles for the site. */
+/** Explores the puzzles for the site. */
 public final class Puzzles {
+    /** In the order of their levels. */
     public static final List<Puzzle> ALL = List.of(
             new LoseAValue(),
             new MissAnAdd(),
@@ -20,90 +21,135 @@ public final class Puzzles {
             new SplitTheReplicas(),
             new ElectTwoLeaders(),
             new LoseACommit(),
-            new VoteTwice());
+            new VoteTwice(),
+            new SeeHalfATransaction(),
+            new OverwriteAMajority());
 
-    private static final int VERSION = 1;
-    private static final int SAMPLES = 8;
+    private static final int VERSION = 2;
+    private static final int RANDOM_SAMPLES = 3;
 
-    /** @param samples for each design, games that the browser's test plays again. The site does not get them. */
-    public record Explored(PageData page, List<List<Sample>> samples) {}
+    /**
+     * @param order the puzzle's index in {@link #ALL}
+     * @param samples for each design, games that the browser's test plays again. The site does not get them.
+     */
+    public record Explored(int order, PageData page, List<List<Sample>> samples) {}
 
-    /** @param designs the first attempt and the solution */
     record PageData(
             int version,
+            Heading heading,
+            Optional<Heading> next,
             String goal,
+            String legend,
+            List<DesignData> designs) {}
+
+    record Heading(String name, String stage, String title) {
+        Heading(Puzzle puzzle) {
+            this(puzzle.name(), puzzle.stage, puzzle.title);
+        }
+    }
+
+    /** @param checksum changes if the numbers in a shared address come to mean other moves */
+    record DesignData(
+            Design.Kind kind,
+            String title,
+            String file,
             String hint,
-            String defence,
+            String explanation,
+            String spoiledExercise,
+            List<Excerpt.Line> code,
+            List<Excerpt.Line> change,
+            SetupData setup,
+            String checksum,
+            Exploration.Graph graph) {}
+
+    record SetupData(
+            String situation,
             List<String> nodes,
             List<String> cutLink,
             List<String> fields,
-            Map<Move.Kind, Integer> budget,
-            List<Exploration.Graph> designs) {}
+            Map<Move.Kind, Integer> budget) {}
 
-    /** A game that was played in the simulator, without the graph: its moves, and the position after each. */
-    record Sample(List<Move> moves, List<Position> positions) {}
+    /** A game that was played in the simulator, without the graph. */
+    record Sample(List<Step> steps) {}
+
+    record Step(Move move, Position position, List<ActiveLines.Lit> lines) {}
 
     private Puzzles() {}
 
-    /** @throws IllegalStateException if the first attempt cannot be broken, or the solution can */
+    /** @throws IllegalStateException if a wrong design cannot be broken, or the solution can */
     public static Explored explore(Path root, Puzzle puzzle) {
         try {
-            return explore(
-                    Board.load(puzzle, root.resolve("challenges/variants/" + puzzle.firstAttempt)),
-                    Board.load(puzzle, root.resolve("challenges/" + puzzle.stage + ".java")));
+            return exploreDesigns(root, puzzle);
         } catch (SourceProblem | IllegalStateException | IllegalArgumentException e) {
             throw new IllegalStateException("docs/puzzles/" + puzzle.name() + ".java: " + e.getMessage(), e);
         }
     }
 
-    static Explored explore(Board firstAttempt, Board solution) {
-        var broken = new Exploration(firstAttempt);
-        List<Move> win = broken.shortestWin()
-                .filter(moves -> !moves.isEmpty())
-                .orElseThrow(() -> new IllegalStateException("no moves break the first attempt"));
-        var sound = new Exploration(solution);
-        if (sound.shortestWin().isPresent()) {
-            throw new IllegalStateException(
-                    "these moves break the solution: " + sound.shortestWin().get());
+    private static Explored exploreDesigns(Path root, Puzzle puzzle) throws SourceProblem {
+        Design solution = puzzle.solutionDesign();
+        if (!puzzle.setupOf(solution).equals(puzzle)) {
+            exploreAndJudge(new Board(root, puzzle, puzzle, solution));
         }
-        Puzzle puzzle = solution.puzzle();
-        List<Exploration.Graph> graphs = List.of(broken.graph(), sound.graph());
-        return new Explored(
-                new PageData(
-                        VERSION,
-                        puzzle.goal,
-                        puzzle.hint,
-                        puzzle.defence,
-                        puzzle.nodeIds(),
-                        puzzle.cutLink,
-                        puzzle.fields,
-                        puzzle.budget,
-                        graphs),
-                List.of(samples(firstAttempt, List.of(win)), samples(solution, List.of())));
+        var designs = new ArrayList<DesignData>();
+        var samples = new ArrayList<List<Sample>>();
+        for (Design design : puzzle.designs) {
+            var board = new Board(root, puzzle, puzzle.setupOf(design), design);
+            Exploration exploration = exploreAndJudge(board);
+            designs.add(dataOf(board, exploration.graph()));
+            samples.add(samples(board, exploration));
+        }
+        int order = ALL.indexOf(puzzle);
+        Optional<Heading> next = ALL.stream().skip(order + 1).findFirst().map(Heading::new);
+        var page = new PageData(VERSION, new Heading(puzzle), next, puzzle.goal, puzzle.legend, designs);
+        return new Explored(order, page, samples);
     }
 
-    private static List<Sample> samples(Board board, List<List<Move>> chosenGames) {
-        Stream<List<Move>> randomGames =
-                IntStream.range(0, SAMPLES).mapToObj(seed -> randomGame(board, new SplittableRandom(seed)));
-        return Stream.concat(chosenGames.stream(), randomGames)
+    private static Exploration exploreAndJudge(Board board) {
+        var exploration = new Exploration(board);
+        Optional<List<Move>> win = exploration.shortestWin();
+        if (board.design.kind == Design.Kind.SOLUTION && win.isPresent()) {
+            throw new IllegalStateException("these moves break the solution: " + win.get());
+        }
+        if (board.design.kind != Design.Kind.SOLUTION && win.orElse(List.of()).isEmpty()) {
+            throw new IllegalStateException("no moves break " + board.fileName());
+        }
+        return exploration;
+    }
+
+    private static DesignData dataOf(Board board, Exploration.Graph graph) {
+        Design design = board.design;
+        Setup setup = board.setup;
+        String moves = graph.moves() + " "
+                + graph.positions().stream()
+                        .map(position -> List.of(position.moves(), position.next()))
+                        .toList();
+        return new DesignData(
+                design.kind,
+                design.title,
+                board.fileName(),
+                design.hint,
+                design.explanation,
+                design.spoiledExercise,
+                board.code,
+                board.change,
+                new SetupData(setup.situation, setup.nodeIds(), setup.cutLink, Fields.namesIn(setup), setup.budget),
+                Integer.toUnsignedString(moves.hashCode(), Character.MAX_RADIX),
+                graph);
+    }
+
+    private static List<Sample> samples(Board board, Exploration exploration) {
+        Stream<List<Move>> randomGames = IntStream.range(0, RANDOM_SAMPLES)
+                .mapToObj(SplittableRandom::new)
+                .map(random -> exploration.game(random::nextInt));
+        return Stream.concat(exploration.shortestWin().stream(), randomGames)
                 .map(moves -> sample(board, moves))
                 .toList();
     }
 
     private static Sample sample(Board board, List<Move> moves) {
-        List<Position> positions = IntStream.rangeClosed(1, moves.size())
-                .mapToObj(count -> board.positionAfter(moves.subList(0, count)))
-                .toList();
-        return new Sample(moves, positions);
-    }
-
-    private static List<Move> randomGame(Board board, RandomGenerator random) {
-        var moves = new ArrayList<Move>();
-        List<Move> possible = board.positionAfter(moves).moves();
-        while (!possible.isEmpty()) {
-            moves.add(possible.get(random.nextInt(possible.size())));
-            possible = board.positionAfter(moves).moves();
-        }
-        return moves;
+        return new Sample(IntStream.rangeClosed(1, moves.size())
+                .mapToObj(count -> moves.subList(0, count))
+                .map(made -> new Step(made.getLast(), board.positionAfter(made), board.linesOfLast(made)))
+                .toList());
     }
 }

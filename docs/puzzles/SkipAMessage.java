@@ -1,18 +1,69 @@
 package puzzles;
 
+import static puzzles.Logs.send;
+
+import java.time.Duration;
+import puzzles.Action.Timer;
+
 /** Stage 5c: a node cannot tell a gap in the offsets from a message that it has not received yet. */
 final class SkipAMessage extends Puzzle {
+    private static final Timer SYNC_OF_N1 = Timer.periodic("n1", Duration.ofMillis(100));
+
     SkipAMessage() {
-        super("5c-unstable.java", 2);
-        goal("Make the consumer skip a message.", "A poll begins with");
-        hint("Get n1 to use an offset between two of n0's, and poll before n0 knows of it.");
-        defence("A poll of the solution holds a message back until the peer promises to use no lower offset.");
-        show("clock", "logs", "peersByName[n0].promisedTime", "peersByName[n1].promisedTime");
-        hold("news", "sync");
-        client("Producer", "n0", "send [[\"send\", \"k1\", 10]]", "send [[\"send\", \"k1\", 30]]");
-        client("Producer", "n1", "send [[\"send\", \"k1\", 20]]");
-        client("Consumer", "n0", "assign [\"k1\"]", "poll [[\"poll\"]]");
-        open("assign", "send k1 10");
-        allowTimers(2, "n. every .*", "Send a batch");
+        super("5c", "Skip a message", 2);
+        goal(Logs.GOAL, Logs.SKIPS);
+        narrate(Logs::tellSkip);
+        legend(Logs.LEGEND);
+
+        situation("n0 uses the even offsets, and n1 the odd ones. The consumer has one poll.");
+        Action subscribe = Logs.consumer(this);
+        client("Producer", "n0", send(10), send(30));
+        client("Producer", "n1", send(20));
+        prepare(subscribe);
+        show("counter", "logs");
+        hold("sync");
+        allow(1, Move.Kind.TIMER);
+        offer("Send a batch", SYNC_OF_N1);
+        firstAttempt("challenges/exercises/5c-log.java")
+                .code("private SendOk append(", "on(Sync.class", "private PollOk poll(")
+                .hint("Get n1 to use an offset between two of n0's, and poll before n0 knows of it.")
+                .explain(
+                        "`tailMap(offset)` returns all that n0 has, although n1 may still use or send a lower offset.");
+
+        playRepairsIn(withWatermarks());
+        temptingRepair("Hold new messages back for half a second", "docs/puzzles/nodes/5c-holds-back.java")
+                .code("SendOk append(", "void store(", "long watermark(", "List<Entry> page(")
+                .change("void store(", "long watermark(")
+                .hint("n0 releases a message when its timer fires. Does n1's batch have to arrive before that?")
+                .explain("`after(HALF_A_SECOND, ...)` assumes that every batch arrives in time. No delay is long enough"
+                        + " for that.");
+        temptingRepair("Stop at the peer's latest offset", "docs/puzzles/nodes/5c-follows-peer.java")
+                .code("SendOk append(", "SyncOk receiveSync(", "long watermark(", "List<Entry> page(")
+                .change("SyncOk receiveSync(", "long watermark(")
+                .hint("n1 will use no offset below the watermark any more. Will n0?")
+                .explain("`watermark()` considers only the peer. n0's own `counter` is behind, so its next offset is"
+                        + " below the watermark.");
+        solution("Stop at the lowest clock", "challenges/5c.java")
+                .code("private SyncOk receiveSync(", "private long watermark(", "private List<Entry> page(")
+                .change("private SyncOk receiveSync(", "private long watermark(")
+                .explain("The watermark waits for every clock, including the node's own, so no message can appear"
+                        + " below it.");
+    }
+
+    private static Setup withWatermarks() {
+        var setup = new Setup(2);
+        setup.situation("Each node has one message that the other lacks. The consumer has one poll, which stops at"
+                + " the watermark.");
+        Action subscribe = Logs.consumer(setup);
+        Action produceAtN0 = setup.client("Producer", "n0", send(10), send(30));
+        Action produceAtN1 = setup.client("Producer", "n1", send(20), send(40));
+        setup.prepare(subscribe, produceAtN0, produceAtN1);
+        setup.show("counter", "clock", "logs", "peersByName[n1].promisedTime");
+        setup.showAlso(Fields.Derived.WATERMARK);
+        setup.hold("sync");
+        setup.allow(2, Move.Kind.TIMER);
+        setup.offer("Send a batch", SYNC_OF_N1);
+        setup.offer("End the oldest wait", Timer.delayedTask("n0"));
+        return setup;
     }
 }

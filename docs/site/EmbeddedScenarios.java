@@ -17,6 +17,7 @@ import tools.jackson.databind.JsonNode;
 /**
  * Adds what the simulator has recorded to the pages. A paragraph with the role {@code scenario} or {@code puzzle} links
  * to a file in {@code docs/scenarios} or {@code docs/puzzles}. Only pages with such a paragraph load the players.
+ * On a page with a puzzle, a paragraph with the role {@code levels} is followed by the list of all levels.
  */
 final class EmbeddedScenarios {
     private static final String SCRIPT = "scenario.js";
@@ -27,7 +28,7 @@ final class EmbeddedScenarios {
     private static final String STYLE = "scenario.css";
 
     private final Path root;
-    private final Map<String, byte[]> puzzleFiles = new HashMap<>();
+    private boolean hasPuzzles;
 
     /** Null until a page needs them. */
     private JsonNode recordings;
@@ -55,6 +56,9 @@ final class EmbeddedScenarios {
         for (Element paragraph : page.select(".paragraph.puzzle")) {
             addPuzzle(paragraph, linkedName(entry.source(), paragraph, "puzzle"));
         }
+        for (Element paragraph : page.select(".paragraph.levels")) {
+            paragraph.after(new PuzzleFiles(recordings.path("puzzles")).levelList());
+        }
         addLimits(page, recordings.path("limits").path(entry.name()));
         page.head().appendElement("link").attr("rel", "stylesheet").attr("href", STYLE);
         String script = page.select(".paragraph.puzzle").isEmpty() ? SCRIPT : SCRIPT_WITH_PUZZLES;
@@ -62,9 +66,7 @@ final class EmbeddedScenarios {
     }
 
     private void addPuzzle(Element paragraph, String name) {
-        JsonNode data = recordings.path("puzzles").path(name).path("page");
-        String script = "document.currentScript.dispatchEvent(new CustomEvent(\"puzzle\", {detail: " + data + "}));\n";
-        puzzleFiles.put("puzzle-" + name + ".js", script.getBytes(UTF_8));
+        hasPuzzles = true;
         paragraph.attr("data-puzzle", name);
         paragraph.appendElement("noscript").text("The puzzle needs JavaScript.");
     }
@@ -101,10 +103,12 @@ final class EmbeddedScenarios {
             return Map.of();
         }
         String style = ReportPage.viewStyle(root) + theme(STYLE) + theme("puzzle.css");
-        var files = new HashMap<>(puzzleFiles);
+        var files = new HashMap<String, byte[]>();
         files.put(SCRIPT, withView(theme(SCRIPT)));
-        if (!puzzleFiles.isEmpty()) {
-            files.put(SCRIPT_WITH_PUZZLES, withView(theme(SCRIPT) + theme("puzzle-graph.js") + theme("puzzle.js")));
+        if (hasPuzzles) {
+            String player = theme("puzzle-graph.js") + theme("puzzle-levels.js") + theme("puzzle.js");
+            files.put(SCRIPT_WITH_PUZZLES, withView(theme(SCRIPT) + player));
+            files.putAll(new PuzzleFiles(recordings.path("puzzles")).scripts());
         }
         files.put(STYLE, style.getBytes(UTF_8));
         return files;

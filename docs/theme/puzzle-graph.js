@@ -3,16 +3,27 @@
 /** @typedef {{kind: string, subject: string, action: string}} PuzzleMove */
 /** @typedef {{server: string, name: string, elements: string[], isCollection: boolean}} PuzzleField */
 /** @typedef {{name: string, from: string, to: string, type: string}} PuzzleFlight */
-/** @typedef {{rule: string, evidence: string}} PuzzleVerdict */
-/** @typedef {Record<"fields" | "flights" | "results" | "moves" | "next", number[]> & {verdict: PuzzleVerdict | null}} Vertex */
+/** @typedef {{rule: string, story: string}} PuzzleVerdict */
+/** @typedef {{index: number, nodes: string[]}} LitLine */
+/** @typedef {"fields" | "flights" | "results" | "moves" | "next" | "lights"} VertexPart */
+/** @typedef {Record<VertexPart, number[]> & {verdict: PuzzleVerdict | null}} Vertex */
+
+/**
+ * @typedef {object} PuzzleSetup
+ * @property {string} situation
+ * @property {string[]} nodes
+ * @property {string[]} cutLink two nodes, or none
+ * @property {string[]} fields
+ * @property {Record<string, number>} budget
+ */
 
 /**
  * @typedef {object} PuzzleGraph
- * @property {string} file
  * @property {PuzzleField[]} fields
  * @property {PuzzleFlight[]} flights
  * @property {string[]} results
  * @property {PuzzleMove[]} moves
+ * @property {LitLine[][]} lights
  * @property {Vertex[]} positions
  */
 
@@ -22,6 +33,8 @@ class PuzzleWalk {
   choices = [];
   /** @type {PuzzleMove[]} */
   moves = [];
+  /** @type {LitLine[]} those of the last move */
+  litLines = [];
 
   /**
    * Stops at the first choice that is not possible.
@@ -37,6 +50,7 @@ class PuzzleWalk {
       }
       this.choices.push(choice);
       this.moves.push(graph.moves[this.position.moves[choice]]);
+      this.litLines = graph.lights[this.position.lights[choice]];
       this.visited.push(graph.positions[this.position.next[choice]]);
     }
   }
@@ -85,7 +99,7 @@ class WalkEncoder {
 
   /**
    * @param {PuzzleWalk} walk
-   * @param {PuzzleData} puzzle
+   * @param {PuzzleSetup} setup
    */
   constructor({ graph, visited, moves }, { nodes, cutLink: [node, other] }) {
     if (node) {
@@ -94,6 +108,7 @@ class WalkEncoder {
     this.graph = graph;
     const servers = new Set([...nodes, ...graph.fields.map(field => field.server)]);
     this.data.endpoints = [...servers].map(name => ({ name, role: nodes.includes(name) ? "node" : "service" }));
+    this.#introduceLinks(nodes, [...servers].filter(server => node || !nodes.includes(server)));
     this.#introduceEverything(visited[0]);
     visited.forEach((position, number) => {
       this.#addEvent("TIMER", nodes[0], NONE); // The view needs an event at each position.
@@ -101,6 +116,33 @@ class WalkEncoder {
       this.#changeFields((visited[number - 1] ?? position).fields, position.fields);
       this.time += MICROS_PER_BEAT;
     });
+    // The view draws a watermark from a label.
+    this.data.labels = visited[visited.length - 1].fields.map(index => graph.fields[index])
+      .filter(field => field.name === "watermark")
+      .map(({ server, name, elements }) => [0, this.#endpoint(server), this.#text(name), this.#text(elements[0])]);
+  }
+
+  /**
+   * The view draws only links on which a message waits. The reader must also see the links to a store, and those that
+   * still work beside a broken one.
+   * @param {string[]} nodes
+   * @param {string[]} servers each gets a link to every other node
+   */
+  #introduceLinks(nodes, servers) {
+    for (const from of nodes) {
+      for (const to of servers.filter(server => server !== from)) {
+        this.#addEvent("RECEIVE", to, this.#send({ from, to, type: "heartbeat" }));
+      }
+    }
+  }
+
+  /**
+   * Returns the new message's number.
+   * @param {Omit<PuzzleFlight, "name">} flight
+   */
+  #send({ from, to, type }) {
+    this.#addEvent("SEND", from, this.data.messages.length);
+    return this.data.messages.push([this.#endpoint(from), this.#endpoint(to), this.#text(type), this.#text("{}"), NONE, NONE]) - 1;
   }
 
   /**
@@ -131,10 +173,7 @@ class WalkEncoder {
       }
     }
     for (const flight of flights.filter(each => !this.#messages.has(each))) {
-      const { from, to, type } = this.graph.flights[flight];
-      this.#messages.set(flight, this.data.messages.length);
-      this.#addEvent("SEND", from, this.data.messages.length);
-      this.data.messages.push([this.#endpoint(from), this.#endpoint(to), this.#text(type), this.#text("{}"), NONE, NONE]);
+      this.#messages.set(flight, this.#send(this.graph.flights[flight]));
     }
   }
 

@@ -1,89 +1,65 @@
-// Lets the reader play a page's puzzle. Every position and every verdict comes from the site's build.
+// Lets the reader play a puzzle. Every position, lit line and verdict comes from the site's build.
 
-/**
- * @typedef {object} PuzzleData
- * @property {number} version
- * @property {string} goal
- * @property {string} hint
- * @property {string} defence
- * @property {string[]} nodes
- * @property {string[]} cutLink two nodes, or none
- * @property {string[]} fields
- * @property {Record<string, number>} budget
- * @property {PuzzleGraph[]} designs
- */
-
-const PUZZLE_VERSION = 1;
-const FIRST_ATTEMPT = 0;
-const SOLUTION = 1;
-const DESIGN_LABELS = ["First attempt", "Solution"];
-/** The version, the design, and then the choices. */
-const PUZZLE_ADDRESS = /^#play1-([01])((?:\.\d+)*)$/;
+const PUZZLE_VERSION = 2;
 const MESSAGE_MOVES = ["DELIVER", "DROP", "DUPLICATE"];
+const NODE_MOVES = ["TIMER", "SYNC", "CRASH"];
+const PUZZLE_CHANGED = "This puzzle has changed since the link was made, so it begins at the start.";
 
 class PuzzlePlayer {
   #data;
-  #storageKey;
-  #view;
+  #designIndex = 0;
   #walk;
-  #radios;
-  #design = FIRST_ATTEMPT;
-  #solved = element("span", { class: "puzzle-solved", hidden: "" }, "✓ First attempt broken");
-  #scope = element("p", { class: "puzzle-scope" });
+  /** Whether the reader has been told that the design is the solution. */
+  #isRevealed = false;
+  #title = element("p", { class: "puzzle-title" });
+  #goal = element("p", { class: "puzzle-goal", tabindex: -1 });
+  #situation = element("p", { class: "puzzle-scope" });
+  #picture = element("div", { class: "puzzle-picture" });
+  #code = element("div", { class: "puzzle-code", role: "group", "aria-label": "The nodes' code" });
   #moves = element("div", { class: "puzzle-moves", role: "group", "aria-label": "Your moves" });
-  #results = element("ul", { class: "puzzle-results", "aria-label": "Replies, by recipient" });
+  #results = element("ul", { class: "puzzle-results", "aria-label": "Replies" });
   #status = element("div", { class: "puzzle-status", role: "status" });
-  #undo = button("Undo", () => this.#go(this.#design, this.#walk.choices.slice(0, -1)));
-  #help = element("span", {}, button("Hint", () => this.#showHint()), button("Show me", () => this.#showNextMove()));
+  #onward = element("div");
+  #body = element("div", { class: "puzzle-body" });
+  #repairs = element("div", { class: "puzzle-repairs", hidden: "" });
+  #undo = button("Undo", () => this.#go(this.#walk.choices.slice(0, -1)));
+  #repairTools = element("span", {},
+    button("Nothing breaks this", () => this.#judgeClaim()), button("Other repairs", () => this.#offerRepairs()));
 
-  /**
-   * @param {string} name
-   * @param {PuzzleData} data
-   */
-  constructor(name, data) {
+  /** @param {PuzzleData} data */
+  constructor(data) {
     this.#data = data;
-    this.#storageKey = `gossip-glomers/1/solved/${name}`;
-    this.#view = new ClusterView({ label: "The cluster of the puzzle", fields: data.fields, isStill: true });
-    this.#walk = new PuzzleWalk(data.designs[FIRST_ATTEMPT], []);
-    this.#radios = data.designs.map(() => element("input", { type: "radio", name: "puzzle", autocomplete: "off" }));
-    this.#radios.forEach((radio, design) => radio.addEventListener("change", () => this.#go(design, [])));
-    this.elements = [
-      element("div", { class: "scenario-bar" },
-        element("div", {}, element("p", { class: "puzzle-goal" }, data.goal, " ", this.#solved), this.#scope),
-        element("div", { class: "scenario-switch", role: "radiogroup", "aria-label": "Node to break" },
-          this.#radios.map((radio, design) => element("label", {}, radio,
-            element("span", {}, DESIGN_LABELS[design], " ", element("small", {}, data.designs[design].file)))))),
-      element("div", { class: "puzzle-body" },
-        this.#view.element,
-        element("div", {},
-          element("div", { class: "puzzle-tools" }, this.#undo, button("Start again", () => this.#go(this.#design, [])), this.#help),
-          this.#moves, this.#status, this.#results)),
-    ];
-    this.#withStorage(storage => {
-      this.#solved.hidden = storage.getItem(this.#storageKey) === null;
-    });
+    this.#walk = new PuzzleWalk(this.#design.graph, []);
+    const tools = element("div", { class: "puzzle-tools" },
+      this.#undo,
+      button("Start again", () => this.#go([])),
+      button("Hint", () => this.#showHint()),
+      button("Show me", () => this.#showNextMove()),
+      this.#repairTools);
+    setChildren(this.#body,
+      element("div", {}, this.#picture, element("p", { class: "puzzle-heading puzzle-legend" }, withCode(data.legend)), this.#results),
+      element("div", {}, this.#code, element("div", { class: "puzzle-play" }, this.#moves, this.#status, this.#onward, tools)));
+    this.elements = [element("div", { class: "puzzle-head" }, this.#goal, this.#title), this.#situation, this.#body, this.#repairs];
     this.#draw();
-    this.#followAddress();
-    addEventListener("hashchange", () => this.#followAddress());
   }
 
-  /** @param {(storage: Storage) => void} use */
-  #withStorage(use) {
-    try {
-      use(localStorage);
-    } catch {
-      // A browser may forbid storage. The puzzle works without it.
-    }
+  get #design() {
+    return this.#data.designs[this.#designIndex];
   }
 
-  #followAddress() {
-    const [, design, moves] = PUZZLE_ADDRESS.exec(location.hash) ?? [];
-    if (design !== undefined) {
-      const choices = moves.split(".").slice(1).map(Number);
-      this.#go(Number(design), choices);
-      if (this.#walk.choices.length < choices.length) {
-        this.#drawStatus(`Move ${this.#walk.choices.length + 1} of this link is not possible. Go on from here, or start again.`);
-      }
+  get #hasChoiceOfRepairs() {
+    return this.#data.designs.some(design => design.kind === "TEMPTING_REPAIR");
+  }
+
+  /** @param {PuzzleAddress} address */
+  follow({ design, checksum, choices }) {
+    const wanted = this.#data.designs.at(design);
+    const hasChanged = !wanted || (checksum !== undefined && checksum !== wanted.checksum);
+    this.#open(hasChanged ? 0 : design, hasChanged ? [] : choices);
+    if (hasChanged) {
+      this.#drawStatus(PUZZLE_CHANGED);
+    } else if (this.#walk.choices.length < choices.length) {
+      this.#drawStatus(`Move ${this.#walk.choices.length + 1} of this link is not possible. Go on from here, or start again.`);
     }
   }
 
@@ -91,37 +67,86 @@ class PuzzlePlayer {
    * @param {number} design
    * @param {number[]} choices
    */
-  #go(design, choices) {
+  #open(design, choices) {
+    this.#designIndex = design;
+    this.#isRevealed = this.#design.kind === "SOLUTION" && !this.#hasChoiceOfRepairs;
+    this.#go(choices);
+    this.#goal.focus({ preventScroll: true });
+    this.#goal.parentElement?.parentElement?.scrollIntoView({ block: "nearest" });
+  }
+
+  /** @param {number[]} choices */
+  #go(choices) {
     const buttons = () => [...this.#moves.querySelectorAll("button")];
     const focused = buttons().findIndex(each => each === document.activeElement);
-    this.#design = design;
-    this.#walk = new PuzzleWalk(this.#data.designs[design], choices);
+    this.#walk = new PuzzleWalk(this.#design.graph, choices);
     this.#draw();
     if (focused >= 0) {
-      (buttons()[focused] ?? buttons().at(-1) ?? this.#undo).focus({ preventScroll: true });
+      (buttons()[focused] ?? buttons().at(-1) ?? this.#onward.querySelector("button") ?? this.#undo).focus({ preventScroll: true });
     }
-    history.replaceState(null, "", `#play1-${[design, ...this.#walk.choices].join(".")}`);
+    const design = [this.#data.heading.name, this.#designIndex, this.#design.checksum].join("-");
+    history.replaceState(null, "", `#play2-${[design, ...this.#walk.choices].join(".")}`);
   }
 
   /**
-   * Only the reader's own last move solves a puzzle, and not a link or "Show me".
+   * Only the reader's own last move wins a level, and not a link or "Show me".
    * @param {number} choice
    */
   #make(choice) {
-    this.#go(this.#design, [...this.#walk.choices, choice]);
+    const choices = [...this.#walk.choices, choice];
+    if (new PuzzleWalk(this.#design.graph, choices).position.verdict) {
+      solvedLevels.add(levelKey(this.#data, this.#design));
+    }
+    this.#go(choices);
     if (this.#walk.position.verdict) {
-      this.#solved.hidden = false;
-      this.#withStorage(storage => storage.setItem(this.#storageKey, "yes"));
+      this.#status.scrollIntoView({ block: "nearest" });
     }
   }
 
+  #offerRepairs() {
+    if (!this.#hasChoiceOfRepairs) {
+      this.#open(this.#data.designs.findIndex(design => design.kind === "SOLUTION"), []);
+      return;
+    }
+    this.#goal.textContent = "Which change repairs this?";
+    this.#title.textContent = `Stage ${this.#data.heading.stage}`;
+    this.#situation.textContent = `Only one of them is right. Choose one, and attack it to find out. ${spoilerWarning(this.#data)}`;
+    setChildren(this.#repairs, repairChoices(this.#data, design => this.#open(design, [])),
+      element("p", {}, button("Back to the first attempt", () => this.#open(0, []))));
+    this.#repairs.hidden = false;
+    this.#body.hidden = true;
+    this.#goal.focus();
+  }
+
+  #judgeClaim() {
+    if (this.#design.kind === "SOLUTION") {
+      this.#isRevealed = true;
+      this.#draw();
+    } else {
+      this.#drawStatus(`Something does. The shortest win has ${this.#shortestWinLength()}.`);
+    }
+  }
+
+  #shortestWinLength() {
+    return counted(new PuzzleWalk(this.#design.graph, []).shortestWin()?.length ?? 0, "move");
+  }
+
   #showHint() {
-    this.#drawStatus(`${this.#walk.shortestWin() ? "" : "You cannot win from here, so undo or start again. "}${this.#data.hint}`);
+    if (this.#design.kind === "SOLUTION") {
+      this.#judgeClaim();
+      return;
+    }
+    const warning = this.#walk.shortestWin() ? "" : "You cannot win from here, so undo or start again. ";
+    this.#drawStatus(`${warning}${this.#design.hint} The shortest win has ${this.#shortestWinLength()}.`);
   }
 
   #showNextMove() {
+    if (this.#design.kind === "SOLUTION") {
+      this.#judgeClaim();
+      return;
+    }
     const choice = this.#walk.shortestWin()?.[0];
-    this.#go(this.#design, choice === undefined ? [] : [...this.#walk.choices, choice]);
+    this.#go(choice === undefined ? [] : [...this.#walk.choices, choice]);
     if (!this.#walk.position.verdict) {
       this.#drawStatus(`${choice === undefined ? "No further move wins, so we are back at the start. " : ""}Press "Show me" again for the next move.`);
     }
@@ -129,39 +154,62 @@ class PuzzlePlayer {
 
   #draw() {
     const { graph, position } = this.#walk;
-    const { data, time } = new WalkEncoder(this.#walk, this.#data);
-    this.#view.show(new Run(data), { until: time });
-    this.#view.player.seekTime(time);
-    this.#radios[this.#design].checked = true;
-    this.#help.hidden = this.#design === SOLUTION;
-    const shortest = new PuzzleWalk(graph, []).shortestWin();
-    announce(this.#scope, shortest
-      ? `The shortest win has ${counted(shortest.length, "move")}.`
-      : `${this.#data.defence} We explored all ${formatCount(graph.positions.length)} positions, and none wins. That proves nothing beyond this budget of moves.`);
+    const design = this.#design;
+    const isFinished = position.verdict !== null || this.#isRevealed;
+    this.#repairs.hidden = true;
+    this.#body.hidden = false;
+    this.#repairTools.hidden = design.kind === "FIRST_ATTEMPT" || !this.#hasChoiceOfRepairs || isFinished;
+    this.#goal.textContent = this.#data.goal;
+    setChildren(this.#title, `Stage ${this.#data.heading.stage} · ${design.kind === "FIRST_ATTEMPT" ? this.#data.heading.title : `Repair: ${design.title}`} `,
+      solvedLevels.has(levelKey(this.#data, design)) && element("span", { class: "puzzle-solved" }, "✓ Won"));
+    this.#situation.textContent = design.setup.situation;
+    this.#drawPicture();
+    this.#drawCode(isFinished || design.kind === "FIRST_ATTEMPT");
     setChildren(this.#results, position.results.map(index => element("li", {}, graph.results[index])));
     this.#drawMoves();
     this.#drawStatus("");
+    setChildren(this.#onward, isFinished && onwardOffers(this.#data, design, () => this.#offerRepairs()));
+  }
+
+  #drawPicture() {
+    const { setup } = this.#design;
+    const view = new ClusterView({ label: "The cluster of the puzzle", fields: setup.fields, isStill: true });
+    const { data, time } = new WalkEncoder(this.#walk, setup);
+    view.show(new Run(data), { until: time });
+    view.player.seekTime(time);
+    setChildren(this.#picture, view.element);
+  }
+
+  /** @param {boolean} namesFile the name of a repair's file would tell whether it is the solution */
+  #drawCode(namesFile) {
+    const { code } = this.#design;
+    const files = namesFile ? `From ${[...new Set(code.map(line => line.file))].join(", ")}. ` : "";
+    this.#code.hidden = code.length === 0;
+    setChildren(this.#code,
+      codeListing(code, this.#walk.litLines),
+      element("p", { class: "puzzle-heading" }, `${files}Lines light up when they send, reply or change a field.`));
   }
 
   #drawMoves() {
     const { graph, position } = this.#walk;
     const moves = position.moves.map((index, choice) => ({ ...graph.moves[index], choice }));
-    /** @type {(heading: string, some: typeof moves) => Child} */
-    const section = (heading, some) => some.length > 0 && [
-      element("p", { class: "puzzle-heading" }, heading),
-      [...new Set(some.map(move => move.subject))].map(subject => element("div", { class: "puzzle-row" },
-        element("span", {}, subject),
-        some.filter(move => move.subject === subject).map(({ action, choice }) =>
-          button(action, () => this.#make(choice), { "aria-label": `${subject}: ${action}`, "data-choice": choice })))),
-    ];
+    /** @type {(heading: string, kinds: string[]) => Child} */
+    const section = (heading, kinds) => {
+      const some = moves.filter(move => kinds.includes(move.kind));
+      return some.length > 0 && element("div", { class: kinds === MESSAGE_MOVES ? "puzzle-section" : "puzzle-section short" },
+        element("p", { class: "puzzle-heading" }, heading + this.#leftOf(kinds)),
+        [...new Set(some.map(move => move.subject))].map(subject => element("div", { class: "puzzle-row" },
+          element("span", {}, subject),
+          some.filter(move => move.subject === subject).map(({ action, choice }) =>
+            button(action, () => this.#make(choice), { "aria-label": `${subject}: ${action}`, "data-choice": choice })))));
+    };
     const isEndAhead = position.flights.length > 0 && graph.moves.some(move => move.kind === "FINISH");
     setChildren(this.#moves,
-      section("Clients", moves.filter(move => move.kind === "REQUEST")),
-      section(`Messages in flight${this.#leftOf(MESSAGE_MOVES)}`, moves.filter(move => MESSAGE_MOVES.includes(move.kind))),
-      section(`Nodes${this.#leftOf(["TIMER", "CRASH"])}`, moves.filter(move => ["TIMER", "CRASH"].includes(move.kind))),
-      section("The judge", moves.filter(move => move.kind === "FINISH")),
-      isEndAhead && element("p", { class: "puzzle-heading" }, "You can end the run once no message is in flight."),
-      position.verdict !== null && button("Now try the solution", () => this.#go(SOLUTION, []), { class: "puzzle-onward" }));
+      section("Clients", ["REQUEST"]),
+      section("Messages in flight", MESSAGE_MOVES),
+      section("Nodes", NODE_MOVES),
+      section("The judge", ["FINISH"]),
+      isEndAhead && element("p", { class: "puzzle-heading" }, "You can end the run once no message is in flight."));
   }
 
   /**
@@ -169,8 +217,9 @@ class PuzzlePlayer {
    * @param {string[]} kinds
    */
   #leftOf(kinds) {
-    const left = kinds.filter(kind => this.#data.budget[kind] > 0).map(kind =>
-      counted(this.#data.budget[kind] - this.#walk.moves.filter(move => move.kind === kind).length, kind.toLowerCase()));
+    const { budget } = this.#design.setup;
+    const left = kinds.filter(kind => budget[kind] > 0).map(kind =>
+      counted(budget[kind] - this.#walk.moves.filter(move => move.kind === kind).length, kind.toLowerCase()));
     return left.length === 0 ? "" : ` (left: ${left.join(", ")})`;
   }
 
@@ -179,64 +228,114 @@ class PuzzlePlayer {
     const { moves, position: { verdict, next } } = this.#walk;
     const last = moves.at(-1);
     setChildren(this.#status,
-      verdict && element("div", { class: "puzzle-verdict" },
-        element("p", {}, element("b", {}, `In ${counted(moves.length, "move")}, you broke this rule: `), withCode(verdict.rule)),
-        element("p", {}, "The judge: ", verdict.evidence)),
-      verdict && element("p", { class: "puzzle-heading" }, "To share these moves, copy this page's address."),
+      verdict && this.#winNotice(verdict),
+      this.#isRevealed && this.#solutionNotice(),
       !verdict && next.length === 0 && element("p", { class: "puzzle-note" }, "The run is over, and the rule holds. Undo, or start again."),
       note !== "" && element("p", { class: "puzzle-note" }, withCode(note)),
-      last !== undefined && element("p", { class: "puzzle-heading" }, `Move ${moves.length}: ${last.action} (${last.subject})`),
+      last !== undefined && element("p", { class: verdict ? "puzzle-spoken" : "puzzle-heading" }, `Move ${moves.length}: ${last.action} (${last.subject})`),
       element("span", { class: "puzzle-spoken" }, this.#describeEffects()));
+  }
+
+  /** @param {PuzzleVerdict} verdict */
+  #winNotice({ story, rule }) {
+    const { explanation } = this.#design;
+    return element("div", { class: "puzzle-verdict" },
+      element("p", {}, element("b", {}, `✓ You win in ${counted(this.#walk.moves.length, "move")}. `),
+        element("span", { class: "puzzle-story" }, withCode(story))),
+      element("details", {}, element("summary", {}, "Which line is at fault?"),
+        explanation !== "" && element("p", {}, withCode(explanation)),
+        element("p", {}, "The rule that you broke: ", element("span", { class: "puzzle-rule" }, withCode(plainRule(rule)))),
+        element("p", {}, "To share your moves, copy this page's address.")));
+  }
+
+  #solutionNotice() {
+    const { explanation, graph } = this.#design;
+    return element("div", { class: "puzzle-verdict" },
+      element("p", {}, element("b", {}, "✓ This is the solution. "), withCode(explanation)),
+      element("p", {}, `We explored all ${formatCount(graph.positions.length)} positions, and none wins. That proves nothing beyond this budget of moves.`));
   }
 
   /** Says for a screen reader what the last move has changed. */
   #describeEffects() {
-    const { graph, position, visited } = this.#walk;
+    const { graph, position, visited, litLines } = this.#walk;
+    const lines = this.#code.querySelectorAll("code");
     /** @param {"fields" | "flights" | "results"} part */
     const newIn = part => position[part].filter(index => !(visited.at(-2) ?? position)[part].includes(index));
     return [
       ...newIn("fields").map(index => graph.fields[index]).map(field => `${field.server}'s ${field.name} is now ${field.elements}`),
       ...newIn("flights").map(index => `In flight: ${graph.flights[index].name}`),
       ...newIn("results").map(index => graph.results[index]),
+      ...litLines.map(({ index, nodes }) => `${nodes.join(" and ")} ran ${lines[index].textContent}`),
     ].join(". ");
   }
 }
 
 /**
- * The data comes as a script, because a page that was opened from a file may not fetch anything.
- * @param {HTMLElement} frame
- * @param {string} name
+ * Removes AsciiDoc's links and emphasis from a rule of the task.
+ * @param {string} rule
  */
-function loadPuzzle(frame, name) {
-  const script = element("script", { src: `puzzle-${name}.js` });
-  const fail = () => setChildren(frame, `This puzzle cannot read ${script.getAttribute("src")}. Reload the page to try again.`);
-  script.addEventListener("error", fail);
-  script.addEventListener("puzzle", event => {
-    const data = /** @type {CustomEvent<PuzzleData>} */ (event).detail;
-    if (data.version === PUZZLE_VERSION) {
-      setChildren(frame, new PuzzlePlayer(name, data).elements);
-    } else {
-      fail();
+function plainRule(rule) {
+  return rule.replace(/xref:\S+?\[(.*?)\]/g, "$1").replace(/\b_(.+?)_\b/g, "$1");
+}
+
+/** The place on a page where puzzles are played. It begins with the page's own, and an address can name any other. */
+class PuzzleFrame {
+  element = element("section", { class: "puzzle-player", "aria-label": "Puzzle" }, "Loading the puzzle…");
+  #ownPuzzle;
+  /** @type {HTMLScriptElement | null} the one that was asked for last */
+  #script = null;
+
+  /** @param {string} ownPuzzle */
+  constructor(ownPuzzle) {
+    this.#ownPuzzle = ownPuzzle;
+    const observer = new IntersectionObserver(entries => {
+      if (entries.some(entry => entry.isIntersecting) && this.#script === null) {
+        this.#load(ownPuzzle, null);
+      }
+    }, { rootMargin: "50%" });
+    observer.observe(this.element);
+    addEventListener("hashchange", () => this.followAddress());
+  }
+
+  followAddress() {
+    const oldAddress = { name: this.#ownPuzzle, design: 0, checksum: "of an older format", choices: [] };
+    const address = OLD_PUZZLE_ADDRESS.test(location.hash) ? oldAddress : puzzleAddress();
+    if (address) {
+      this.element.scrollIntoView();
+      this.#load(address.name, address);
     }
-  });
-  document.head.append(script);
+  }
+
+  /**
+   * The data comes as a script, because a page that was opened from a file may not fetch anything.
+   * @param {string} name
+   * @param {PuzzleAddress | null} address
+   */
+  #load(name, address) {
+    const script = element("script", { src: `puzzle-${name}.js` });
+    const fail = () => setChildren(this.element,
+      `This page cannot read the puzzle ${name}. Reload it to try again, or `, element("a", { href: "index.html#levels" }, "choose a level"), ".");
+    script.addEventListener("error", fail);
+    script.addEventListener("puzzle", event => {
+      const data = /** @type {CustomEvent<PuzzleData>} */ (event).detail;
+      if (data.version !== PUZZLE_VERSION) {
+        fail();
+      } else if (script === this.#script) {
+        const player = new PuzzlePlayer(data);
+        setChildren(this.element, player.elements);
+        if (address) {
+          player.follow(address);
+        }
+      }
+    });
+    this.#script = script;
+    document.head.append(script);
+  }
 }
 
 for (const paragraph of document.querySelectorAll("[data-puzzle]")) {
-  const frame = element("section", { class: "puzzle-player", "aria-label": "Puzzle" }, "Loading the puzzle…");
-  paragraph.after(frame);
-  const observer = new IntersectionObserver(entries => {
-    if (entries.some(entry => entry.isIntersecting)) {
-      observer.disconnect();
-      loadPuzzle(frame, paragraph.getAttribute("data-puzzle") ?? "");
-    }
-  }, { rootMargin: "50%" });
-  observer.observe(frame);
-  const revealIfLinked = () => {
-    if (PUZZLE_ADDRESS.test(location.hash)) {
-      frame.scrollIntoView();
-    }
-  };
-  addEventListener("hashchange", revealIfLinked);
-  revealIfLinked();
+  const frame = new PuzzleFrame(paragraph.getAttribute("data-puzzle") ?? "");
+  paragraph.after(frame.element);
+  frame.followAddress();
 }
+solvedLevels.tickList();

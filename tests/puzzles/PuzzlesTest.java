@@ -1,36 +1,137 @@
 package puzzles;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import bench.source.SourceProblem;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import testing.FullRun;
 
-/** Building the book explores the chapters' puzzles, and test-book compares their pages with the simulator. */
+/** Building the book explores the puzzles, and test-book compares their pages with the simulator. */
 class PuzzlesTest {
-    private static final String WRONG = "challenges/variants/3c-flood-once.java";
+    private static final Path ROOT = Path.of("");
+    private static final String WRONG = "challenges/exercises/3c-broadcast.java";
     private static final String CORRECT = "challenges/3c.java";
 
-    private static Board board(String file) throws SourceProblem {
-        return Board.load(new LoseAValue(), Path.of(file));
+    private static final class OneValue extends Puzzle {
+        OneValue(String firstAttempt, String solution) {
+            super("3c", "One value", 2);
+            goal("Lose it.", List.of("lost"));
+            prepare(client("Client", "n0", "broadcast 7"));
+            hold("gossip");
+            allow(1, Move.Kind.DROP);
+            endWithReads("read", "n1");
+            firstAttempt(firstAttempt);
+            solution("Retry", solution);
+        }
     }
 
-    private static String refusalOf(Board board) {
-        return assertThrows(IllegalStateException.class, () -> Puzzles.explore(board, board))
-                .getMessage();
+    private static String refusalOf(Puzzle puzzle) {
+        return assertThrows(IllegalStateException.class, () -> Puzzles.explore(ROOT, puzzle))
+                .getMessage()
+                .replace("docs/puzzles/OneValue.java: ", "");
+    }
+
+    private static Board firstBoardOf(Puzzle puzzle) throws SourceProblem {
+        return new Board(ROOT, puzzle, puzzle, puzzle.designs.getFirst());
     }
 
     @Test
-    void aFirstAttemptMustBeBreakable() throws SourceProblem {
-        assertEquals("no moves break the first attempt", refusalOf(board(CORRECT)));
+    void aFirstAttemptMustBeBreakable() {
+        assertEquals("no moves break 3c.java", refusalOf(new OneValue(CORRECT, CORRECT)));
     }
 
     @Test
-    void aBreakableSolutionIsShownWithTheFewestMoves() throws SourceProblem {
+    void aTemptingRepairMustBeBreakable() {
+        var puzzle = new OneValue(WRONG, CORRECT);
+        puzzle.temptingRepair("Try twice", "docs/puzzles/nodes/3c-second-try.java");
+        assertEquals("no moves break 3c-second-try.java", refusalOf(puzzle));
+    }
+
+    @Test
+    void aBreakableSolutionIsShownWithTheFewestMoves() {
         assertEquals(
-                "these moves break the solution: [n0 → n1 deliver message=7: Drop, n0 → n2 deliver message=7: Drop,"
-                        + " End the run: Wait 10 s, then read]",
-                refusalOf(board(WRONG)));
+                "these moves break the solution: [n0 → n1 gossip values=[7]: Drop, End the run: Wait 10 s, then read]",
+                refusalOf(new OneValue(WRONG, WRONG)));
+    }
+
+    @Test
+    void codeThatIsGoneIsNamed() {
+        var puzzle = new OneValue(WRONG, CORRECT);
+        puzzle.designs.getFirst().code("void renamed(");
+        assertEquals("no line of 3c-broadcast.java begins with \"void renamed(\"", refusalOf(puzzle));
+    }
+
+    @Test
+    void aPreparationThatCannotHappenIsNamed() {
+        var puzzle = new OneValue(WRONG, CORRECT);
+        puzzle.prepare(new Action.Deliver("n0", "n1", "gossip"));
+        assertEquals("no gossip from n0 to n1 is among the waiting messages []", refusalOf(puzzle));
+    }
+
+    @Test
+    void aMoveLightsTheLinesThatChangeAFieldOrSendAMessage() throws SourceProblem {
+        var puzzle = new OneValue(WRONG, CORRECT);
+        puzzle.prepare();
+        puzzle.designs.getFirst().code("on(Broadcast.class", "on(Gossip.class", "private void sendToPeers(");
+        Board board = firstBoardOf(puzzle);
+        List<Move> broadcast = board.summaryAfter(List.of()).moves();
+        assertEquals(
+                List.of(
+                        "[n0] seen.add(request.message());",
+                        "[n0] sendToPeers(new Gossip(List.of(request.message())));",
+                        "[n0] return new BroadcastOk();",
+                        "[n0] send(peer, gossip);"),
+                litLines(board, broadcast));
+        Move deliver = board.summaryAfter(broadcast).moves().getFirst();
+        assertEquals(
+                List.of("[n1] seen.addAll(gossip.values());"), litLines(board, List.of(broadcast.getFirst(), deliver)));
+    }
+
+    private static List<String> litLines(Board board, List<Move> moves) {
+        return board.linesOfLast(moves).stream()
+                .map(lit ->
+                        lit.nodes() + " " + board.code.get(lit.index()).text().strip())
+                .toList();
+    }
+
+    @Test
+    void aReleasedDefinitionIsExploredAsBefore() {
+        Puzzles.PageData page =
+                Puzzles.explore(ROOT, new ReleasedPuzzles.MissAnAdd()).page();
+        List<Exploration.Vertex> positions = page.designs().getFirst().graph().positions();
+        assertEquals(37, positions.size());
+        assertEquals(86, page.designs().getLast().graph().positions().size());
+        assertTrue(positions.stream()
+                .flatMap(position -> position.verdict().stream())
+                .anyMatch(verdict -> verdict.story().endsWith("returned 6; the adds sum to 9")));
+    }
+
+    static Stream<Puzzle> otherReleasedDefinitions() {
+        return Stream.of(
+                new ReleasedPuzzles.LoseAValue(),
+                new ReleasedPuzzles.OvertakeACopy(),
+                new ReleasedPuzzles.SkipAMessage(),
+                new ReleasedPuzzles.SplitTheReplicas(),
+                new ReleasedPuzzles.ElectTwoLeaders(),
+                new ReleasedPuzzles.LoseACommit(),
+                new ReleasedPuzzles.VoteTwice());
+    }
+
+    @FullRun
+    @ParameterizedTest
+    @MethodSource("otherReleasedDefinitions")
+    void aReleasedDefinitionCanStillBeWon(Puzzle puzzle) throws SourceProblem {
+        assertFalse(new Exploration(firstBoardOf(puzzle))
+                .shortestWin()
+                .orElseThrow()
+                .isEmpty());
     }
 }

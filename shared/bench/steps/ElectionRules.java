@@ -3,7 +3,7 @@ package bench.steps;
 import java.util.List;
 
 /** Terms and votes: sections 5.1 and 5.2 of the Raft paper. */
-final class ElectionRules {
+public final class ElectionRules {
     private static final StepRule TERMS_GROW = new StepRule("8a", "A node's term never decreases.")
             .forbids(
                     Step.TermChanged.class,
@@ -18,7 +18,7 @@ final class ElectionRules {
                     step -> "let %s of term %d change its %s"
                             .formatted(step.message().type(), step.messageTerm(), step.what()));
 
-    private static final StepRule ONE_VOTE = new StepRule(
+    public static final StepRule ONE_VOTE = new StepRule(
                     "8a", "A node votes for one candidate per term, and remembers its vote for the whole term.")
             .forbids(
                     Step.Voted.class,
@@ -48,7 +48,7 @@ final class ElectionRules {
                                     step.node().voters(),
                                     step.node().configurations().getLast()));
 
-    private static final StepRule ONE_LEADER = new StepRule(
+    public static final StepRule ONE_LEADER = new StepRule(
                     "8a", "Only the one winner of a term's election acts as leader in that term.")
             .forbids(
                     Step.Elected.class,

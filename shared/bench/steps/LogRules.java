@@ -4,7 +4,7 @@ import java.util.Collections;
 import java.util.List;
 
 /** Replication and commitment: sections 5.3 and 5.4 of the Raft paper. */
-final class LogRules {
+public final class LogRules {
     private static final StepRule UP_TO_DATE = new StepRule(
                     "8b",
                     "A node votes only for a candidate whose log ends in a later term than its own, or in the same"
@@ -128,7 +128,7 @@ final class LogRules {
                                     step.index(),
                                     step.node().log().at(step.index()).term()));
 
-    private static final StepRule SAME_ENTRIES = new StepRule(
+    public static final StepRule SAME_ENTRIES = new StepRule(
                     "8b",
                     "Every node commits and applies the same entries, and only those that a leader has committed.")
             .forbids(

@@ -34,6 +34,10 @@ final class Agreements {
         }
     }
 
+    void forget() {
+        firstDeclarations.clear();
+    }
+
     private static String describe(Declaration declaration, String value) {
         String shown = value.length() > MAX_SHOWN_CHARACTERS ? value.substring(0, MAX_SHOWN_CHARACTERS) + "..." : value;
         return String.format(

@@ -329,6 +329,11 @@ public final class Engine {
         return limits;
     }
 
+    /** Forgets what the nodes have declared so far, so that a step which has been judged already can finish. */
+    public void forgetInvariants() {
+        agreements.forget();
+    }
+
     Agreements agreements() {
         return agreements;
     }

@@ -47,7 +47,7 @@ record SourceTree(Path root) {
         }
         if (relative.startsWith("shared")
                 || relative.startsWith("docs/site")
-                || relative.startsWith("docs/puzzles")
+                || (relative.startsWith("docs/puzzles") && !relative.startsWith("docs/puzzles/nodes"))
                 || relative.startsWith("docs/scenarios")) {
             return Kind.LIBRARY;
         }

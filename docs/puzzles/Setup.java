@@ -1,0 +1,144 @@
+package puzzles;
+
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * The first position of a puzzle, the moves that it allows and what its picture shows. Every position is explored, so
+ * each further choice multiplies the work.
+ */
+class Setup {
+    /** One client, which makes its requests in order. Each is a name and a JSON value, as in {@code play}. */
+    record Caller(String name, String node, List<String> requests) {
+        String fullName() {
+            return name + " at " + node;
+        }
+    }
+
+    final int nodeCount;
+    final List<Caller> callers = new ArrayList<>();
+    final Map<Move.Kind, Integer> budget = new EnumMap<>(Move.Kind.class);
+    final Set<Fields.Derived> derivedFields = EnumSet.noneOf(Fields.Derived.class);
+    String situation = "";
+    List<String> fields = List.of();
+    Wording wording = new Wording(Set.of());
+    Set<String> heldTypes = Set.of();
+    Optional<String> slowDisk = Optional.empty();
+    Predicate<String> mayCrash = _ -> true;
+    List<String> cutLink = List.of();
+    List<Action> preparation = List.of();
+    List<String> opening = List.of();
+    List<Caller> finalReaders = List.of();
+
+    /** Each returns the text on a timer's button, if the reader may fire that timer. */
+    private final List<Function<Action.Timer, Optional<String>>> timerLabels = new ArrayList<>();
+
+    Setup(int nodeCount) {
+        this.nodeCount = nodeCount;
+    }
+
+    /** Tells the reader what has happened so far, and what they control. */
+    final void situation(String sentences) {
+        situation = sentences;
+    }
+
+    /** Names the fields and labels that the picture shows. */
+    final void show(String... names) {
+        fields = List.of(names);
+    }
+
+    final void showAlso(Fields.Derived field) {
+        derivedFields.add(field);
+    }
+
+    /** Leaves out the requests, fields, and properties of messages and values that have these names. */
+    final void hide(String... names) {
+        wording = new Wording(Set.of(names));
+    }
+
+    /** Messages of these types wait for the reader if they are between servers. All others arrive at once. */
+    final void hold(String... types) {
+        heldTypes = Set.of(types);
+    }
+
+    /** From the first position on, the reader decides when this node's syncs finish. */
+    final void holdDisk(String node) {
+        slowDisk = Optional.of(node);
+    }
+
+    /** From the first position on, the link between these two nodes loses every message. */
+    final void cut(String node, String other) {
+        cutLink = List.of(node, other);
+    }
+
+    /** Adds a client, and returns the action in which it makes its next request. */
+    final Action client(String name, String node, String... requests) {
+        callers.add(new Caller(name, node, List.of(requests)));
+        return new Action.Request(callers.getLast());
+    }
+
+    final void allow(int times, Move.Kind kind) {
+        budget.put(kind, times);
+    }
+
+    /** Lets the reader crash this node once. {@link #allow} would let them choose among all nodes. */
+    final void allowCrashOf(String node) {
+        allow(1, Move.Kind.CRASH);
+        mayCrash = node::equals;
+    }
+
+    /** Gives these timers a button. They share the budget for {@link Move.Kind#TIMER}. */
+    final void offer(String label, Action.Timer... timers) {
+        Set<Action.Timer> offered = Set.of(timers);
+        timerLabels.add(timer -> offered.contains(timer) ? Optional.of(label) : Optional.empty());
+    }
+
+    /**
+     * Like {@link #allow} and {@link #offer}, but finds the timers by text.
+     *
+     * @param pattern matches a node and its timer's name, as in {@code n0 electionTimer}
+     * @param label may refer to the pattern's groups
+     */
+    final void allowTimers(int times, String pattern, String label) {
+        allow(times, Move.Kind.TIMER);
+        timerLabels.add(timer -> Optional.of(timer.node() + " " + timer.name())
+                .filter(name -> name.matches(pattern))
+                .map(name -> name.replaceFirst(pattern, label)));
+    }
+
+    /** Leads to the first position. These actions cost nothing, and need not be open to the reader. */
+    final void prepare(Action... actions) {
+        preparation = List.of(actions);
+    }
+
+    /** Like {@link #prepare}, but finds each move by a part of its description. */
+    final void open(String... moves) {
+        opening = List.of(moves);
+    }
+
+    /** The verdict waits for a last move, in which ten seconds pass without faults, and then these nodes are read. */
+    final void endWithReads(String request, String... nodes) {
+        finalReaders = Stream.of(nodes)
+                .map(node -> new Caller("Last client", node, List.of(request)))
+                .toList();
+    }
+
+    final Optional<String> labelOf(Action.Timer timer) {
+        return timerLabels.stream()
+                .flatMap(labels -> labels.apply(timer).stream())
+                .findFirst();
+    }
+
+    final List<String> nodeIds() {
+        return IntStream.range(0, nodeCount).mapToObj(number -> "n" + number).toList();
+    }
+}
