@@ -49,6 +49,7 @@ final class JsonSettings {
                 .addModule(RecordCreation.MODULE)
                 .addModule(new SimpleModule("hidden fields").setSerializerModifier(new HiddenFields()))
                 .addModule(new SimpleModule("optionals").setDeserializers(new EmptyOptionals()))
+                .addModule(new SimpleModule("final fields").setDeserializerModifier(new FinalFields()))
                 .addAbstractTypeResolver(new OrderedSets())
                 .propertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE)
                 .enable(MapperFeature.ALLOW_FINAL_FIELDS_AS_MUTATORS)

@@ -30,8 +30,8 @@
  *
  * <ul>
  *   <li>Records as messages: {@code Bodies}, {@code MessageTypes}, {@code ErrorReply} and {@code ClassCache}.
- *   <li>Jackson's configuration: {@code JsonSettings}, {@code RecordCreation}, {@code EmptyOptionals} and
- *       {@code HiddenFields}.
+ *   <li>Jackson's configuration: {@code JsonSettings}, {@code RecordCreation}, {@code EmptyOptionals},
+ *       {@code FinalFields} and {@code HiddenFields}.
  *   <li>Malformed messages: {@code Misfit}, {@code NullComponent}, {@code Remedies} and {@code RequestLimits}.
  *   <li>What the judge sees when it explains a failure: {@code KernelObserver}, {@code Observers} and
  *       {@code ObservedMapper}.

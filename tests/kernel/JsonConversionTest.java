@@ -10,12 +10,16 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import java.nio.charset.StandardCharsets;
 import java.time.OffsetDateTime;
 import java.time.ZonedDateTime;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.IntSupplier;
 import node.Json;
 import org.junit.jupiter.api.Test;
 import tools.jackson.core.JacksonException;
@@ -82,6 +86,42 @@ class JsonConversionTest {
         GrowSet read = Json.MAPPER.readValue("{\"values\": [702]}", GrowSet.class);
 
         assertEquals(Set.of(702), read.getValues());
+    }
+
+    static final class WithHelpers {
+        public final Comparator<String> order = Comparator.reverseOrder();
+        public final Random random = new Random(7);
+        public final List<IntSupplier> limits = List.of(() -> 3);
+        public final List<String> values = new ArrayList<>();
+    }
+
+    @Test
+    void aFinalFieldThatCannotBeReadKeepsItsInitialValue() {
+        var sent = new WithHelpers();
+        sent.values.add("tea");
+        WithHelpers read = Json.MAPPER.readValue(Json.toText(sent), WithHelpers.class);
+
+        assertEquals(sent.order, read.order);
+        assertEquals(sent.random.nextLong(), read.random.nextLong());
+        assertEquals(3, read.limits.getFirst().getAsInt());
+        assertEquals(List.of("tea"), read.values);
+    }
+
+    static final class WithLocals {
+        private final List<String> hidden = new ArrayList<>();
+        private final transient List<String> marked = new ArrayList<>();
+
+        public List<String> getMarked() {
+            return marked;
+        }
+    }
+
+    @Test
+    void aFinalFieldStaysLocalIfItIsTransientOrHasNoGetter() {
+        WithLocals read = Json.MAPPER.readValue("{\"hidden\": [\"a\"], \"marked\": [\"b\"]}", WithLocals.class);
+
+        assertEquals(List.of(), read.hidden);
+        assertEquals(List.of(), read.getMarked());
     }
 
     @Test
