@@ -6,7 +6,6 @@ import bench.explain.graph.EventGraph;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Something that the kernel did otherwise than the node's author is likely to expect. */
@@ -51,22 +50,22 @@ public final class Pitfall {
     }
 
     /**
-     * Returns a finding that begins with this pitfall. The facts of {@code other} follow, unless they only show what
-     * came of it.
+     * Returns a finding that begins with this pitfall. A changed value may be harmless, so the facts of {@code other}
+     * follow, unless a value did not arrive at all.
      *
      * @param isConfirmed whether {@code other} holds regardless, for example because a re-run has confirmed it
      */
     public Finding before(Finding other, boolean isConfirmed, EventGraph graph) {
-        boolean keepsFacts = certainty != Certainty.CERTAIN && other.cause().isPresent();
-        boolean keepsCause = keepsFacts && isConfirmed;
-        Stream<String> facts = other.statement().lines().filter(line -> keepsFacts && !line.isEmpty());
+        boolean keepsFacts = certainty != Certainty.CERTAIN;
+        boolean keepsCause = keepsFacts && isConfirmed && other.cause().isPresent();
+        String facts = keepsFacts ? other.statement().strip() : "";
         List<Integer> sent = graph.messages().stream()
                 .filter(traced -> message.equals(Optional.of(traced.number())))
                 .map(traced -> traced.sent())
                 .toList();
         return new Finding(
                 keepsCause ? other.cause() : Optional.of(cause),
-                Stream.concat(Stream.of(statement(graph)), facts).collect(Collectors.joining("\n")),
+                statement(graph) + (facts.isEmpty() ? "" : "\nAs a result, or because of a separate bug: " + facts),
                 keepsFacts ? other.events() : List.of(),
                 Stream.concat(sent.stream(), other.culprits().stream().filter(_ -> keepsCause))
                         .toList(),

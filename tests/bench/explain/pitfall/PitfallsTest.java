@@ -14,6 +14,7 @@ import bench.run.Verdict;
 import bench.source.NodeSource;
 import bench.source.Nodes;
 import bench.source.SourceProblem;
+import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import testing.Runs;
 
@@ -37,8 +38,12 @@ class PitfallsTest {
         """;
 
     private static Explanation explain(NodeSource source) throws SourceProblem {
+        return explain(source, TRIAL);
+    }
+
+    private static Explanation explain(NodeSource source, Trial trial) throws SourceProblem {
         Nodes nodes = source.load();
-        Failure failure = Runs.firstFailure(nodes, TRIAL);
+        Failure failure = Runs.firstFailure(nodes, trial);
         return new Investigation(source, nodes, () -> {})
                 .investigate("A.java", failure, "replay")
                 .orElseThrow()
@@ -135,6 +140,44 @@ class PitfallsTest {
 
         assertNotEquals("changed by json", explanation.cause());
         assertFalse(explanation.why().contains("JSON"), explanation.why());
+    }
+
+    @Test
+    void aLostFieldDoesNotHideAnotherBug() throws SourceProblem {
+        var source = new NodeSource(Path.of("A.java"), """
+            import java.util.*; import node.*;
+            class A extends Node {
+                static class Item { public int value; int hops; }
+                record Gossip(Item item) implements Notice {}
+                record Topology() implements Request<TopologyOk> {}
+                record TopologyOk() {}
+                record Broadcast(int message) implements Request<BroadcastOk> {}
+                record BroadcastOk() {}
+                record Read() implements Request<ReadOk> {}
+                record ReadOk(Set<Integer> messages) {}
+                final Set<Integer> seen = new TreeSet<>();
+                A() {
+                    on(Topology.class, request -> new TopologyOk());
+                    on(Read.class, request -> new ReadOk(seen));
+                    on(Gossip.class, gossip -> { gossip.item().hops++; seen.add(gossip.item().value); });
+                    on(Broadcast.class, request -> {
+                        Item item = new Item();
+                        item.value = request.message();
+                        item.hops = 1;
+                        seen.add(item.value);
+                        for (String peer : peers()) {
+                            if (!peer.equals("n2")) send(peer, new Gossip(item));
+                        }
+                        return new BroadcastOk();
+                    });
+                }
+            }
+            """);
+        Explanation explanation = explain(source, Runs.trial("-w broadcast --node-count 3 --rate 10 --time-limit 1"));
+
+        assertContains(explanation.why(), "Gossip.item.hops");
+        assertContains(explanation.why(), "or because of a separate bug");
+        assertContains(explanation.why(), "no message to n2 contained it");
     }
 
     @Test
