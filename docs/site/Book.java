@@ -85,13 +85,18 @@ public final class Book {
                     return USAGE;
                 }
                 case IOException _, UncheckedIOException _ -> {
-                    command.getErr().println("cannot read or write a file: " + problem);
+                    command.getErr().println("cannot read or write a file: " + reason(problem));
                     return IO_ERROR;
                 }
                 default -> throw problem;
             }
             return BROKEN;
         });
+    }
+
+    /** The message of a subclass is often just a path, so its name has to say what went wrong. */
+    private static String reason(Exception problem) {
+        return problem.getClass() == IOException.class ? problem.getMessage() : problem.toString();
     }
 
     /** A mistake on the command line, or a folder that is not ours to write to. */

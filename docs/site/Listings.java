@@ -10,7 +10,8 @@ final class Listings {
     /** The space between a number and what it is of. */
     private static final String UNBROKEN = "(?<=\\b(?:p\\d\\d|max|lag)) (?=\\d)|(?<=\\d) (?=%)";
 
-    private static final String FIGURES = "(?:[\\d.,() -]|p(?=\\d)|max|worst|lag)+";
+    /** A cell with figures, or with the change in one. */
+    private static final String FIGURES = "(?:[\\d.,() -]|p(?=\\d)|max|worst|lag)+|[+-]\\d+\\h%|about the same";
 
     private Listings() {}
 

@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 import org.jsoup.Jsoup;
 import org.jsoup.nodes.Document;
 import org.jsoup.nodes.Element;
+import org.jsoup.nodes.TextNode;
 import org.jsoup.safety.Cleaner;
 import org.jsoup.safety.Safelist;
 import workshop.WorkspaceSearch;
@@ -146,6 +147,9 @@ public final class NotebookSite implements Publication {
         body.select(".admonitionblock > table").forEach(NotebookSite::flattenAdmonition);
         new NotebookData(files, source, name).addTo(body);
         Listings.dress(body);
+        for (TextNode text : body.select("li > p").textNodes()) {
+            text.text(text.getWholeText().replaceAll("(?<=\\d) (?=%)", "\u00a0")); // Keeps "-76 %" on one line.
+        }
         return new Press.Sheet(body.expectFirst("h1").text(), body, List.of(), List.of());
     }
 

@@ -82,6 +82,29 @@ class NotebookSiteTest extends WithPress {
     }
 
     @Test
+    void aChangeIsAlignedAsAFigureAndStaysOnOneLine() throws IOException {
+        write("notebook/3d.adoc", """
+            = 3d
+
+            [options="header"]
+            |===
+            |Version |Verdict |Messages |Availability |Latency
+            |batched |pass |5.74 |100.0 |232
+            |(change) | |-76 % |about the same |+30 %
+            |===
+
+            * Better: -76 %
+            """);
+
+        Document page = page(build(), "3d.html");
+
+        assertEquals(
+                List.of("Messages", "Availability", "Latency"),
+                page.select("th.figures").eachText());
+        assertEquals("Better: -76\u00a0%", page.expectFirst("article li > p").wholeText());
+    }
+
+    @Test
     void showsNoSolutionAndNoRawHtml() throws IOException {
         String solution = "class TheSolution {}";
         Path outside = Files.writeString(folder.resolve("3d.java"), solution);

@@ -77,6 +77,17 @@ class VerbsTest {
         assertEquals(1, told.lines().count(), told);
     }
 
+    @Test
+    void aFullDiskIsReportedWithoutTheNameOfAnException() throws Exception {
+        var err = new StringWriter();
+        var book = Book.commandLine().setErr(new PrintWriter(err));
+
+        book.getExecutionExceptionHandler().handleExecutionException(new IOException("No space left"), book, null);
+
+        assertEquals(
+                "cannot read or write a file: No space left", err.toString().strip());
+    }
+
     @Tag("long")
     @Test
     void aTableThatCannotBePrintedIsAFailure() throws IOException, InterruptedException {

@@ -44,7 +44,7 @@ final class ScoreCommandTest {
         var json = folder.resolve("scores.json");
         var markdown = folder.resolve("scores.md");
         var words = "score --compare 3b,3b-grid --seeds 1 --fault-seeds 1 --json " + json + " --markdown " + markdown;
-        Check.line(words).passesWith("3b-grid against 3b");
+        Check.line(words).passesWith("3b-grid against 3b", "Added faults");
         assertTrue(Files.readString(markdown).contains("## 3b-grid against 3b"));
         assertTrue(Json.MAPPER
                 .readTree(Files.readString(json))

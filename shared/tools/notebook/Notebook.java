@@ -87,7 +87,7 @@ public final class Notebook {
         if (exitCode == ExitCodes.PASS) {
             out.println();
             out.println("Answer the questions on each page. Your text stays when you run this again.");
-            out.println("To see the pages as a site, with plots, run: " + launcher() + " book --notebook");
+            out.println("To see the pages as a site, with plots, run: " + launcher() + " book --notebook --open");
         }
         return exitCode;
     }
@@ -133,7 +133,7 @@ public final class Notebook {
                     + workspace.file(exercise(stage)) + " first.");
         }
         store(stage, reference, versions);
-        var text = new StagePage(workspace.folder(), stage, reference, versions, measured.sweeps(stage.id()));
+        var text = new StagePage(workspace.folder(), exercise(stage), reference, versions, measured.sweeps(stage.id()));
         Path file = page(workspace.folder(), stage);
         boolean hasChanged =
                 new GeneratedPart(file, Markup.ASCIIDOC).write(text.opening(), text.measurements(), text.closing());
@@ -220,11 +220,11 @@ public final class Notebook {
     }
 
     private void writeSummary() {
-        var stages = new LinkedHashMap<Stage, List<Row>>();
+        var stages = new LinkedHashMap<Exercise, List<Row>>();
         for (Stage stage : Stage.ALL) {
             List<Row> rows = Files.exists(page(workspace.folder(), stage)) ? measured.rows(stage) : List.of();
             if (rows.size() > 1) {
-                stages.put(stage, rows);
+                stages.put(exercise(stage), rows);
             }
         }
         if (!stages.isEmpty()) {

@@ -13,6 +13,7 @@ import tools.score.Markup;
 import tools.score.Row;
 import tools.score.Scoring;
 import tools.score.Sweeps;
+import workshop.exercise.Exercise;
 
 /**
  * The text of a stage's page. It has no includes, which GitHub does not follow. {@code book} puts its plots in place of
@@ -20,12 +21,16 @@ import tools.score.Sweeps;
  *
  * @param workspace the workspace's folder
  */
-record StagePage(Path workspace, Stage stage, Row reference, List<Row> versions, List<Sweeps.OfAnswer> sweeps) {
+record StagePage(Path workspace, Exercise exercise, Row reference, List<Row> versions, List<Sweeps.OfAnswer> sweeps) {
     private static final Markup MARKUP = Markup.ASCIIDOC;
+
+    private Stage stage() {
+        return exercise.stage();
+    }
 
     /** Returns what a new page has above the measurements. */
     String opening() {
-        return "= " + stage.id() + ": " + stage.title() + "\n\n"
+        return "= " + exercise.id() + ": " + exercise.title() + "\n\n"
                 + question(designQuestion())
                 + question("What failed first, and why?");
     }
@@ -42,7 +47,7 @@ record StagePage(Path workspace, Stage stage, Row reference, List<Row> versions,
     }
 
     private String designQuestion() {
-        return switch (stage.id().charAt(0)) {
+        return switch (stage().id().charAt(0)) {
             case '2' -> "Why can no two nodes generate the same id?";
             case '3' -> "How does a value reach every node?";
             case '4' -> "Where does the count live, and how stale can a read be?";
@@ -56,14 +61,14 @@ record StagePage(Path workspace, Stage stage, Row reference, List<Row> versions,
 
     String measurements() {
         var comparison = new Comparison(versions, List.of(reference.with("reference", null)), MARKUP);
-        var command = new ArrayList<>(List.of("./jbang", "score", stage.id()));
+        var command = new ArrayList<>(List.of("./jbang", "score", stage().id()));
         versions.forEach(version -> command.add(version.origin().file()));
         var blocks = new ArrayList<>(List.of(
                 comparison.table("Measurements", StagePage::nameCell),
                 comparison.notes(),
                 "// score:plot trade-offs\n",
                 MARKUP.paragraph(Comparison.method(Scoring.QUICK.seeds()) + " The run's options are `+"
-                        + stage.runs().getFirst().arguments() + "+`. To repeat it:"),
+                        + stage().runs().getFirst().arguments() + "+`. To repeat it:"),
                 MARKUP.command(command),
                 comparison.changes().replaceAll("(?m)^== ", "=== ")));
         for (int i = 0; i < sweeps.size(); i++) {

@@ -15,6 +15,7 @@ import tools.measure.kit.Grid;
 import tools.score.Markup;
 import tools.score.Origin;
 import tools.score.Row;
+import workshop.exercise.Exercise;
 import workshop.judge.Figure;
 
 /** The table of all stages, in the workspace's README. */
@@ -60,12 +61,14 @@ record Summary(Path workspace, GeneratedPart part) {
      * @param measured each stage's rows, with the reference first
      * @return whether the file changed
      */
-    boolean write(Map<Stage, List<Row>> measured) {
+    boolean write(Map<Exercise, List<Row>> measured) {
         Markup markup = part.markup();
         var lines = new ArrayList<List<String>>();
-        measured.forEach((stage, rows) -> lines.add(line(stage, rows.getFirst(), best(rows.subList(1, rows.size())))));
+        measured.forEach((exercise, rows) ->
+                lines.add(line(exercise, rows.getFirst(), best(rows.subList(1, rows.size())))));
+        List<Stage> withPage = measured.keySet().stream().map(Exercise::stage).toList();
         List<String> open = Stage.ALL.stream()
-                .filter(stage -> !measured.containsKey(stage))
+                .filter(stage -> !withPage.contains(stage))
                 .map(Stage::id)
                 .toList();
         String content = Markup.join(List.of(
@@ -85,11 +88,12 @@ record Summary(Path workspace, GeneratedPart part) {
         return versions.reversed().stream().min(bestFirst).orElseThrow();
     }
 
-    private List<String> line(Stage stage, Row reference, Row version) {
+    private List<String> line(Exercise exercise, Row reference, Row version) {
         Path readmeFolder = part.file().toAbsolutePath().getParent();
-        Path page = readmeFolder.relativize(Notebook.page(workspace, stage).toAbsolutePath());
+        Path page = readmeFolder.relativize(
+                Notebook.page(workspace, exercise.stage()).toAbsolutePath());
         return List.of(
-                part.markup().link(Origin.withSlashes(page), stage.id()) + " " + stage.title(),
+                part.markup().link(Origin.withSlashes(page), exercise.id()) + " " + exercise.title(),
                 part.markup().literal(version.name()),
                 Row.verdictCell(version.verdict(), version.problem()),
                 messages(version),

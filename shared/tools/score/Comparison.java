@@ -1,6 +1,7 @@
 package tools.score;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -106,32 +107,37 @@ public record Comparison(List<Row> versions, List<Row> others, Markup markup) {
         return tried == 0 ? "not tried" : row.survived().size() + " of " + tried;
     }
 
-    /** Names the anomalies and the faults, for which the table has no room. */
+    /** Names the anomalies and the faults, for which the table has no room. Versions with the same note share a line. */
     public String notes() {
-        var items = new ArrayList<String>();
+        var namesByNote = new LinkedHashMap<String, List<String>>();
         for (Row row : rows()) {
             var notes = new ArrayList<String>();
             if (!row.isRight()) {
                 notes.add(Row.verdictCell(row.verdict(), row.problem()));
             }
             if (!row.failedUnder().isEmpty()) {
-                notes.add("fails under " + String.join(", ", row.failedUnder()));
+                notes.add("fails with added faults: " + String.join(", ", row.failedUnder()));
             }
             if (row.ranAsProcesses()) {
-                notes.add("ran as processes in real time, so its figures vary from run to run");
+                notes.add("ran as processes in real time, so the figures vary from run to run");
             }
             if (!notes.isEmpty()) {
-                items.add(markup.literal(row.name()) + ": " + String.join("; ", notes));
+                namesByNote
+                        .computeIfAbsent(String.join("; ", notes), _ -> new ArrayList<>())
+                        .add(markup.literal(row.name()));
             }
         }
-        return markup.list(items);
+        return markup.list(namesByNote.entrySet().stream()
+                .map(note -> String.join(", ", note.getValue()) + ": " + note.getKey())
+                .toList());
     }
 
     /** Says how the figures were measured. */
     public static String method(int seeds) {
         return "Figures are from the stage's first official run, with " + seedCount(seeds)
                 + ". \"About the same\" means that the seeds disagree about the direction, or that the change is too"
-                + " small to show. Each fault is added to the stage's last run, and counts only if it had an effect.";
+                + " small to show. Each fault is added to the stage's last run, and counts only if it had an effect."
+                + " Added faults do not change the verdict. To try one, give check an option such as --faults crash.";
     }
 
     static String seedCount(int seeds) {

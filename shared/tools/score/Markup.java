@@ -78,7 +78,7 @@ public enum Markup {
     /** Returns a command that the reader can copy. */
     public String command(List<String> words) {
         String line = Excerpt.escaped(Shell.line(words));
-        return this == ASCIIDOC ? "----\n" + line + "\n----\n" : "    " + line + "\n";
+        return this == ASCIIDOC ? "[source,shell]\n----\n" + line + "\n----\n" : "    " + line + "\n";
     }
 
     /** Returns a table under its heading. */

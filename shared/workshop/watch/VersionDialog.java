@@ -41,7 +41,8 @@ final class VersionDialog {
     }
 
     private void askForName(Snapshot snapshot, String prompt) {
-        screen.askForText(prompt, name -> {
+        screen.askForText(prompt, typed -> {
+            String name = typed.replaceAll("\\s+", "-");
             Optional<String> objection = snapshot.objectionTo(name);
             if (objection.isPresent()) {
                 askForName(snapshot, objection.get() + " Type another name");

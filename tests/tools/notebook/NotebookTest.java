@@ -82,7 +82,7 @@ class NotebookTest {
                 "|link:../versions/1/a%2B%5Bb%5D%20%7Bc%7D/Stage1.java[a&#43;&#91;b&#93; &#123;c&#125;] |pass",
                 "[Stage1.java] |fail",
                 "|reference |pass",
-                "./jbang score 1 'versions/1/a+[b] {c}/Stage1.java' src/Stage1.java");
+                "[source,shell]\n----\n./jbang score 1 'versions/1/a+[b] {c}/Stage1.java' src/Stage1.java");
         assertTrue(read("README.md").startsWith("# Mine\n"));
         assertContains(read("README.md"), "| [1](notebook/1.adoc) Echo | a&#43;");
         assertFalse(Files.exists(workspace.resolve("README.adoc")));

@@ -94,11 +94,11 @@ class WatchTest {
             Files.writeString(file, EchoNodes.doing("log(\"\\033[2Jcleared\");"));
             terminal.await("Exercise 1 passed", "Yours", "Reference", "Chapter: ", "Press v", "Press n", " 1/");
 
-            terminal.type("vmy job\r");
+            terminal.type("vmy/job\r");
             terminal.await("Type another name");
-            terminal.type("quickk\177\r");
-            terminal.await("Kept as quick", "--compare", "--sweep");
-            assertTrue(Files.readString(folder.resolve("versions/1/quick/Stage1.java"))
+            terminal.type("quick fixx\177\r");
+            terminal.await("Kept as quick-fix", "--compare", "--sweep");
+            assertTrue(Files.readString(folder.resolve("versions/1/quick-fix/Stage1.java"))
                     .contains("cleared"));
 
             terminal.type("o");
