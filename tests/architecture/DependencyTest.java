@@ -300,9 +300,10 @@ class DependencyTest {
         }
     }
 
-    private static final Pattern JDK_AND_JACKSON = Pattern.compile(
-            "com\\.sun\\.net\\.httpserver\\.|com\\.sun\\.source\\.|"
-                + "jdk\\.management\\.|java\\.|javax\\.(tools|lang)\\.|tools\\.jackson\\.|com\\.fasterxml\\.jackson\\.annotation\\.");
+    private static final Pattern JDK_AND_JACKSON =
+            Pattern.compile("com\\.sun\\.net\\.httpserver\\.|com\\.sun\\.source\\.|"
+                    + "jdk\\.management\\.|java\\.|javax\\.(tools|lang)\\.|"
+                    + "tools\\.jackson\\.|com\\.fasterxml\\.jackson\\.annotation\\.");
 
     private static final DescribedPredicate<JavaClass> HAS_RULES = JavaClass.Predicates.resideInAnyPackage(
                     "node..", "kv..", "sim..", "bench..", "cli..", "workshop..", "play..", "brokercheck..", "tools..")
