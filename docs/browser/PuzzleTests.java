@@ -34,7 +34,7 @@ record PuzzleTests(Visitor visitor, Exhibition exhibition, Path root) {
           const valuesIn = field => (field.title ? [field] : all(".cell", field)).map(each => each.title);
           return JSON.stringify({
             moves: all(".puzzle-row button").map(each => each.ariaLabel),
-            arrows: all(".flight:not(.dropped)").length,
+            arrows: new Set(all(".flight:not(.dropped) circle").map(each => each.getAttribute("transform"))).size,
             values: all(".cluster-state [data-field]").flatMap(field => valuesIn(field)
               .map(value => `${field.dataset.node} ${field.dataset.field} ${value.replace("Committed: ", "")}`)).sort(),
             results: all(".puzzle-results li").map(each => each.textContent),
@@ -170,7 +170,7 @@ record PuzzleTests(Visitor visitor, Exhibition exhibition, Path root) {
         require(page.locator("script[src^=puzzle-]").count() == 0, "loads before it is reached");
         page.locator(".puzzle-player").scrollIntoViewIfNeeded();
         pressShowMe(page, 3);
-        require(page.textContent(".puzzle-onward").contains("3c-bug"), "does not warn of the exercise's bug");
+        require(page.textContent(".puzzle-onward > :first-child").contains("3c-bug"), "does not warn before it offers");
         page.getByText("Next level: which change repairs this?").click();
         visitor.requireAccessible(page);
         page.getByLabel("Attack: Retry from an outbox").click();
@@ -184,6 +184,7 @@ record PuzzleTests(Visitor visitor, Exhibition exhibition, Path root) {
         require(page.textContent(".puzzle-verdict").contains("proves nothing"), "claims too much for the solution");
         page.getByText("Next level: Miss an add").click();
         page.getByText("Make the final read at n1 miss an add.").waitFor();
+        require(!page.isVisible("[data-puzzle]"), "links to the source of another puzzle");
     }
 
     private void askForHelp(Page page) throws Visitor.Wrong {

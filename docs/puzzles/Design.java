@@ -51,7 +51,7 @@ final class Design {
         return this;
     }
 
-    /** Warns the reader that this design has the bug of a find-the-bug exercise. */
+    /** Warns the reader that this design shows the bug of a find-the-bug exercise, or its fix. */
     Design givesAway(String exercise) {
         spoiledExercise = exercise;
         return this;

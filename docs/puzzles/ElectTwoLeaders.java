@@ -39,8 +39,8 @@ final class ElectTwoLeaders extends Puzzle {
     private static Setup duringAnElection() {
         var setup = new Setup(3);
         setup.situation(
-                "n0 stands for term 1, and both peers have voted, but its link to n2 broke. A node that times out"
-                        + " stands for the next term. Its requests arrive at once.");
+                "Both peers have voted for n0 in term 1, but its link to n2 has broken. A node that times out becomes"
+                        + " a candidate in the next term, and its requests arrive at once.");
         setup.prepare(Timer.election("n0"));
         setup.show("votedFor", "votes");
         setup.cut("n0", "n2");

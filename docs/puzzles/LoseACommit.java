@@ -10,7 +10,7 @@ import puzzles.Action.Timer;
 /** Stage 8b: a leader that lacks a committed entry overwrites it. */
 final class LoseACommit extends Puzzle {
     static final String LEGEND =
-            "In a log, the bold number is the entry's term. An entry without a command is a new" + " leader's no-op.";
+            "In a log, the bold number is the entry's term. An entry without a command is a new leader's no-op.";
 
     LoseACommit() {
         super("8b", "Lose a committed write", 3);

@@ -35,7 +35,8 @@ final class SplitTheReplicas extends Puzzle {
                 .change("void write(", "private void install(")
                 .hint("Which write does a replica keep if neither time is higher?")
                 .explain("`write.time() > current.time()` is false on both replicas if the times are equal, so each"
-                        + " keeps its own write.");
+                        + " keeps its own write.")
+                .givesAway("6b-bug");
     }
 
     private static void addTwoWrites(Setup setup) {

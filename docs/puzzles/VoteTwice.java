@@ -11,8 +11,8 @@ final class VoteTwice extends Puzzle {
         narrate(VoteTwice::tell);
         legend("`persist()` awaits a sync of the disk. A crash may lose whatever has not been synced.");
 
-        situation("n0 and n2 both stand for term 1, and cannot reach each other. Replies arrive at once, and you also"
-                + " control n1's disk.");
+        situation("n0 and n2 are candidates in term 1, and cannot reach each other. Replies arrive at once, and you"
+                + " also control n1's disk.");
         prepare(Timer.election("n0"), Timer.election("n2"));
         show("votedFor");
         hide(

@@ -155,6 +155,10 @@ class WalkEncoder {
     this.data.initialFields = [[NONE, this.#text("role"), [this.#text("FOLLOWER")], false]]; // so that it gets no colour
     this.#moveFlights([...flights.keys()], "RECEIVE");
     this.#moveFlights([], "RECEIVE");
+    const role = fields.find(field => field.name === "role");
+    if (role) {
+      this.#change({ ...role, elements: ["CANDIDATE"] }); // Without candidates, leaders would get their colour.
+    }
     this.#changeFields([], [...fields.keys()]);
     this.#changeFields([...fields.keys()], []);
     this.#changeFields([], start.fields);
@@ -185,13 +189,16 @@ class WalkEncoder {
     const { fields } = this.graph;
     const gone = before.filter(index => !after.includes(index)).map(index => ({ ...fields[index], elements: [], isCollection: false }));
     const added = after.filter(index => !before.includes(index)).map(index => fields[index]);
-    for (const { server, name, elements, isCollection } of [...gone, ...added]) {
-      const texts = elements.map(each => this.#text(each));
-      this.#addEvent("CHANGE", server, this.data.changes.length);
-      this.data.changes.push(isCollection
-        ? [this.#text(name), [], NONE, [[], [...texts.entries()]]]
-        : [this.#text(name), null, texts[0] ?? NONE, null]);
-    }
+    [...gone, ...added].forEach(field => this.#change(field));
+  }
+
+  /** @param {PuzzleField} field */
+  #change({ server, name, elements, isCollection }) {
+    const texts = elements.map(each => this.#text(each));
+    this.#addEvent("CHANGE", server, this.data.changes.length);
+    this.data.changes.push(isCollection
+      ? [this.#text(name), [], NONE, [[], [...texts.entries()]]]
+      : [this.#text(name), null, texts[0] ?? NONE, null]);
   }
 
   /**

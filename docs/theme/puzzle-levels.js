@@ -116,7 +116,10 @@ function onwardOffers(puzzle, finished, offerRepairs) {
   const question = isRepairNext ? "Next level: which change repairs this?" : "Which change repairs this?";
   const repairLabel = tempting.length === 0 ? "Now try the solution" : isSolution ? "Attack another repair" : question;
   const hasRepairs = tempting.length > 0 || !isSolution;
+  // The list of levels leads straight to a repair, so its reader may not have been warned yet.
+  const isSpoilerAhead = finished.kind === "FIRST_ATTEMPT" || designs.some(design => design !== finished && design.spoiledExercise);
   return element("div", { class: "puzzle-onward" },
+    isSpoilerAhead && element("p", { class: "puzzle-spoiler" }, spoilerWarning(puzzle)),
     element("p", {},
       hasRepairs && button(repairLabel, offerRepairs, { class: isRepairNext ? "primary" : "" }),
       element("span", { class: "puzzle-links" },
@@ -125,8 +128,7 @@ function onwardOffers(puzzle, finished, offerRepairs) {
             `${isRepairNext ? "Skip to" : "Next level"}: ${next.title}`)
           : element("a", { href: "index.html#levels" }, "That was the last level. See them all"),
         element("a", { href: `${stage}.html` }, `Read chapter ${stage}`),
-        element("a", { href: "workshop.html" }, "Do the exercise: ", element("code", {}, `./jbang watch ${stage}`)))),
-    finished.kind === "FIRST_ATTEMPT" && element("p", { class: "puzzle-heading" }, spoilerWarning(puzzle)));
+        element("a", { href: "workshop.html" }, "Do the exercise: ", element("code", {}, `./jbang watch ${stage}`)))));
 }
 
 /** @param {PuzzleData} puzzle */

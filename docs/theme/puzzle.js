@@ -99,6 +99,7 @@ class PuzzlePlayer {
     }
     this.#go(choices);
     if (this.#walk.position.verdict) {
+      this.#onward.scrollIntoView({ block: "nearest" });
       this.#status.scrollIntoView({ block: "nearest" });
     }
   }
@@ -281,12 +282,15 @@ function plainRule(rule) {
 /** The place on a page where puzzles are played. It begins with the page's own, and an address can name any other. */
 class PuzzleFrame {
   element = element("section", { class: "puzzle-player", "aria-label": "Puzzle" }, "Loading the puzzle…");
+  #introduction;
   #ownPuzzle;
   /** @type {HTMLScriptElement | null} the one that was asked for last */
   #script = null;
 
-  /** @param {string} ownPuzzle */
-  constructor(ownPuzzle) {
+  /** @param {Element} introduction the paragraph that names the page's own puzzle, and links to its source */
+  constructor(introduction) {
+    const ownPuzzle = introduction.getAttribute("data-puzzle") ?? "";
+    this.#introduction = introduction;
     this.#ownPuzzle = ownPuzzle;
     const observer = new IntersectionObserver(entries => {
       if (entries.some(entry => entry.isIntersecting) && this.#script === null) {
@@ -301,6 +305,7 @@ class PuzzleFrame {
     const oldAddress = { name: this.#ownPuzzle, design: 0, checksum: "of an older format", choices: [] };
     const address = OLD_PUZZLE_ADDRESS.test(location.hash) ? oldAddress : puzzleAddress();
     if (address) {
+      this.#introduction.toggleAttribute("hidden", address.name !== this.#ownPuzzle);
       this.element.scrollIntoView();
       this.#load(address.name, address);
     }
@@ -334,7 +339,7 @@ class PuzzleFrame {
 }
 
 for (const paragraph of document.querySelectorAll("[data-puzzle]")) {
-  const frame = new PuzzleFrame(paragraph.getAttribute("data-puzzle") ?? "");
+  const frame = new PuzzleFrame(paragraph);
   paragraph.after(frame.element);
   frame.followAddress();
 }

@@ -9,6 +9,8 @@ const CLIENT_LABEL_WIDTH = 40;
 const FRAME_CAPTION_LENGTH = 54;
 /** More lines would hide everything else. The nodes' outlines still show the sides of a partition. */
 const MAX_DRAWN_LINKS = 60;
+/** Messages that wait on one link line up at this fraction of its length, so that none hides another. */
+const QUEUE_PITCH = 0.16;
 /** A node has no colour in its initial role. Red is for faults. */
 const ROLE_HUES = [90, 150, 250, 310];
 
@@ -175,10 +177,18 @@ class ClusterMap {
   /** @param {Flight[]} flights */
   drawMessages(flights) {
     const drawn = flights.slice(-MAX_DRAWN_MESSAGES);
+    /** @type {Map<string, number>} how many messages are halfway along each link */
+    const queues = new Map();
     const points = drawn.map(({ id, progress }) => {
       const { from, to } = this.run.messages[id];
       const shownProgress = this.#reducedMotion.matches ? HALFWAY : progress;
-      return pointBetween(this.layout.spot(from, to), this.layout.spot(to, from), shownProgress);
+      let ahead = 0;
+      if (shownProgress === HALFWAY) {
+        const link = `${from} ${to}`;
+        ahead = queues.get(link) ?? 0;
+        queues.set(link, ahead + 1);
+      }
+      return pointBetween(this.layout.spot(from, to), this.layout.spot(to, from), Math.max(0, shownProgress - ahead * QUEUE_PITCH));
     });
     const labels = new MessageLabels(this.#obstacles(), points);
     setChildren(this.#messages, drawn.map(({ id, isDropped }, position) => {
