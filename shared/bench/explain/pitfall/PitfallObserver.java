@@ -70,7 +70,7 @@ final class PitfallObserver implements KernelObserver {
     @Override
     public void read(Object json, Class<?> type, Object value) {
         writes.ofMessage(json).ifPresent(write -> recordsRead.add(write.type().getName()));
-        attempt(() -> writes.find(json, type).ifPresent(write -> {
+        attempt(() -> writeBehind(json, type).ifPresent(write -> {
             if (OwnClasses.isSubtype(write.type(), type)) {
                 Comparison.of(write.content(), snapshots.of(value)).forEach(each -> addDifference(write, each));
             }
@@ -79,7 +79,7 @@ final class PitfallObserver implements KernelObserver {
 
     @Override
     public void failedToRead(Object json, Class<?> type, JacksonException failure, String remedy) {
-        attempt(() -> writes.find(json, type).ifPresent(write -> {
+        attempt(() -> writeBehind(json, type).ifPresent(write -> {
             String path = FailurePath.of(type, failure);
             String fact = write.action() + " " + path + ", and " + readerOf(write) + " could not read it.";
             add(path, aboutJson(Certainty.CERTAIN, fact, remedy, write.number(), Optional.empty()));
@@ -165,6 +165,11 @@ final class PitfallObserver implements KernelObserver {
         if (found.size() < MAX_PITFALLS) {
             found.putIfAbsent(kind, pitfall);
         }
+    }
+
+    /** The judge may read a client's 703 after a node has stored an equal one, but that is not the same value. */
+    private Optional<Write> writeBehind(Object json, Class<?> type) {
+        return writes.find(json, type).filter(write -> !readerOf(write).isEmpty());
     }
 
     private static String readerOf(Write write) {
