@@ -23,6 +23,7 @@ import sim.event.Place;
 import sim.runtime.NodeCode;
 import sim.runtime.NodeEnvironment;
 import tools.jackson.core.JacksonException;
+import tools.jackson.databind.DatabindException;
 import tools.jackson.databind.JsonNode;
 
 /** Collects the pitfalls of one run. It compares each value that is read from JSON with the one that was written. */
@@ -88,7 +89,10 @@ final class PitfallObserver implements KernelObserver {
 
     @Override
     public void failedToWrite(Object value, JacksonException failure, String remedy) {
-        if (!currentNode().isEmpty()) {
+        // Jackson wraps what the value itself throws, as a stale subList does. That is an ordinary uncaught exception.
+        boolean isThrownByValue =
+                failure.getClass() == DatabindException.class && failure.getCause() instanceof RuntimeException;
+        if (!isThrownByValue && !currentNode().isEmpty()) {
             attempt(() -> {
                 String path = FailurePath.of(value.getClass(), failure);
                 String fact = currentNode() + " could not write " + path + " as JSON.";
