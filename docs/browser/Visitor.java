@@ -300,7 +300,7 @@ final class Visitor {
 
     private void copy(Page page) throws Wrong {
         open(page, "3d.html");
-        var listing = page.locator(".listingblock").first();
+        var listing = page.locator(".listingblock:has([data-lang=java])").first();
         var copied = copied(page, listing);
         require(copied.equals(listing.locator("pre code").textContent().stripTrailing() + "\n"), "copies " + copied);
     }
