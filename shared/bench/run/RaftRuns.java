@@ -40,6 +40,11 @@ record RaftRuns() implements StageRuns {
     /** Five nodes have ten minorities, which makes a long failover run. */
     private static final List<Integer> FAILOVER_SIZES = List.of(3, 3, 5);
 
+    /** Every fifth failover run takes out each minority once. The others have fewer turns, each after random faults. */
+    private static final int SEEDS_PER_SWEEP = 5 * CYCLE;
+
+    private static final int DISTURBED_TURNS = 3;
+
     private static final long SEED_OF_LONG_ISOLATION = FIRST_FAILOVER + 2 * CYCLE;
 
     /** Long enough to fill a small disk with entries that are never committed, or with terms. */
@@ -93,11 +98,17 @@ record RaftRuns() implements StageRuns {
         double latencyMillis =
                 isFirst ? official.latencyMillis() : draw.latencyMillis().getAsDouble();
         int minorities = nodes * (nodes / 2); // three single nodes, or ten pairs of five
-        Duration timeLimit = Minorities.endOfTurns(minorities, LONG_OUTAGE);
+        Duration timeLimit = isDisturbed(draw)
+                ? Minorities.endOfDisturbedTurns(DISTURBED_TURNS, LONG_OUTAGE)
+                : Minorities.endOfTurns(minorities, LONG_OUTAGE);
         return failover(
                 draw,
                 official.scaledTo(nodes, 2 * nodes, FAILOVER_RATE, timeLimit)
                         .delayedBy(latencyMillis, LatencyDist.CONSTANT));
+    }
+
+    private static boolean isDisturbed(Draw draw) {
+        return draw.seed() % SEEDS_PER_SWEEP != FIRST_FAILOVER && draw.allowed().contains(Fault.ONE_WAY);
     }
 
     /** The first one has only partitions, because a learner sees it first and processes get no other. */
@@ -105,6 +116,9 @@ record RaftRuns() implements StageRuns {
         Set<Fault> faults =
                 draw.seed() == FIRST_FAILOVER ? EnumSet.of(Fault.PARTITION) : EnumSet.copyOf(draw.allowed());
         faults.retainAll(StressStyle.FAILOVER.essentialFaults());
+        if (isDisturbed(draw)) {
+            faults.add(Fault.ONE_WAY);
+        }
         return draw.official()
                 .with(size.struckBy(false, faults))
                 .with(new Stress(draw.seed(), LONG_OUTAGE, size.timeLimit(), true, StressStyle.FAILOVER));

@@ -8,7 +8,6 @@ import sim.engine.Departure;
 import sim.engine.Engine;
 import sim.engine.Envelope;
 import sim.engine.Network;
-import sim.fault.Act;
 import sim.fault.Chance;
 import sim.fault.Effect;
 import sim.fault.Fault;
@@ -18,7 +17,7 @@ import sim.fault.Fault;
  * other. Every second turn takes one node out of each group, and the others leave one group without a majority.
  */
 public final class GroupOutages implements Network.Interceptor {
-    /** The whole cluster is connected for this long before each turn. */
+    /** No node is out for this long before each turn, except during a {@link Disturbance}. */
     private static final Duration GAP = Duration.ofSeconds(8);
 
     /** Single nodes go out during the gap, this soon after one has got a request, so that they leave work half done. */
@@ -79,6 +78,7 @@ public final class GroupOutages implements Network.Interceptor {
                     .map(group -> group.get(turn / 2 % group.size()))
                     .toList();
             pending = Minorities.effects(kind, watched, nodes);
+            Disturbance.of(context).ifPresent(this::disturbRemainingNodes);
         } else {
             List<String> group = groups.get(turn / 2 % groups.size());
             pending = group.stream()
@@ -92,7 +92,18 @@ public final class GroupOutages implements Network.Interceptor {
         engine.loop().after(lengthNanos, () -> beginTurn(turn + 1));
     }
 
-    /** Only watches, and takes over no message. The first half of the gap is left for recovery from the last turn. */
+    /** Hits one of the nodes that each group is about to depend on, until the earliest moment of the outage. */
+    private void disturbRemainingNodes(Disturbance disturbance) {
+        for (List<String> group : groups) {
+            List<String> remaining =
+                    group.stream().filter(node -> !watched.contains(node)).toList();
+            if (!remaining.isEmpty()) {
+                disturbance.hit(Chance.oneOf(remaining, random), GAP.dividedBy(2), random.nextBoolean());
+            }
+        }
+    }
+
+    /** Only watches, and takes over no message. The first half of the gap is too early for an outage. */
     @Override
     public boolean intercept(Departure departure) {
         long readyNanos = turnEndNanos - context.faults().interval().toNanos() - GAP.toNanos() / 2;
@@ -111,14 +122,7 @@ public final class GroupOutages implements Network.Interceptor {
 
     private void strike() {
         for (Effect effect : pending) {
-            var act = new Act(kind, engine.loop().nanoTime(), effect);
-            if (!context.isOver() && !context.faults().omitted().contains(act)) {
-                context.nemesis().begin(act);
-                engine.loop()
-                        .after(
-                                turnEndNanos - engine.loop().nanoTime(),
-                                () -> context.nemesis().end(act));
-            }
+            context.strike(kind, effect, turnEndNanos - engine.loop().nanoTime());
         }
         pending = List.of();
         watched = List.of();

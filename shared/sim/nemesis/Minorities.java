@@ -8,23 +8,29 @@ import java.util.Set;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 import sim.engine.Engine;
-import sim.fault.Act;
 import sim.fault.Chance;
 import sim.fault.Cut;
 import sim.fault.Effect;
 import sim.fault.Fault;
+import sim.fault.NodeSelector;
 
 /**
  * Takes out one largest minority of the nodes after another. The nodes stand in a ring in random order, and each turn
  * takes the next ones, so a node that has just returned is needed for the next majority. Of five nodes, the second
  * five turns take every other node of the ring, so ten turns cover all pairs.
+ *
+ * <p>In a run with {@linkplain Disturbance disturbances}, one precedes each turn. Most of those turns keep the leader,
+ * because an election resets what the leader believes about its followers, and so repairs many bugs.
  */
 public final class Minorities {
     /** The faults that can take nodes out. */
     public static final Set<Fault> KINDS = Set.of(Fault.PARTITION, Fault.PAUSE, Fault.CRASH);
 
-    /** Lets the whole cluster get going before the first turn. */
-    private static final Duration FIRST_TURN = Duration.ofSeconds(5);
+    /** Lets the whole cluster get going before the first turn, and before each disturbance. */
+    private static final Duration WARM_UP = Duration.ofSeconds(5);
+
+    private static final Duration DISTURBANCE = Duration.ofSeconds(15);
+    private static final double CHANCE_OF_KEEPING_LEADER = 0.75;
 
     private final RecurringFault.Context context;
     private final Engine engine;
@@ -43,29 +49,60 @@ public final class Minorities {
 
     /** Returns the time at which the last of so many turns ends. */
     public static Duration endOfTurns(int turns, Duration outage) {
-        return FIRST_TURN.plus(outage.multipliedBy(turns));
+        return WARM_UP.plus(outage.multipliedBy(turns));
+    }
+
+    /** As {@link #endOfTurns}, for a run with disturbances. */
+    public static Duration endOfDisturbedTurns(int turns, Duration outage) {
+        return WARM_UP.plus(DISTURBANCE).plus(outage).multipliedBy(turns);
     }
 
     void start() {
         if (!kinds.isEmpty()) {
-            engine.loop().after(FIRST_TURN.toNanos(), () -> takeOut(0));
+            engine.loop().after(WARM_UP.toNanos(), this::firstTurn);
         }
     }
 
-    private void takeOut(int turn) {
+    private void firstTurn() {
+        Disturbance.of(context).ifPresentOrElse(disturbance -> disturbedTurn(disturbance, List.of()), () -> turn(0));
+    }
+
+    private void turn(int number) {
         if (context.isOver()) {
             return;
         }
-        Duration outage = context.faults().interval();
-        Fault kind = Chance.oneOf(kinds, random);
-        for (Effect effect : effects(kind, minority(turn), engine.nodeIds())) {
-            var act = new Act(kind, engine.loop().nanoTime(), effect);
-            if (!context.faults().omitted().contains(act)) {
-                context.nemesis().begin(act);
-                engine.loop().after(outage.toNanos(), () -> context.nemesis().end(act));
-            }
+        takeOut(minority(number));
+        long justAfterOutage = context.faults().interval().toNanos() + 1;
+        engine.loop().after(justAfterOutage, () -> turn(number + 1));
+    }
+
+    /** @param returned the last turn's minority, which stays this time, so that no node falls too far behind */
+    private void disturbedTurn(Disturbance disturbance, List<String> returned) {
+        if (context.isOver()) {
+            return;
         }
-        engine.loop().after(outage.toNanos() + 1, () -> takeOut(turn + 1)); // just after this turn's faults have ended
+        boolean keepsLeader = random.nextDouble() < CHANCE_OF_KEEPING_LEADER;
+        List<String> spared =
+                keepsLeader ? engine.labels().select(NodeSelector.all().leader()) : List.of();
+        var others = new ArrayList<>(ring);
+        others.removeAll(spared);
+        Collections.shuffle(others, random);
+        List<String> minority = others.stream()
+                .filter(node -> !returned.contains(node))
+                .limit((ring.size() - 1) / 2)
+                .toList();
+        others.removeAll(minority);
+        others.forEach(node -> disturbance.hit(node, DISTURBANCE, keepsLeader));
+        engine.loop().after(DISTURBANCE.toNanos(), () -> takeOut(minority));
+        Duration length = endOfDisturbedTurns(1, context.faults().interval());
+        engine.loop().after(length.toNanos(), () -> disturbedTurn(disturbance, minority));
+    }
+
+    private void takeOut(List<String> minority) {
+        Fault kind = Chance.oneOf(kinds, random);
+        for (Effect effect : effects(kind, minority, engine.nodeIds())) {
+            context.strike(kind, effect, context.faults().interval().toNanos());
+        }
     }
 
     private List<String> minority(int turn) {

@@ -32,6 +32,15 @@ final class RecurringFault {
                     || engine.loop().nanoTime() >= endNanos
                     || engine.currentNodeIds().isEmpty();
         }
+
+        /** Begins a fault that ends by itself, unless the time for faults is over or the shrinker has left it out. */
+        void strike(Fault kind, Effect effect, long lengthNanos) {
+            var act = new Act(kind, engine.loop().nanoTime(), effect);
+            if (!isOver() && !faults.omitted().contains(act)) {
+                nemesis.begin(act);
+                engine.loop().after(lengthNanos, () -> nemesis.end(act));
+            }
+        }
     }
 
     /** A fault lasts for this fraction of the run, which is sometimes longer than clients wait. */
