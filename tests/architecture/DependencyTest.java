@@ -157,6 +157,7 @@ class DependencyTest {
 
         EXPLAIN_WAITS(
                 "bench.explain.waits",
+                "class node.RpcError",
                 "bench.explain.why",
                 "bench.explain.graph",
                 "bench.explain.finding",

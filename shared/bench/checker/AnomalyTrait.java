@@ -16,7 +16,7 @@ public enum AnomalyTrait {
     ABOUT_PROGRESS,
     /** Its evidence is an operation, although nothing is wrong with a value in it, so no value is followed. */
     NOT_ABOUT_VALUES,
-    /** The cluster made no progress, so the explanation looks for an exchange of messages that repeats. */
+    /** The cluster made no progress, so the explanation looks for a loop or a silence. */
     STALL,
     /** A node confirmed something too early. A step is missing from its code, so no line of a trace is to blame. */
     EARLY_CONFIRMATION,
@@ -27,7 +27,7 @@ public enum AnomalyTrait {
 
     // Generated from the catalogue by WRITE_ANOMALIES=1 ./jbang test AnomalyCatalogTest; do not edit
     private static final Map<String, List<AnomalyTrait>> BY_ANOMALY = Map.ofEntries(
-            entry("unanswered", List.of(ABOUT_PROGRESS, NOT_ABOUT_VALUES)),
+            entry("unanswered", List.of(ABOUT_PROGRESS, NOT_ABOUT_VALUES, STALL)),
             entry("never-read", List.of(NEEDS_FULL_RUN, NOT_ABOUT_VALUES)),
             entry("only-empty-polls", List.of(NEEDS_FULL_RUN)),
             entry("nothing-read", List.of(NEEDS_FULL_RUN)),
@@ -36,13 +36,16 @@ public enum AnomalyTrait {
             entry("no leader", List.of(STALL)),
             entry("unstable leader", List.of(STALL)),
             entry("no failover", List.of(NOT_ABOUT_VALUES, STALL)),
+            entry("members not replaced", List.of(STALL)),
             entry("no catch-up", List.of(EARLY_CONFIRMATION)),
+            entry("stranded shard", List.of(STALL)),
+            entry("locked key", List.of(STALL)),
             entry("false move", List.of(EARLY_CONFIRMATION)),
             entry("needless abort", List.of(STALL)),
             entry("never ok", List.of(NEEDS_FULL_RUN, STALL)),
             entry("malformed answer", List.of(NOT_ABOUT_VALUES)),
             entry("unavailable", List.of(ABOUT_PROGRESS)),
-            entry("mostly unanswered", List.of(NEEDS_FULL_RUN, NOT_ABOUT_VALUES)),
+            entry("mostly unanswered", List.of(NEEDS_FULL_RUN, NOT_ABOUT_VALUES, STALL)),
             entry("unresponsive", List.of(ABOUT_PROGRESS, NOT_ABOUT_VALUES, STALL)),
             entry("out of service", List.of(ABOUT_PROGRESS, NOT_ABOUT_VALUES, STALL)),
             entry("hazard", List.of(FOUND_IN_SOURCE)),

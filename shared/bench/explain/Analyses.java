@@ -9,6 +9,7 @@ import bench.explain.graph.EventGraph;
 import bench.explain.graph.FailedRun;
 import bench.explain.graph.Words;
 import bench.explain.waits.FailedRequests;
+import bench.explain.waits.Stall;
 import bench.run.Symptom;
 import java.util.List;
 import java.util.Optional;
@@ -22,6 +23,7 @@ final class Analyses {
         Optional<Finding> ofInvariant =
                 Symptom.isBrokenInvariant(run.anomaly()) ? BrokenInvariant.analyse(run.graph()) : Optional.empty();
         return ofInvariant
+                .or(() -> Stall.analyse(run))
                 .or(() -> FailedRequests.analyse(run))
                 .or(() -> DataFlow.analyse(run))
                 .orElseGet(() -> new Facts(run.graph()).toFinding(List.of()));
@@ -35,7 +37,11 @@ final class Analyses {
                         Optional.of(Cause.COMPARED_BY_IDENTITY),
                         "%s The comparison%s took two `%s` objects with the value %s to be different."
                                 .formatted(
-                                        finding.statement().lines().findFirst().orElse(""),
+                                        finding.statement()
+                                                .lines()
+                                                .findFirst()
+                                                .filter(_ -> !finding.cause().equals(Optional.of(Cause.LOOP)))
+                                                .orElse(""),
                                         graph.where(first.getKey()),
                                         first.getValue().getClass().getSimpleName(),
                                         Words.quote(first.getValue().toString()))

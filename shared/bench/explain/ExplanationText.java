@@ -3,6 +3,7 @@ package bench.explain;
 import bench.explain.Explanation.Line;
 import bench.explain.Explanation.Shrunk;
 import bench.explain.QuotedLines.Quote;
+import bench.explain.finding.Cause;
 import bench.explain.finding.Cost;
 import bench.explain.graph.Phrases;
 import bench.steps.StepRule;
@@ -15,6 +16,7 @@ import java.util.Map;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Lays an explanation out for a terminal. Only the replay command may be wider than {@link #COLUMNS}. */
 public final class ExplanationText {
@@ -46,8 +48,7 @@ public final class ExplanationText {
         if (explanation.anomaly().equals(StepRule.ANOMALY)) {
             lines.addAll(ruleFirst(explanation, text -> wrapped("  ", text)));
         } else {
-            lines.addAll(timeline(explanation));
-            lines.addAll(diagnosis(explanation, (label, text) -> wrapped("  " + label, text)));
+            lines.addAll(body(explanation, List.of(), (label, text) -> wrapped("  " + label, text)));
         }
         lines.add(command);
         return lines;
@@ -58,10 +59,22 @@ public final class ExplanationText {
         if (explanation.anomaly().equals(StepRule.ANOMALY)) {
             return ruleFirst(explanation, List::of);
         }
-        var lines = new ArrayList<>(timeline(explanation));
-        lines.add("");
-        lines.addAll(diagnosis(explanation, (label, text) -> List.of(label + text)));
-        return lines;
+        return body(explanation, List.of(""), (label, text) -> List.of(label + text));
+    }
+
+    /** What a cluster is stuck on comes first. Any other diagnosis follows the events that it is about. */
+    private static List<String> body(
+            Explanation explanation, List<String> gap, BiFunction<String, String, List<String>> paragraph) {
+        List<String> diagnosis = diagnosis(explanation, paragraph);
+        Stream<List<String>> parts;
+        if (isAboutStall(explanation)) {
+            parts = Stream.of(heading(explanation), gap, diagnosis);
+        } else if (Cause.ENDLESS_WAIT.label().equals(explanation.cause())) {
+            parts = Stream.of(heading(explanation), diagnosis, gap, timeline(explanation));
+        } else {
+            parts = Stream.of(heading(explanation), timeline(explanation), gap, diagnosis);
+        }
+        return parts.flatMap(List::stream).toList();
     }
 
     private static List<String> ruleFirst(Explanation explanation, Function<String, List<String>> paragraph) {
@@ -73,8 +86,14 @@ public final class ExplanationText {
         return lines;
     }
 
+    /** Its statement has a line for each event, so a timeline would only repeat them. */
+    private static boolean isAboutStall(Explanation explanation) {
+        return Cause.LOOP.label().equals(explanation.cause())
+                || Cause.SILENCE.label().equals(explanation.cause());
+    }
+
     private static List<String> timeline(Explanation explanation) {
-        var lines = new ArrayList<>(heading(explanation));
+        var lines = new ArrayList<String>();
         if (explanation.overrun() != null) {
             lines.addAll(costs(explanation.overrun().costs()));
         }
@@ -194,7 +213,7 @@ public final class ExplanationText {
         }
         var shrunk = explanation.shrunk();
         if (shrunk == null) {
-            return "from the messages of the whole run";
+            return isAboutStall(explanation) ? "the cluster is stuck" : "from the messages of the whole run";
         }
         return summary(shrunk, shrunk.operations());
     }

@@ -14,6 +14,7 @@ import bench.explain.graph.Phrases;
 import bench.explain.limits.MissedLimit;
 import bench.explain.pitfall.Pitfall;
 import bench.explain.pitfall.Pitfalls;
+import bench.explain.waits.Stall;
 import bench.run.Failure;
 import bench.run.Outcome;
 import bench.run.Script;
@@ -110,11 +111,34 @@ public final class Investigation {
             return Optional.of(explainLimit(subject, failure, replay));
         }
         var original = failure.outcome().violation().isPresent() ? upToBrokenRule(failure) : withHistory(failure);
+        Optional<Found> stall = explainStall(subject, original, replay);
+        if (stall.isPresent()) {
+            return stall;
+        }
         var shrunk = shrink(original);
         if (replays.isStopped() && shrunk.failure() == original) {
             return Optional.empty();
         }
         return Optional.of(explain(subject, original, shrunk, replay));
+    }
+
+    /** A loop or a silence looks the same in a run of any size, so it needs no shrinking. A flood allows none. */
+    private Optional<Found> explainStall(String subject, Failure failure, String replay) throws SourceProblem {
+        Optional<FailedRun> run =
+                failure.outcome().violation().isPresent() ? Optional.empty() : StallReplay.of(failure, replays);
+        Optional<Finding> finding =
+                Symptom.isFlood(failure.outcome().gravest()) ? run.map(Analyses::of) : run.flatMap(Stall::analyse);
+        if (finding.isEmpty()) {
+            return Optional.empty();
+        }
+        EventGraph graph = run.get().graph();
+        Diagnosis ofStall =
+                diagnose(run.get(), Analyses.withIdentityComparison(graph, finding.get()), Optional.empty(), "");
+        Diagnosis diagnosis = Pitfalls.find(replays, failure.trial(), failure.seed(), graph, false)
+                .map(ofStall::after)
+                .orElse(ofStall);
+        Explanation explanation = diagnosis.explanation(new Heading(subject, failure.seed(), replay, null, null));
+        return Optional.of(new Found(explanation, failure.outcome(), graph.trace(), failure, Optional.empty()));
     }
 
     private Found explainLimit(String subject, Failure failure, String replay) throws SourceProblem {

@@ -30,7 +30,7 @@ public final class Obstacles {
             if (outcome.trace().isPresent()) {
                 return Optional.of("the judge cannot see into a process; see the line above and the node's log");
             }
-            if (Symptom.of(gravest).orElse(null) instanceof Symptom.Runaway) {
+            if (Symptom.of(gravest).orElse(null) instanceof Symptom.Runaway && !Symptom.isFlood(gravest)) {
                 return Optional.of("shrinking would repeat this slow failure many times; see the line above");
             }
             if (Symptom.isFullDisk(gravest)) {

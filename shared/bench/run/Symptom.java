@@ -46,6 +46,11 @@ public sealed interface Symptom {
         return anomaly.evidence().key() instanceof Violation violation ? Optional.of(violation) : Optional.empty();
     }
 
+    /** Whether a node ran away by sending messages. Unlike a busy loop, the beginning of that is quick to replay. */
+    static boolean isFlood(Anomaly anomaly) {
+        return anomaly.evidence().value() instanceof Runaway && anomaly.text().contains(" floods the network");
+    }
+
     static boolean isFullDisk(Anomaly anomaly) {
         return anomaly.evidence().value() instanceof FullDisk;
     }

@@ -37,6 +37,7 @@ public final class Recording implements AutoCloseable {
 
     private final RecordedProgram program;
     private final Trace trace;
+    private final boolean beganLate;
     private final List<Step> steps = new ArrayList<>();
     private final Map<Integer, TaskState> tasks = new HashMap<>();
     private final Map<Integer, Step> causes = new HashMap<>();
@@ -45,13 +46,17 @@ public final class Recording implements AutoCloseable {
     private Map<Integer, List<Step>> byTask;
     private String problem;
     private boolean isBusy;
-    private int event = -1;
+    private boolean keepsStepsWhenFull;
+    private boolean isStopped;
+    private int event;
     private long work;
     private long workAtEvent;
 
     Recording(RecordedProgram program, Trace trace) {
         this.program = program;
         this.trace = trace;
+        this.beganLate = !trace.events().isEmpty();
+        this.event = trace.events().size() - 1;
         trace.leaveStepsTo(this::takeChange);
         trace.subscribe(next -> attempt(() -> observe(next)));
     }
@@ -59,6 +64,25 @@ public final class Recording implements AutoCloseable {
     @Override
     public void close() {
         program.stopRecording();
+    }
+
+    /**
+     * Returns a recording that has room for the next steps, and keeps them when it is full. That is this one, or a new one
+     * if this one is half full.
+     */
+    public Recording focusOnWhatFollows() {
+        Recording focused = this;
+        if (isStopped || steps.size() > MAX_STEPS / 2 || work > MAX_WORK / 2) {
+            abandon(TOO_LONG);
+            focused = program.record(trace);
+        }
+        focused.keepsStepsWhenFull = true;
+        return focused;
+    }
+
+    /** Whether it lacks the beginning or the end of the run. */
+    public boolean isPartial() {
+        return beganLate || isStopped;
     }
 
     /** Returns why the recording is incomplete, and so of no use. */
@@ -106,7 +130,7 @@ public final class Recording implements AutoCloseable {
     }
 
     private boolean takeChange() {
-        boolean hasChanged = heap.hasStateChanged || problem != null || hasGivenCode();
+        boolean hasChanged = heap.hasStateChanged || isPartial() || hasGivenCode();
         heap.hasStateChanged = false;
         return hasChanged;
     }
@@ -122,6 +146,7 @@ public final class Recording implements AutoCloseable {
             }
             case Event.Woke woke ->
                 begin(woke.task(), woke.node()).parent = woke.setBy().orElse(0);
+            case Event.Resumes resumes -> begin(resumes.task(), resumes.node());
             case Event.Sent sent -> messages.sent(sent.message(), sent.content(), runningTask());
             case Event.Awaits _, Event.Declared _ ->
                 Optional.ofNullable(runningTask().invocation()).ifPresent(call -> causes.put(event, call.call));
@@ -146,7 +171,7 @@ public final class Recording implements AutoCloseable {
             return null;
         }
         attempt(() -> entries.enter(program.method(method), parameters, task));
-        return problem == null ? task.frame : null;
+        return isStopped ? null : task.frame;
     }
 
     /** Passes the result of a lambda that ran in a task of its own to the call that waits for it, as in {@code Parallel}. */
@@ -158,7 +183,7 @@ public final class Recording implements AutoCloseable {
     }
 
     void attempt(Runnable recorderCode) {
-        if (problem != null) {
+        if (isStopped) {
             return;
         }
         isBusy = true;
@@ -172,7 +197,8 @@ public final class Recording implements AutoCloseable {
     }
 
     void abandon(String reason) {
-        if (problem == null) {
+        if (!isStopped) {
+            isStopped = true;
             problem = reason;
             steps.clear();
         }
@@ -188,7 +214,11 @@ public final class Recording implements AutoCloseable {
     void spend(int amount) {
         work += amount;
         if (work > MAX_WORK || work - workAtEvent > MAX_WORK_PER_EVENT || steps.size() >= MAX_STEPS) {
-            abandon(TOO_LONG);
+            if (keepsStepsWhenFull) {
+                isStopped = true;
+            } else {
+                abandon(TOO_LONG);
+            }
             throw new CancellationException();
         }
     }

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -34,7 +35,7 @@ public final class Trace implements Recorder {
     private final List<Event> events = new ArrayList<>();
     private final TimerLog timerLog = new TimerLog();
     private final ServiceLog serviceLog = new ServiceLog();
-    private final List<Consumer<Event>> subscribers = new ArrayList<>(List.of(timerLog::observe));
+    private final List<Consumer<Event>> subscribers = new CopyOnWriteArrayList<>(List.of(timerLog::observe));
     private final Set<String> servers = new HashSet<>(); // those that are objects in this JVM
     /** Values looked at in nodes' states; from then on it notes no more changes, since that would take minutes. */
     private static final long MOST_LOOKED = 30_000_000;
@@ -252,7 +253,7 @@ public final class Trace implements Recorder {
 
     @Override
     public void timerSet(String node, NodeTimer timer) {
-        if (looksIntoNodes) {
+        if (mostLooked > 0) {
             timerLog.add(node, timer, clock.getAsLong());
         }
     }

@@ -1,11 +1,13 @@
 package bench.explain;
 
+import cli.Check;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import testing.EditedSolution;
+import testing.FullRun;
 
 /** An explanation does not blame a step merely because the missing value was near it. */
 @Tag("long")
@@ -21,6 +23,24 @@ class RestraintTest {
                 .check(workspace, "--strict --node-count 1 --nemesis= --time-limit 0.1 --seed 1".split(" "))
                 .failsWith("forgotten-write", "n0 had 702, but later")
                 .omits("changed `outbox`");
+    }
+
+    @Test
+    void aSenderIsNotBlamedForMessagesThatOvertookEachOther() {
+        Check.line("check 5c tests/bench/explain/nodes/log-appends-on-arrival.java --rate 5200 --time-limit"
+                        + " 0.0014 --key-count 1 --seed 5")
+                .failsWith("overtook it", "| logOf(copy.key()).add(copy.entry());")
+                .omits("came from");
+    }
+
+    @Test
+    @FullRun
+    void aReadIsNotBlamedForARefusedAppendThatTookEffect() throws IOException {
+        EditedSolution.of("9a")
+                .replacing("RpcError.TIMEOUT, \"shard \"", "RpcError.TEMPORARILY_UNAVAILABLE, \"shard \"")
+                .check(workspace)
+                .failsWith("is definite", "| throw new RpcError(")
+                .omits("came from");
     }
 
     @Test

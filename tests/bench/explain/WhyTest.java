@@ -37,7 +37,7 @@ class WhyTest {
         6a ~ store.putAll(buffer)             ~ if (buffer.size() > 9) store.putAll(buffer) ~ skipped `putAll()`
         8a ~ members().size() / 2 + 1         ~ members().size() / 2                     ~ came from `members().size() / 2`
         8a ~ leader = sender;                 ~ leader = sender; votedFor = null;        ~ `votedFor` (null) was set at line
-        8a ~ votedFor == null ||              ~ votedFor != null &&                      ~ got a refusal for `request_vote`
+        8a ~ votedFor == null ||              ~ votedFor != null &&                      ~ because `votedFor == null`
         """)
     void saysWhatTheSlipDid(String stage, String right, String wrong, String sentence) throws IOException {
         String out = check(stage, right, wrong, stage.equals("6a") ? "--strict" : "");

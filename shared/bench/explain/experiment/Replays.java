@@ -8,6 +8,7 @@ import bench.slice.RecordedProgram;
 import bench.slice.Recording;
 import bench.source.NodeSource;
 import bench.source.SourceProblem;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import node.Loop;
 import node.Node;
@@ -42,6 +43,11 @@ public final class Replays {
         }
     }
 
+    /** Ends the run of {@link #runUnlessStopped} that is in progress. Only a task of that run may call it. */
+    public void endEarly() {
+        optionalRun.after(0, optionalRun::close);
+    }
+
     public boolean isStopped() {
         return stopped;
     }
@@ -61,11 +67,16 @@ public final class Replays {
 
     /** Makes a run in which the nodes report each line that they execute and each change of their state. */
     public Outcome runProbed(Trial trial, long seed, Trace trace) throws SourceProblem {
+        return runProbed(trial, seed, trace, _ -> {});
+    }
+
+    /** @param beforeItBegins gets the run's loop, with which it can end the run early */
+    public Outcome runProbed(Trial trial, long seed, Trace trace, Consumer<Loop> beforeItBegins) throws SourceProblem {
         if (probedNodes == null) {
             probedNodes = source.loadProbed();
         }
         afterEachRun.run();
-        return Simulation.run(probedNodes, trial.workload(), trial, seed, trace);
+        return Simulation.run(probedNodes, trial.workload(), trial, seed, trace, beforeItBegins);
     }
 
     /**

@@ -75,6 +75,10 @@ public enum Cause {
             always("Check what is meant to end the wait, and that it can happen while this task waits."),
             with(Topic.RETRY, "A retry needs fresh inputs."),
             with(Topic.EXCEPTION, "A task that throws must still wake the tasks that wait for it.")),
+    LOOP(Premise.NONE, always("Each turn must change what the next one depends on. Which line should do that?")),
+    SILENCE(
+            Premise.NONE,
+            always("When no message arrives, only a timer can make a node act. Which line should start it?")),
     EXCESS_MESSAGES(
             Premise.NONE,
             always("Send each value to each node once, and several values per message."),

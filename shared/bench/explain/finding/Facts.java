@@ -68,6 +68,10 @@ public final class Facts {
         return this;
     }
 
+    public boolean isBecause(Cause pattern) {
+        return cause == pattern;
+    }
+
     /** Shows an event, unless it is part of the start-up. */
     public Facts show(int event) {
         if (graph.nanos(event) >= 0) {

@@ -8,6 +8,7 @@ import bench.explain.graph.EventGraph;
 import bench.explain.graph.FailedRun;
 import bench.explain.graph.TracedMessage;
 import bench.explain.graph.Words;
+import bench.explain.why.Overtaking;
 import bench.explain.why.Why;
 import java.util.ArrayList;
 import java.util.List;
@@ -72,6 +73,7 @@ public final class DataFlow {
         boolean isAboutAbsence = witness instanceof Witness.Missing || witness instanceof Witness.Diverged;
         var why = new Why(run.graph(), facts);
         boolean isExplained = facts.hasDetails()
+                || witness instanceof Witness.Miscomputed && reportPattern(run.graph(), witness.reply(), facts)
                 || why.checkedThenActed(run.evidence().stream()
                         .flatMap(each -> each.reply().stream())
                         .toList());
@@ -88,6 +90,11 @@ public final class DataFlow {
         read.showLastCalls(facts);
         facts.show(read.end());
         return facts.toFinding(culprits(run.graph(), facts.firstEvent().orElseThrow(), read.end()));
+    }
+
+    /** Returns whether a known pattern explains the reply, so that the correct lines that computed it can be left out. */
+    private static boolean reportPattern(EventGraph graph, TracedMessage reply, Facts facts) {
+        return RefusedText.report(graph, reply, facts) || Overtaking.report(graph, reply, facts);
     }
 
     /** Returns the replies that contradict each other. */

@@ -86,7 +86,8 @@ record MissingValue(
     }
 
     private void rejected(TracedMessage attempt) {
-        facts.say(attempt.src() + " sent " + value + " to " + Memory.keyOf(attempt) + ", but the store never held it")
+        facts.say(attempt.src() + " sent " + value + " to " + Memory.keyOf(attempt)
+                        + memory.graph().where(attempt.sent()) + ", but the store never held it")
                 .show(attempt.sent());
         if (value.request().replies().stream().anyMatch(reply -> !reply.isError())) {
             facts.say(Words.name(value.request()) + " was acknowledged anyway").because(Cause.WRONG_OUTCOME);

@@ -199,6 +199,21 @@ public final class EventGraph {
         return attribution.handlerOf(request).equals(Optional.of(task));
     }
 
+    /** Returns the messages that a task sent, in order. */
+    public List<TracedMessage> sentBy(TracedTask task) {
+        return task.events().stream()
+                .filter(id -> event(id) instanceof Event.Sent)
+                .flatMap(id -> messageOf(id).stream())
+                .toList();
+    }
+
+    /** Returns the event at which a task ended with an exception. */
+    public Optional<Integer> exceptionOf(TracedTask task) {
+        return task.events().stream()
+                .filter(id -> event(id) instanceof Event.Threw)
+                .findFirst();
+    }
+
     /** Returns all tasks, in the order in which they started. */
     public List<TracedTask> tasks() {
         return List.copyOf(tasks.values());

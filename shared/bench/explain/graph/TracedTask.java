@@ -47,6 +47,11 @@ public final class TracedTask {
         return message;
     }
 
+    /** Returns the task that scheduled it. */
+    public Optional<TracedTask> parent() {
+        return setBy;
+    }
+
     /** Returns whether this is {@code other}, or a task that {@code other} started directly or indirectly. */
     public boolean descendsFrom(TracedTask other) {
         return Stream.iterate(this, Objects::nonNull, task -> task.setBy.orElse(null))

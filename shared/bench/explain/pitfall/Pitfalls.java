@@ -25,7 +25,7 @@ public final class Pitfalls {
      */
     public static Optional<Pitfall> find(
             Replays replays, Trial trial, long seed, EventGraph graph, boolean isUnexplained) {
-        return observe(replays, trial, seed).stream()
+        return observe(replays, trial, seed, graph.size()).stream()
                 .filter(pitfall -> switch (pitfall.certainty()) {
                     case CERTAIN, LIKELY -> true;
                     case POSSIBLE -> isUnexplained || hasFailedCast(graph);
@@ -37,10 +37,16 @@ public final class Pitfalls {
                 .min(Comparator.comparing(Pitfall::certainty));
     }
 
-    private static List<Pitfall> observe(Replays replays, Trial trial, long seed) {
+    /** @param events how far the explained run was traced */
+    private static List<Pitfall> observe(Replays replays, Trial trial, long seed, int events) {
         var trace = Trace.withoutLines(0);
         var observer = new PitfallObserver();
         trace.subscribe(observer::observe);
+        trace.subscribe(_ -> {
+            if (trace.events().size() == events + 1) {
+                replays.endEarly();
+            }
+        });
         try {
             KernelObserver.observe(observer, () -> replays.runUnlessStopped(trial, seed, trace));
             return observer.pitfalls();

@@ -1,6 +1,6 @@
 package bench.explain.waits;
 
-import bench.checker.AnomalyTrait;
+import bench.explain.finding.Cause;
 import bench.explain.finding.Facts;
 import bench.explain.finding.Finding;
 import bench.explain.graph.Endpoints;
@@ -18,13 +18,11 @@ import bench.run.Symptom;
 import bench.workload.AuditVerdict;
 import bench.workload.MembershipWorkload;
 import java.util.Comparator;
-import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import sim.event.Event;
 import sim.event.Undisturbed;
@@ -34,10 +32,7 @@ import sim.event.Undisturbed;
  * threw. This class finds the request or event that the anomaly is about, and {@link RequestChain} follows it.
  */
 public final class FailedRequests {
-    private static final Set<String> SETUP = Set.of("init", "topology");
-
-    /** How far before its evidence a stall is looked at. */
-    private static final long STALL_NANOS = 2_000_000_000;
+    static final Set<String> SETUP = Set.of("init", "topology");
 
     private final FailedRun run;
     private final EventGraph graph;
@@ -60,16 +55,8 @@ public final class FailedRequests {
     }
 
     private void addDetails() {
-        if (AnomalyTrait.STALL.appliesTo(run.anomaly().type())
-                && !run.evidence().isEmpty()) {
-            IntSummaryStatistics ends = run.evidence().stream()
-                    .mapToInt(each -> each.completed().orElse(graph.size() - 1))
-                    .summaryStatistics();
-            long since = graph.nanos(ends.getMin()) - STALL_NANOS;
-            int start = (int) IntStream.range(0, graph.size())
-                    .takeWhile(id -> graph.nanos(id) < since)
-                    .count();
-            RepeatedExchange.report(graph, start, ends.getMax(), facts);
+        if (facts.isBecause(Cause.ENDLESS_WAIT)) {
+            StuckPeriod.of(run).ifPresent(period -> new Silence(period, facts).reportMissingWakeUp());
         }
         facts.firstEvent().filter(_ -> !facts.hasDetails()).ifPresent(new Why(graph, facts)::threw);
     }

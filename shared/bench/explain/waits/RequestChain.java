@@ -173,9 +173,7 @@ final class RequestChain {
     }
 
     private Optional<Integer> exception(TracedTask task, int before) {
-        return task.events().stream()
-                .filter(id -> id < before && graph.event(id) instanceof Event.Threw)
-                .findFirst();
+        return graph.exceptionOf(task).filter(id -> id < before);
     }
 
     /** An {@code RpcError} is intended: a handler throws it to reject a request. */

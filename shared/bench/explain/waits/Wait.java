@@ -37,6 +37,13 @@ record Wait(int start, int end, Optional<Call> call, Optional<TracedTask> wokenB
         return waits;
     }
 
+    /** Returns the await that a task is in at {@code deadline}. */
+    static Optional<Wait> open(EventGraph graph, TracedTask task, int deadline) {
+        return of(graph, task, deadline).stream()
+                .filter(wait -> wait.end() == deadline)
+                .findFirst();
+    }
+
     private static Optional<TracedTask> waker(EventGraph graph, TracedTask task, int start, int resumed) {
         for (int id = resumed - 1; id > start; id--) {
             if (graph.event(id) instanceof Event.Signalled signal && signal.waiter() == task.number()) {

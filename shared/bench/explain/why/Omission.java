@@ -115,7 +115,7 @@ record Omission(Step step, Optional<Fork.Use> skipped) {
         return arguments;
     }
 
-    private boolean endsLoop() {
+    boolean endsLoop() {
         return step.fork().filter(Fork::leavesLoop).isPresent();
     }
 

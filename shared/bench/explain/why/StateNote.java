@@ -19,6 +19,7 @@ record StateNote(String text, List<Step> changes) {
     static Optional<StateNote> of(Step read, StepWords words) {
         // Given code changes state without a record, so no note on its history would be reliable.
         if (words.graph().recording().orElseThrow().hasGivenCode()
+                || words.graph().recording().orElseThrow().isPartial()
                 || !read.touchesState()
                 || read.isChange()
                 || read.is(Kind.PART)

@@ -4,7 +4,6 @@ import bench.checker.Evidence;
 import bench.explain.finding.Facts;
 import bench.explain.graph.EventGraph;
 import bench.explain.graph.TracedMessage;
-import bench.explain.graph.TracedTask;
 import bench.explain.graph.Words;
 import bench.slice.Slice;
 import bench.slice.Step;
@@ -109,21 +108,6 @@ public final class Why {
                 .filter(step -> step.is(Kind.CALL))
                 .forEach(call -> operands.add(call.operands().getLast()));
         derive(operands);
-    }
-
-    /** Explains the last branch at which a task skipped a change. */
-    public void stopped(TracedTask task) {
-        List<Step> steps = graph.recording()
-                .map(recording -> recording.stepsOf(task.number()))
-                .orElse(List.of());
-        steps.reversed().stream()
-                .flatMap(step -> Omission.atBranch(step, Omission.STORES).stream())
-                .findFirst()
-                .ifPresent(omission -> {
-                    Condition condition = Condition.of(omission.step());
-                    facts.detail(omission.skip(words) + ", because " + condition.text(words));
-                    derive(condition.operands());
-                });
     }
 
     /** Returns the operands of the condition. */

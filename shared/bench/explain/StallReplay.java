@@ -1,0 +1,113 @@
+package bench.explain;
+
+import bench.checker.Anomaly;
+import bench.explain.experiment.Replays;
+import bench.explain.graph.EventGraph;
+import bench.explain.graph.FailedRun;
+import bench.explain.waits.Stall;
+import bench.history.History;
+import bench.history.Operation;
+import bench.run.Failure;
+import bench.run.Symptom;
+import bench.slice.Recording;
+import bench.source.SourceProblem;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import node.Loop;
+import sim.event.Event;
+import sim.event.Trace;
+
+/**
+ * Replays a run up to the moment at which it is known to be stuck. The recording begins with the run. If that has
+ * taken too many steps, it begins again shortly before the end, because one turn of a loop is enough.
+ */
+final class StallReplay {
+    /** A loop is found from messages. Only the report shows states. */
+    private static final long MAX_STATE_VALUES = 1_000_000;
+
+    /** A node that keeps sending {@link Stall#FLOOD_MESSAGES} in this time will be stopped for flooding. */
+    private static final long FLOOD_NANOS = 200_000_000;
+
+    /** A handler may give up this long after its client has. */
+    private static final long LATE_REPLY_NANOS = 2_000_000_000L;
+
+    private final Trace trace = new Trace(MAX_STATE_VALUES);
+    private final Optional<Operation<?>> witness;
+    private final Map<String, Deque<Long>> recentSendTimes = new HashMap<>();
+    private Recording recording;
+    private Loop loop;
+    private boolean isNearEnd;
+    private int messagesInFlood;
+
+    private StallReplay(Optional<Operation<?>> witness) {
+        this.witness = witness;
+    }
+
+    /** Returns the traced run, or nothing if the failure is not a stall. */
+    static Optional<FailedRun> of(Failure failure, Replays replays) throws SourceProblem {
+        Anomaly anomaly = failure.outcome().gravest();
+        Optional<Operation<?>> witness =
+                Stall.witness(anomaly, failure.outcome().history());
+        if (witness.isEmpty() && !Symptom.isFlood(anomaly)) {
+            return Optional.empty();
+        }
+        return new StallReplay(witness)
+                .run(failure, replays)
+                .map(graph -> new FailedRun(anomaly, graph, Optional.empty()));
+    }
+
+    /** Returns nothing if the replay went differently, for example because the probes made a busy handler too slow. */
+    private Optional<EventGraph> run(Failure failure, Replays replays) throws SourceProblem {
+        recording = replays.record(trace);
+        trace.subscribe(
+                event -> witness.ifPresentOrElse(operation -> awaitFailure(operation, event), () -> awaitFlood(event)));
+        try {
+            History<?> history = replays.runProbed(failure.trial(), failure.seed(), trace, started -> loop = started)
+                    .history();
+            boolean isFaithful = witness.map(history.operations()::contains).orElse(true);
+            return Optional.of(EventGraph.of(history, trace, Optional.of(recording)))
+                    .filter(_ -> isFaithful);
+        } finally {
+            recording.close();
+        }
+    }
+
+    private void awaitFailure(Operation<?> operation, Event event) {
+        if (!isNearEnd && event.timeNanos() >= Stall.startNanos(operation)) {
+            approachEnd();
+        }
+        if (event instanceof Event.Completed completed
+                && completed.op() == operation.completion().index()) {
+            loop.after(LATE_REPLY_NANOS, loop::close);
+        }
+    }
+
+    private void awaitFlood(Event event) {
+        if (!(event instanceof Event.Sent sent)) {
+            return;
+        }
+        if (isNearEnd) {
+            messagesInFlood++;
+            if (messagesInFlood == Stall.FLOOD_MESSAGES) {
+                loop.after(0, loop::close);
+            }
+            return;
+        }
+        Deque<Long> times = recentSendTimes.computeIfAbsent(sent.content().src(), _ -> new ArrayDeque<>());
+        times.add(sent.timeNanos());
+        while (times.getFirst() < sent.timeNanos() - FLOOD_NANOS) {
+            times.removeFirst();
+        }
+        if (times.size() >= Stall.FLOOD_MESSAGES) {
+            approachEnd();
+        }
+    }
+
+    private void approachEnd() {
+        isNearEnd = true;
+        recording = recording.focusOnWhatFollows();
+    }
+}

@@ -1,0 +1,188 @@
+package bench.explain.why;
+
+import bench.explain.finding.Facts;
+import bench.explain.graph.EventGraph;
+import bench.explain.graph.TracedMessage;
+import bench.explain.graph.TracedTask;
+import bench.explain.graph.Words;
+import bench.slice.Slice;
+import bench.slice.Step;
+import bench.slice.Step.Kind;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import sim.event.Event;
+import sim.event.Place;
+
+/** Reads from a recording why a turn of a loop achieved nothing. It knows only the node's own code. */
+public final class Reasons {
+    private static final int MAX_SENTENCES = 2;
+
+    /** Earlier branches of a handler mostly check that the message is current. */
+    private static final int LAST_BRANCHES = 3;
+
+    /**
+     * @param clause continues a sentence
+     * @param code the condition without its values, which is the same in every turn
+     * @param inputs the values that decided it
+     */
+    public record Reason(String clause, String code, List<Step> inputs) {}
+
+    private final EventGraph graph;
+    private final StepWords words;
+
+    public Reasons(EventGraph graph) {
+        this.graph = graph;
+        this.words = new StepWords(graph);
+    }
+
+    /** Returns the line that sent a message. For an error, that is the line that threw it. */
+    public Optional<Place> placeOf(TracedMessage message) {
+        return thrownFor(message).flatMap(Step::place).or(message::place);
+    }
+
+    public Optional<Place> lastLineOf(TracedTask task) {
+        return stepsOf(task).reversed().stream()
+                .flatMap(step -> step.place().stream())
+                .findFirst();
+    }
+
+    /** Returns the condition behind an error, or behind a field that is false. */
+    public Optional<Reason> forRefusal(TracedMessage response) {
+        Optional<Step> decision = response.isError() ? thrownFor(response) : falseValueFor(response);
+        return decision.flatMap(Condition::guardOf).map(branch -> reason("", branch));
+    }
+
+    /** Returns the last branch that a task took. */
+    public Optional<Reason> forEnding(TracedTask task) {
+        return stepsOf(task).reversed().stream()
+                .filter(step -> step.is(Kind.BRANCH) && !Condition.isRoutine(step))
+                .findFirst()
+                .map(branch -> reason(" returns", branch));
+    }
+
+    /** Returns each branch at which a task skipped a change or a message. */
+    public List<Reason> forSkipping(TracedTask task) {
+        return omissions(task, Omission.STORES.or(Omission.SENDS))
+                .map(this::reason)
+                .toList();
+    }
+
+    /**
+     * Returns the last branch at which a task skipped a change. It prefers one that tests a field which never moves.
+     *
+     * @param fixed the names under which {@code message} carries such fields
+     */
+    public Optional<Reason> forChangingNothing(TracedTask task, TracedMessage message, List<String> fixed) {
+        List<Step> unmoved = graph.stepAt(message.sent()).stream()
+                .flatMap(body -> body.parts().stream())
+                .filter(part -> fixed.contains(part.location().orElseThrow().key()))
+                .flatMap(part -> part.copies().stream()
+                        .filter(copy -> copy.is(Kind.READ))
+                        .limit(1))
+                .toList();
+        List<Omission> last =
+                omissions(task, Omission.STORES).limit(LAST_BRANCHES).toList();
+        return last.stream()
+                .min(Comparator.comparing(Omission::endsLoop)
+                        .thenComparing(omission -> !tests(omission.step(), unmoved)))
+                .map(this::reason);
+    }
+
+    private static boolean tests(Step branch, List<Step> reads) {
+        return branch.operands().stream()
+                .anyMatch(operand ->
+                        reads.stream().anyMatch(read -> read.location().equals(operand.location())));
+    }
+
+    /** Finds a field that went into a message, and that the task sets to the value that it had then. */
+    public Optional<Reason> forSendingTheSame(TracedTask task, TracedMessage message) {
+        List<Step> inputs =
+                Slice.withinTask(graph.stepAt(message.sent()).map(Step::parts).orElse(List.of()));
+        return stepsOf(task).reversed().stream()
+                .filter(write -> write.is(Kind.WRITE)
+                        && write.scalar().isPresent()
+                        && write.location().isPresent())
+                .filter(write -> inputs.stream()
+                        .anyMatch(read -> read.location().equals(write.location())
+                                && read.scalar().equals(write.scalar())))
+                .findFirst()
+                .map(write -> new Reason(
+                        " sets " + StepWords.target(write) + " to " + StepWords.value(write) + " again"
+                                + words.at(write),
+                        StepWords.code(write),
+                        List.of()));
+    }
+
+    /** Says where the inputs of these reasons came from. */
+    public void derive(List<Reason> reasons, Facts facts) {
+        Derivation.explain(
+                reasons.stream().flatMap(reason -> reason.inputs().stream()).toList(), MAX_SENTENCES, words, facts);
+    }
+
+    /** Returns the {@code throw} statement whose exception has the error's text. */
+    private Optional<Step> thrownFor(TracedMessage error) {
+        Optional<String> text = error.body().path("text").stringValueOpt();
+        return stepsBefore(error)
+                .filter(step -> error.isError()
+                        && step.is(Kind.EXCEPTION)
+                        && step.source().isPresent())
+                .filter(exception -> exception.origin().operands().stream()
+                        .anyMatch(operand -> operand.scalar().equals(text)))
+                .findFirst();
+    }
+
+    /** If given code has sent the response, the value is what one of the node's own methods returned to it. */
+    private Optional<Step> falseValueFor(TracedMessage response) {
+        Stream<Step> fields = graph.stepAt(response.sent()).stream().flatMap(body -> body.parts().stream());
+        List<Step> results =
+                stepsBefore(response).filter(step -> step.is(Kind.RETURN)).toList();
+        return Stream.of(
+                        fields,
+                        results.stream().flatMap(result -> result.parts().stream()),
+                        results.stream().limit(1))
+                .flatMap(values -> values)
+                .filter(value -> value.scalar().equals(Optional.of("false")))
+                .map(Step::origin)
+                .filter(origin -> origin.is(Kind.CONSTANT))
+                .findFirst();
+    }
+
+    /** Returns the steps of a message's sender, and then of the task that woke it, such as one that applied a command. */
+    private Stream<Step> stepsBefore(TracedMessage message) {
+        Stream<TracedTask> wakers = IntStream.iterate(
+                        message.sent(), id -> id >= 0 && graph.nanos(id) == graph.nanos(message.sent()), id -> id - 1)
+                .filter(id -> graph.event(id) instanceof Event.Signalled signal
+                        && graph.task(signal.waiter()).equals(message.sender()))
+                .boxed()
+                .flatMap(id -> graph.taskOf(id).stream());
+        return Stream.concat(message.sender().stream(), wakers)
+                .flatMap(task -> stepsOf(task).reversed().stream())
+                .filter(step -> step.event() < message.sent());
+    }
+
+    private Stream<Omission> omissions(TracedTask task, Predicate<String> wanted) {
+        return stepsOf(task).reversed().stream().flatMap(step -> Omission.atBranch(step, wanted).stream());
+    }
+
+    private Reason reason(Omission omission) {
+        return reason(" skips " + Words.quote(omission.skipped().orElseThrow().name()), omission.step());
+    }
+
+    private Reason reason(String effect, Step branch) {
+        Condition condition = Condition.of(branch);
+        return new Reason(
+                effect + ", because " + condition.text(words),
+                StepWords.code(condition.tests().getLast()),
+                condition.operands());
+    }
+
+    private List<Step> stepsOf(TracedTask task) {
+        return graph.recording()
+                .map(recording -> recording.stepsOf(task.number()))
+                .orElse(List.of());
+    }
+}

@@ -1,0 +1,138 @@
+package bench.explain;
+
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import cli.Check;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import testing.EditedSolution;
+import testing.FullRun;
+
+/** The first lines about a stuck cluster show its loop or its silence. */
+@Tag("long")
+class StallTest {
+    private static final String ECHO_NODE = """
+        import java.time.Duration;
+        import node.*;
+        final class EchoNode extends Node {
+            record Echo(String echo) implements Request<EchoOk> {}
+            record EchoOk(String echo) {}
+            record Gossip(java.util.List<Integer> values) implements Notice {}
+            final kv.Kv<Long> store = new kv.Kv<>(this, kv.Kv.LIN, Long.class);
+            final Condition flushed = new Condition(this); boolean isBusy = true; int flushes;
+            EchoNode() {
+                on(Echo.class, m -> { %s return new EchoOk(m.echo()); });
+                every(Duration.ofMillis(500), () -> { %s });
+                on(Gossip.class, m -> {});
+            }
+            void main() { serve(); }
+        }
+        """;
+
+    @TempDir
+    private Path workspace;
+
+    @Test
+    void aTimerThatIsNeverStartedAgain() throws IOException {
+        Check check = EditedSolution.of("8a")
+                .replacing("resetElectionTimer(); // If the vote is split, the next term begins.", "")
+                .check(workspace);
+        assertBegins(check, "nothing unless a client asks", "`electionTimer` last fired", "never started again");
+    }
+
+    @Test
+    void aFloodOfRetries() throws IOException {
+        Check check = echo("while (!store.cas(\"k\", 7L, 8L)) {}", "", "--node-count 1 --concurrency 30 --rate 300");
+        check.failsWith("floods the network");
+        assertBegins(check, "n0 and lin-kv repeat this", "`cas k: 7 → 8` at line 10", "error 20");
+    }
+
+    @Test
+    void aHandlerThatAwaitsAnIdleTimer() throws IOException {
+        Check check = echo("flushed.await(() -> flushes > 0);", "if (!isBusy) flushes++;", "--node-count 1");
+        assertBegins(check, "at line 10, and nothing ended that wait", "because `isBusy` at line 11");
+    }
+
+    @Test
+    void gossipIsNotBlamedForAnException() throws IOException {
+        Check check = echo(
+                "flushes /= flushes;",
+                "send(peers().getFirst(), new Gossip(nodes().stream().map(String::length).toList()));",
+                "--node-count 2");
+        check.failsWith("threw ArithmeticException").omits("repeat this");
+    }
+
+    @Test
+    @FullRun
+    void aLeaderThatNeverGoesBack() throws IOException {
+        Check check = EditedSolution.of("8b")
+                .replacing("Math.clamp(reply.conflictIndex(),", "Math.clamp(follower.nextIndex,")
+                .check(workspace, "--seed", "2");
+        assertBegins(check, "repeat this", "because `!log.matches(", "nextIndex` to ");
+    }
+
+    @Test
+    @FullRun
+    void aCommitIndexThatNeverMoves() throws IOException {
+        Check check = EditedSolution.of("8b")
+                .replacing("matchIndexes.get(majority() - 1)", "matchIndexes.getLast()")
+                .check(workspace, "--seed", "4");
+        assertBegins(check, "skips `commitUpTo()`, because `index <= commitIndex`");
+    }
+
+    /** Given code sends the refusal, and the run has too many steps to record them all. */
+    @Test
+    @FullRun
+    void candidatesThatRefuseEachOther() throws IOException {
+        Check check = EditedSolution.of("8b")
+                .replacing("request.lastLogTerm() != log.lastTerm()", "request.lastLogTerm() < log.lastTerm()")
+                .check(workspace, "--seed", "124");
+        assertBegins(check, "vote_granted false", "because `request.lastLog");
+    }
+
+    /** The other follower hides this one, until a failover run takes it out and keeps the leader. */
+    @Test
+    void aFollowerThatIgnoresARepeatedSnapshot() throws IOException {
+        Check check = EditedSolution.of("8d")
+                .replacing(
+                        "if (lastIncludedIndex > commitIndex) {",
+                        "if (lastIncludedIndex <= commitIndex) { return; } else {")
+                .check(workspace, "--seed", "100");
+        check.failsWith("no failover");
+        assertBegins(check, "`install_snapshot", "does not respond", "because `lastIncludedIndex <= commitIndex`");
+    }
+
+    @Test
+    @FullRun
+    void aHandoverThatIsNeverTriedAgain() throws IOException {
+        Check check = EditedSolution.of("9b")
+                .replacing("handovers.remove(next.shard());", "")
+                .check(workspace, "--seed", "2");
+        assertBegins(check, "does not own shard", "because `handovers.contains(");
+    }
+
+    private Check echo(String handler, String timer, String options) throws IOException {
+        Path file = Files.writeString(workspace.resolve("echo.java"), ECHO_NODE.formatted(handler, timer));
+        return Check.line("check -w echo --strict --time-limit 3 --seed 1 " + options, file);
+    }
+
+    private static void assertBegins(Check check, String... texts) {
+        String start = check.out()
+                .lines()
+                .dropWhile(line -> !line.contains("✗"))
+                .skip(1)
+                .limit(5)
+                .map(String::strip)
+                .collect(Collectors.joining(" "));
+        for (String text : texts) {
+            assertTrue(start.contains(text), () -> "missing " + text + " in " + check);
+        }
+        assertFalse(check.out().contains("too many steps"), check::toString);
+    }
+}
