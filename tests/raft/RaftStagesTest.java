@@ -100,7 +100,7 @@ class RaftStagesTest {
     void withoutInvariantsAVoteOfAnEarlierTermIsCaught(@TempDir Path workspace) throws IOException {
         var node = EditedSolution.of("8b")
                 .withoutInvariantsAndHints()
-                .replacing("reply.term() == currentTerm && reply.voteGranted()", "reply.voteGranted()");
+                .replacing("reply.term() == myTerm && reply.voteGranted()", "reply.voteGranted()");
 
         assertFailsWith("was rejected because the key does not exist", node.check(workspace, "--no-story"));
     }

@@ -89,11 +89,19 @@ class StepRulesTest {
     }
 
     @Test
+    @FullRun
+    void aServiceIsForbiddenOutsideStressRunsToo() {
+        Check.line("check 8b tests/gallery/nodes/lin-kv-proxy.java --nemesis= --time-limit 2 --seed 1 --no-story")
+                .failsWith("forbidden service (");
+    }
+
+    @Test
+    @FullRun
     void aNodeWithOtherFieldsIsJudgedByItsReplies() throws IOException {
         EditedSolution.of("8a")
                 .withoutInvariantsAndHints()
                 .check(workspace, "--strict", "--seed", "2")
-                .passesWith("the step rules did not apply, because the nodes lack the starter's field votedFor");
+                .passesWith("the step rules did not apply, because the nodes lack the starter's field currentTerm");
     }
 
     /** With a mutable static field, each node has its own classes, so no two of their records are equal. */

@@ -52,6 +52,11 @@ public record EditedSolution(Path main, Map<Path, String> texts) {
         return changedBy(text -> text.replace(old, replacement));
     }
 
+    /** Replaces every match of a regular expression, of which there must be one. */
+    public EditedSolution replacingAll(String regex, String replacement) {
+        return changedBy(text -> text.replaceAll(regex, replacement));
+    }
+
     public EditedSolution withElectionTimeout(int millis) {
         return replacing("TIMEOUT = Duration.ofMillis(150)", "TIMEOUT = Duration.ofMillis(" + millis + ")");
     }
@@ -60,7 +65,7 @@ public record EditedSolution(Path main, Map<Path, String> texts) {
     public EditedSolution withoutInvariantsAndHints() {
         return changedBy(text -> text.replaceAll("(?m)^ *(invariants\\.agree|assert |hints\\.mark).*$", "")
                 .replaceAll("hints\\.vary\\(\"[^\"]*\", (\\w+), \\d+\\)", "$1")
-                .replace("votedFor", "myVote")); // The step rules need the starter's names.
+                .replace("currentTerm", "myTerm")); // Every step rule needs this name.
     }
 
     private EditedSolution changedBy(UnaryOperator<String> change) {

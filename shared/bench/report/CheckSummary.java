@@ -143,15 +143,17 @@ public record CheckSummary(
                 .toList();
     }
 
-    /** Returns the first remark of each kind, from the runs that did not fail. */
+    /**
+     * Returns the first remark of each kind, from the runs that did not fail. A run that broke a step rule still says
+     * which others did not apply, because the mistake may lie with one of those.
+     */
     private static List<String> remarks(List<Outcome> outcomes) {
         var byKind = new LinkedHashMap<String, String>();
         for (Outcome outcome : outcomes) {
-            if (outcome.verdict() != Verdict.FAIL) {
-                for (String remark : outcome.opinion().remarks()) {
-                    String kind = DETAILS_OF_REMARK.matcher(remark).replaceAll("");
-                    byKind.putIfAbsent(kind, "in seed " + outcome.seed() + ", " + Excerpt.kept(remark));
-                }
+            Outcome shown = outcome.verdict() == Verdict.FAIL ? outcome.withoutRemarks() : outcome;
+            for (String remark : shown.opinion().remarks()) {
+                String kind = DETAILS_OF_REMARK.matcher(remark).replaceAll("");
+                byKind.putIfAbsent(kind, "in seed " + outcome.seed() + ", " + Excerpt.kept(remark));
             }
         }
         return List.copyOf(byKind.values());

@@ -3,6 +3,7 @@ package bench.run;
 import bench.checker.Anomaly;
 import bench.checker.Findings;
 import bench.history.History;
+import bench.steps.StepRule;
 import bench.steps.Violation;
 import java.util.List;
 import java.util.Map;
@@ -125,9 +126,16 @@ public record Outcome(
         return new Outcome(seed, history, narrowed, stats, log, trace, faults);
     }
 
-    /** Returns this run without remarks, and without a reason why it is vacuous. */
+    /**
+     * Returns this run without remarks, and without a reason why it is vacuous. If it broke a step rule, it still says
+     * which others did not apply.
+     */
     public Outcome withoutRemarks() {
-        var bare = new Judge.Opinion(opinion.findings(), opinion.anomalies(), null);
+        List<String> kept = opinion.remarks().stream()
+                .filter(remark ->
+                        StepRule.isNotAppliedRemark(remark) && violation().isPresent())
+                .toList();
+        var bare = new Judge.Opinion(opinion.findings(), opinion.anomalies(), null, kept);
         return new Outcome(seed, history, bare, stats, log, trace, faults);
     }
 

@@ -5,13 +5,13 @@ public final class StepHooks {
     /** Follows one task. Its arguments are objects of the node's own classes. */
     public interface Listener {
         /** The task has assigned one of Raft's fields. A primitive value arrives as a {@code Long}. */
-        default void assigned(String field, Object value) {}
+        default void assigned(Starter field, Object value) {}
 
         /** The task is about to put an entry into its log. This may be called more than once for the entry. */
         default void storing(long index, Object entry) {}
 
-        /** The task has changed some map. */
-        default void changedMap() {}
+        /** The task has changed some map, or something else that may hold a {@code matchIndex}. */
+        default void changedContainer() {}
 
         /** A group's member is about to apply a command. */
         default void applying(Object command) {}
@@ -33,7 +33,7 @@ public final class StepHooks {
         return LISTENER.orElse(NONE);
     }
 
-    public static void assigned(Object value, String field) {
+    public static void assigned(Object value, Starter field) {
         listener().assigned(field, value);
     }
 
@@ -41,8 +41,8 @@ public final class StepHooks {
         listener().storing(index, entry);
     }
 
-    public static void changedMap() {
-        listener().changedMap();
+    public static void changedContainer() {
+        listener().changedContainer();
     }
 
     public static void applying(Object command) {

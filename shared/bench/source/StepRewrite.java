@@ -2,23 +2,25 @@ package bench.source;
 
 import static java.lang.constant.ConstantDescs.CD_Long;
 import static java.lang.constant.ConstantDescs.CD_Object;
-import static java.lang.constant.ConstantDescs.CD_String;
 import static java.lang.constant.ConstantDescs.CD_long;
 import static java.lang.constant.ConstantDescs.CD_void;
 
 import java.lang.classfile.ClassTransform;
 import java.lang.classfile.CodeBuilder;
 import java.lang.classfile.CodeElement;
+import java.lang.classfile.CodeModel;
 import java.lang.classfile.CodeTransform;
 import java.lang.classfile.MethodModel;
 import java.lang.classfile.MethodTransform;
 import java.lang.classfile.Opcode;
 import java.lang.classfile.TypeKind;
+import java.lang.classfile.instruction.ArrayStoreInstruction;
 import java.lang.classfile.instruction.FieldInstruction;
 import java.lang.classfile.instruction.InvokeInstruction;
 import java.lang.classfile.instruction.ReturnInstruction;
 import java.lang.constant.ClassDesc;
 import java.lang.constant.MethodTypeDesc;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 
@@ -28,37 +30,31 @@ import java.util.regex.Pattern;
  */
 final class StepRewrite implements CodeTransform {
     private static final ClassDesc HOOKS = ClassDesc.of(StepHooks.class.getName());
-    private static final Set<String> FIELDS = Set.of(
-            "currentTerm",
-            "votedFor",
-            "role",
-            "leader",
-            "commitIndex",
-            "matchIndex",
-            "lastIncludedIndex",
-            "lastIncludedTerm",
-            "entries",
-            "snapshot");
-    private static final Pattern MAP_CHANGE = Pattern.compile("java/util/\\w*Map\\.(put.*|remove|clear|merge)");
-
-    /** An assertion in {@code putEntry} can end a run before the log's own method is reached. */
-    private static final Pattern STORES =
-            Pattern.compile(".*(RaftLog\\.put|\\.putEntry)\\(JL[^;]*RaftLog\\$Entry;\\)V");
-
-    private static final Pattern APPLIES = Pattern.compile(".*GroupNode\\.applyCommand\\(L[^;]*Command;\\)V");
+    private static final ClassDesc STARTER = ClassDesc.of(Starter.class.getName());
+    private static final Pattern CONTAINER_CHANGE = Pattern.compile(
+            ".*Map\\.(put.*|remove|clear|merge|compute.*|replace.*)|.*List\\.set|.*/Atomic\\w+\\.(set|.*And.*)");
 
     private final boolean storesEntry;
     private final boolean appliesCommand;
     private final boolean isConstructor;
 
-    private StepRewrite(String signature) {
-        storesEntry = STORES.matcher(signature).matches();
+    private StepRewrite(String signature, MethodModel method) {
+        storesEntry = Starter.STORES_ENTRY.matcher(signature).matches() && !comparesTerms(method);
         isConstructor = signature.contains(".<init>(");
-        appliesCommand = APPLIES.matcher(signature).matches();
+        appliesCommand = Starter.APPLIES_COMMAND.matcher(signature).matches();
+    }
+
+    /** Such a method may find that the log has the entry, and then store nothing. */
+    private static boolean comparesTerms(MethodModel method) {
+        return method.code().stream()
+                .flatMap(CodeModel::elementStream)
+                .anyMatch(element -> element instanceof InvokeInstruction invoked
+                        && Starter.TERM_LOOKUPS.contains(invoked.name().stringValue()));
     }
 
     static boolean appliesTo(Set<String> classNames) {
-        return classNames.stream().anyMatch(name -> name.endsWith("$RequestVoteReply"));
+        return Starter.TYPICAL_CLASSES.stream()
+                .anyMatch(typical -> classNames.stream().anyMatch(name -> name.endsWith(typical.className())));
     }
 
     static ClassTransform of(String className) {
@@ -66,7 +62,7 @@ final class StepRewrite implements CodeTransform {
             if (element instanceof MethodModel method) {
                 String signature = className + "." + method.methodName().stringValue()
                         + method.methodType().stringValue();
-                type.transformMethod(method, MethodTransform.transformingCode(new StepRewrite(signature)));
+                type.transformMethod(method, MethodTransform.transformingCode(new StepRewrite(signature, method)));
             } else {
                 type.with(element);
             }
@@ -87,30 +83,42 @@ final class StepRewrite implements CodeTransform {
         if (appliesCommand && element instanceof ReturnInstruction) {
             call(code, "applied");
         }
-        if (element instanceof FieldInstruction field && isWatchedAssignment(field)) {
-            assignAndReport(code, field);
-            return;
+        if (element instanceof FieldInstruction field && isAssignment(field)) {
+            Optional<Starter> name = Starter.watched(field.name().stringValue());
+            if (name.isPresent()) {
+                assignAndReport(code, field, name.get());
+                return;
+            }
         }
         code.with(element);
         if (element instanceof InvokeInstruction invoked) {
             String method =
                     invoked.owner().asInternalName() + "." + invoked.name().stringValue();
-            if (MAP_CHANGE.matcher(method).matches()) {
-                call(code, "changedMap");
+            if (CONTAINER_CHANGE.matcher(method).matches()) {
+                call(code, "changedContainer");
             } else if (appliesCommand && method.equals("java/util/function/Function.apply")) {
                 call(code.dup(), "replied", CD_Object);
             }
+        } else if (mayStoreMatchIndex(element)) {
+            call(code, "changedContainer");
         }
     }
 
-    /** The messages have fields of the same names, which only their constructors assign. */
-    private boolean isWatchedAssignment(FieldInstruction field) {
-        return field.opcode() == Opcode.PUTFIELD
-                && !isConstructor
-                && FIELDS.contains(field.name().stringValue());
+    private boolean mayStoreMatchIndex(CodeElement element) {
+        return switch (element) {
+            case ArrayStoreInstruction store -> store.opcode() == Opcode.LASTORE || store.opcode() == Opcode.IASTORE;
+            case FieldInstruction field ->
+                isAssignment(field) && Starter.isMatchIndex(field.name().stringValue());
+            default -> false;
+        };
     }
 
-    private static void assignAndReport(CodeBuilder code, FieldInstruction field) {
+    /** The messages have fields of the same names, which only their constructors assign. */
+    private boolean isAssignment(FieldInstruction field) {
+        return field.opcode() == Opcode.PUTFIELD && !isConstructor;
+    }
+
+    private static void assignAndReport(CodeBuilder code, FieldInstruction field, Starter name) {
         TypeKind kind = TypeKind.from(field.typeSymbol()).asLoadable();
         if (kind.slotSize() == 2) {
             code.dup2_x1();
@@ -121,7 +129,7 @@ final class StepRewrite implements CodeTransform {
         if (kind != TypeKind.REFERENCE) {
             code.conversion(kind, TypeKind.LONG).invokestatic(CD_Long, "valueOf", MethodTypeDesc.of(CD_Long, CD_long));
         }
-        call(code.loadConstant(field.name().stringValue()), "assigned", CD_Object, CD_String);
+        call(code.getstatic(STARTER, name.name(), STARTER), "assigned", CD_Object, STARTER);
     }
 
     private static void call(CodeBuilder code, String hook, ClassDesc... parameters) {

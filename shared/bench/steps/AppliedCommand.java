@@ -1,5 +1,6 @@
 package bench.steps;
 
+import bench.source.Starter;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -9,11 +10,13 @@ import tools.jackson.databind.JsonNode;
  * What a command did to one shard, in the first member of a group that applied it.
  *
  * @param name that of its record, such as {@code Freeze}
+ * @param type is {@code UNKNOWN} unless the judge can read the command
  * @param reply is absent if the group refused the command
  */
 record AppliedCommand(
         int group,
         String name,
+        Starter type,
         JsonNode request,
         Optional<Reflected> reply,
         ShardState before,
@@ -26,11 +29,11 @@ record AppliedCommand(
     }
 
     boolean isPartOfMove() {
-        return request.path("next").has("number");
+        return request.path(Starter.NEXT.json()).has(Starter.NUMBER.json());
     }
 
     long move() {
-        return request.path("next").path("number").asLong(0);
+        return request.path(Starter.NEXT.json()).path(Starter.NUMBER.json()).asLong(0);
     }
 
     boolean changesData() {
@@ -46,18 +49,18 @@ record AppliedCommand(
     }
 
     boolean servesClient() {
-        return (name.equals("Execute") && reply.isPresent()) || commitsAtOnce() || votesYes();
+        return (type == Starter.EXECUTE && reply.isPresent()) || commitsAtOnce() || votesYes();
     }
 
     /** Returns the id of the command's transaction, or the empty string. */
     String id() {
-        return (request.has("transaction") ? request.path("transaction") : request)
-                .path("id")
+        return (request.has(Starter.TRANSACTION.json()) ? request.path(Starter.TRANSACTION.json()) : request)
+                .path(Starter.ID.json())
                 .asString("");
     }
 
     JsonNode steps() {
-        return request.path("transaction").path("steps");
+        return request.path(Starter.TRANSACTION.json()).path(Starter.STEPS.json());
     }
 
     Transactions.Attempt attempt() {
@@ -65,17 +68,17 @@ record AppliedCommand(
     }
 
     boolean isPartOfCommit() {
-        return after.isOwned() && reply.isPresent() && (name.equals("Prepare") || name.equals("Decide"));
+        return after.isOwned() && reply.isPresent() && (type == Starter.PREPARE || type == Starter.DECIDE);
     }
 
     boolean votesYes() {
-        return name.equals("Prepare")
+        return type == Starter.PREPARE
                 && reply.isPresent()
-                && reply.get().get("yes").as(Boolean.class);
+                && reply.get().get(Starter.YES).as(Boolean.class);
     }
 
     boolean commitsAtOnce() {
-        return name.equals("CommitAtOnce") && reply.isPresent();
+        return type == Starter.COMMIT_AT_ONCE && reply.isPresent();
     }
 
     /** A repeated command admits nothing. */
@@ -119,12 +122,13 @@ record AppliedCommand(
     String describe() {
         String details;
         if (isPartOfMove()) {
-            details = "move " + move() + " to group " + request.path("next").path("owner");
+            details = "move " + move() + " to group "
+                    + request.path(Starter.NEXT.json()).path(Starter.OWNER.json());
         } else if (id().isEmpty()) {
-            JsonNode operation = request.path("command").path("operation");
-            details = operation.path("name").asString("") + " " + operation.path("arguments");
+            JsonNode operation = request.path(Starter.COMMAND.json()).path(Starter.OPERATION.json());
+            details = operation.path(Starter.NAME.json()).asString("") + " " + operation.path(Starter.ARGUMENTS.json());
         } else {
-            details = id() + " " + request.path("proposal").asString("");
+            details = id() + " " + request.path(Starter.PROPOSAL.json()).asString("");
         }
         return name + " shard " + shard() + (details.isBlank() ? "" : ", " + details.strip());
     }
@@ -135,10 +139,10 @@ record AppliedCommand(
         } else if (decides()) {
             return "decides " + decision();
         } else if (changesData() && !votesYes()) {
-            return (name.equals("Delete") ? "deletes " : "changes ") + String.join(", ", before.differences(after));
+            return (type == Starter.DELETE ? "deletes " : "changes ") + String.join(", ", before.differences(after));
         } else if (reply.isEmpty()) {
             return "refused";
-        } else if (name.equals("Prepare")) {
+        } else if (type == Starter.PREPARE) {
             return votesYes() ? "votes yes" : "votes no";
         }
         return servesClient() ? "serves it" : "no change";

@@ -1,5 +1,6 @@
 package bench.steps;
 
+import bench.source.Starter;
 import bench.steps.Violation.Frame;
 import bench.steps.Violation.Note;
 import java.util.ArrayList;
@@ -9,6 +10,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import node.RpcError;
 import sim.engine.Envelope;
@@ -29,6 +31,7 @@ final class CommandSteps {
     private record Proposal(Group group, long index) {}
 
     private final Referee referee;
+    private final Coverage coverage;
     private final Story story;
     private final Transactions transactions = new Transactions();
     private final List<Ownership> ownerships =
@@ -45,11 +48,12 @@ final class CommandSteps {
 
     CommandSteps(Referee referee) {
         this.referee = referee;
+        this.coverage = referee.coverage();
         this.story = referee.story();
     }
 
-    private static List<ShardState> shardsOf(Replica node) {
-        return ShardState.allOf(node.fields());
+    private List<ShardState> shardsOf(Replica node) {
+        return ShardState.allOf(node.fields(), coverage);
     }
 
     private static List<ShardState.Summary> summariesOf(List<ShardState> shards) {
@@ -57,7 +61,7 @@ final class CommandSteps {
     }
 
     private static int groupOf(Replica node) {
-        return node.fields().call("group").as(Integer.class);
+        return node.fields().call(Starter.GROUP).as(Integer.class);
     }
 
     /** Called when a node has started, or may have installed a snapshot. */
@@ -68,15 +72,26 @@ final class CommandSteps {
             shards.stream()
                     .filter(ShardState::isOwned)
                     .forEach(shard -> ownerships.get(shard.number()).takenOverBy(groupOf(node)));
-            if (!Starter.COMMAND_TYPES.containsAll(
-                    node.fields().map("commandHandlers").keySet())) {
-                referee.doWithout(Starter.COMMANDS, "have commands of their own");
-            }
-            if (!Starter.STATE_PARTS.containsAll(node.fields().map("stateParts").keySet())) {
-                referee.doWithout(Starter.UPDATES, "replicate further state");
-            }
+            firstUnknown(node.fields().map(Starter.COMMAND_HANDLERS), CommandSteps::isStarterCommand)
+                    .ifPresent(
+                            name -> coverage.doWithout(Part.COMMANDS, "have commands of their own, such as " + name));
+            firstUnknown(node.fields().map(Starter.STATE_PARTS), Starter.SAVED_STATE_PARTS::contains)
+                    .ifPresent(name -> coverage.doWithout(Part.UPDATES, "replicate further state in " + name));
         }
         compare(node, shards, node.lastApplied(), task);
+    }
+
+    private static Optional<String> firstUnknown(Map<?, ?> byType, Predicate<String> isKnown) {
+        return byType.keySet().stream()
+                .map(Object::toString)
+                .filter(isKnown.negate())
+                .sorted()
+                .findFirst()
+                .map(Starter::classNameOf);
+    }
+
+    private static boolean isStarterCommand(String type) {
+        return Part.ofCommand(Starter.ofType(type)).isPresent();
     }
 
     private void compare(Replica node, List<ShardState> shards, long index, NodeTask task) {
@@ -91,7 +106,7 @@ final class CommandSteps {
     }
 
     void storing(Replica node, long index, NodeTask task) {
-        if (story.isKept() && node.fields().map("commandHandlers").containsKey(task.type())) {
+        if (story.isKept() && node.fields().map(Starter.COMMAND_HANDLERS).containsKey(task.type())) {
             requests.put(new Proposal(node.group(), index), task.envelope());
         }
     }
@@ -103,24 +118,27 @@ final class CommandSteps {
         }
         List<ShardState> shards = shardsOf(node);
         compare(node, shards, node.lastApplied() - 1, task);
-        Reflected operation = command.get("operation");
+        Reflected operation = command.get(Starter.OPERATION);
         running = new Running();
         running.node = node;
-        running.type = operation.text("name");
-        running.request = new Reflected(operation.list("arguments").getFirst()).as(JsonNode.class);
+        running.type = operation.text(Starter.NAME);
+        running.request = new Reflected(operation.list(Starter.ARGUMENTS).getFirst()).as(JsonNode.class);
         running.before =
                 concernedBy(running, shards).stream().map(ShardState::copy).toList();
     }
 
-    private static List<ShardState> concernedBy(Running command, List<ShardState> shards) {
-        JsonNode named = (command.request.has("next") ? command.request.path("next") : command.request).path("shard");
+    private List<ShardState> concernedBy(Running command, List<ShardState> shards) {
+        JsonNode named = (command.request.has(Starter.NEXT.json())
+                        ? command.request.path(Starter.NEXT.json())
+                        : command.request)
+                .path(Starter.SHARD.json());
         int shard = named.asInt(-1);
-        boolean namesOne = Starter.COMMAND_TYPES.contains(command.type) && shard >= 0 && shard < shards.size();
+        boolean namesOne = coverage.command(command.type) != Starter.UNKNOWN && shard >= 0 && shard < shards.size();
         return namesOne ? List.of(shards.get(shard)) : shards;
     }
 
     /** Finds the line at which the command first changed its shard. */
-    void changedMap() {
+    void changedContainer() {
         if (running == null || !running.firstChange.isEmpty()) {
             return;
         }
@@ -136,12 +154,14 @@ final class CommandSteps {
 
     /** A node may declare a decision just before it stores it. A contradiction would end the run there, unexplained. */
     void declaring(String invariant, Object value, NodeTask task) {
-        if (running == null || !invariant.startsWith("decision on ") || !(value instanceof Enum<?> decision)) {
+        if (running == null
+                || !invariant.startsWith(Starter.DECISION_INVARIANT)
+                || !(value instanceof Enum<?> decision)) {
             return;
         }
-        String id = running.request.path("id").asString("");
+        String id = running.request.path(Starter.ID.json()).asString("");
         if (transactions.attempt(id).isDecided()
-                && !transactions.attempt(id).decision().equals(decision.name())) {
+                && !transactions.attempt(id).decision().equalsIgnoreCase(decision.name())) {
             judge(
                     running,
                     shardsOf(running.node).stream()
@@ -176,16 +196,21 @@ final class CommandSteps {
             int shard = before.number();
             var step = new AppliedCommand(
                     groupOf(command.node),
-                    recordNames.computeIfAbsent(command.type, CommandSteps::recordName),
+                    recordNames.computeIfAbsent(command.type, Starter::classNameOf),
+                    coverage.command(command.type),
                     command.request,
                     command.reply,
                     before,
                     after.get(shard),
                     ownerships.get(shard),
                     transactions);
-            if (!Starter.COMMAND_TYPES.contains(command.type)
-                    && (step.changesData() || step.takesOver() || step.freezes())) {
-                referee.doWithout(Starter.UPDATES, "change shards with " + step.name());
+            if (!isStarterCommand(command.type) && (step.changesData() || step.takesOver() || step.freezes())) {
+                coverage.doWithout(Part.UPDATES, "change shards with " + step.name());
+            }
+            if (step.freezes()
+                    && step.after().values().isEmpty()
+                    && !before.values().isEmpty()) {
+                coverage.expect(Part.FROZEN_SHARDS, "do not keep a frozen shard in the field shards");
             }
             step.attempt().includes(step.steps());
             if (story.isKept()) {
@@ -197,14 +222,6 @@ final class CommandSteps {
             referee.judge(step);
             remember(step, task);
         }
-    }
-
-    private static String recordName(String type) {
-        var name = new StringBuilder();
-        for (String word : type.split("_")) {
-            name.append(word.isEmpty() ? "" : Character.toUpperCase(word.charAt(0)) + word.substring(1));
-        }
-        return name.toString();
     }
 
     private void note(AppliedCommand step, Running command, NodeTask task) {

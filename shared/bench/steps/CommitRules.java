@@ -6,9 +6,10 @@ import java.util.List;
 final class CommitRules {
     private static final StepRule LOCKS = new StepRule(
                     "9c",
+                    "locking",
                     "A shard that votes yes locks the transaction's keys, and admits no conflicting transaction until"
                             + " the decision.")
-            .assumes(Starter.UPDATES)
+            .assumes(Part.SHARDS, Part.TRANSACTIONS, Part.UPDATES)
             .forbids(
                     AppliedCommand.class,
                     step -> step.votesYes()
@@ -27,9 +28,9 @@ final class CommitRules {
                                     step.conflictingHolder().orElseThrow()));
 
     private static final StepRule UNANIMOUS = new StepRule(
-                    "9c", "A transaction commits only after all of its shards have voted yes.")
-            .assumes(Starter.UPDATES)
+                    "9c", "unanimity", "A transaction commits only after all of its shards have voted yes.")
             .keptBy("coordinate")
+            .assumes(Part.SHARDS, Part.TRANSACTIONS, Part.UPDATES)
             .forbids(
                     AppliedCommand.class,
                     step -> step.decides()
@@ -40,9 +41,11 @@ final class CommitRules {
 
     private static final StepRule ONE_DECISION = new StepRule(
                     "9c",
+                    "one decision",
                     "The first decision on a transaction is final, and every other shard follows it. So a shard that"
                             + " voted yes cannot abort on its own.")
             .keptBy("coordinate", "recoverStalledTransactions")
+            .assumes(Part.SHARDS, Part.TRANSACTIONS)
             .forbids(
                     AppliedCommand.class,
                     step -> step.decides()
@@ -57,8 +60,8 @@ final class CommitRules {
                                     step.attempt().decision()));
 
     private static final StepRule NO_LOCKS_AFTERWARDS = new StepRule(
-                    "9c", "A transaction that a shard has decided locks nothing there.")
-            .assumes(Starter.COMMANDS, Starter.UPDATES)
+                    "9c", "unlocking", "A transaction that a shard has decided locks nothing there.")
+            .assumes(Part.SHARDS, Part.TRANSACTIONS, Part.COMMANDS, Part.UPDATES)
             .forbids(
                     AppliedCommand.class,
                     step -> step.after().isLockedBy(step.id())
@@ -67,8 +70,10 @@ final class CommitRules {
                             .formatted(step.id(), step.shard(), step.decision()));
 
     private static final StepRule WRITES_AT_COMMIT = new StepRule(
-                    "9c", "A shard applies a transaction's writes once, when it commits the transaction.")
-            .assumes(Starter.UPDATES)
+                    "9c",
+                    "applied writes",
+                    "A shard applies a transaction's writes once, when it commits the transaction.")
+            .assumes(Part.SHARDS, Part.TRANSACTIONS, Part.UPDATES)
             .forbids(
                     AppliedCommand.class,
                     step -> step.isPartOfCommit() && !step.attempt().isWrittenTo(step.after(), expectedCopies(step)),
@@ -79,10 +84,11 @@ final class CommitRules {
 
     private static final StepRule TRUE_REPLY = new StepRule(
                     "9c",
+                    "confirmed transaction",
                     "A client gets `txn_ok` only after one decision has committed its whole transaction, and no"
                             + " definite error after that.")
-            .assumes(Starter.COMMANDS, Starter.UPDATES)
             .keptBy("coordinate")
+            .assumes(Part.SHARDS, Part.TRANSACTIONS, Part.COMMANDS, Part.UPDATES)
             .forbids(
                     Step.TransactionAnswered.class,
                     step -> step.isSuccess() != step.isCommitted(),

@@ -1,13 +1,16 @@
 package bench.steps;
 
+import bench.source.Starter;
 import java.util.List;
 
 /** Persistent state and snapshots: figures 2 and 13 of the Raft paper. */
 final class DiskRules {
     private static final StepRule VOTE_SAVED = new StepRule(
-                    "8c", "A node's term and vote are on its disk before it asks for votes or grants one.")
-            .assumes(Starter.FILE)
+                    "8c",
+                    "saved vote",
+                    "A node's term and vote are on its disk before it asks for votes or grants one.")
             .keptBy("setTermAndVote", "persist", "rewriteFile")
+            .assumes(Part.VOTE_MESSAGES, Part.FILE)
             .forbids(
                     Step.Voted.class,
                     step -> step.isForItself() && !disk(step.node()).ballot().keeps(step.ballot()),
@@ -26,9 +29,11 @@ final class DiskRules {
                                     disk(step.node()).ballot()));
 
     private static final StepRule ENTRIES_SAVED = new StepRule(
-                    "8c", "The term and the entries are on a follower's disk before it acknowledges them.")
-            .assumes(Starter.FILE)
+                    "8c",
+                    "saved entries",
+                    "The term and the entries are on a follower's disk before it acknowledges them.")
             .keptBy("putEntry", "persist", "rewriteFile")
+            .assumes(Part.ROLE, Part.LOG, Part.COMMIT_INDEX, Part.ACKNOWLEDGEMENTS, Part.FILE)
             .forbids(
                     Step.Acknowledged.class,
                     step -> step.isPromise() && disk(step.node()).ballot().term() < step.term(),
@@ -43,9 +48,16 @@ final class DiskRules {
                             .formatted(step.index(), disk(step.node()).describeAt(step.index())));
 
     private static final StepRule OWN_COPY_SAVED = new StepRule(
-                    "8c", "A leader counts its own copy of an entry only once it is on its disk.")
-            .assumes(Starter.FILE, Starter.MESSAGES, Starter.CONFIGURATIONS)
+                    "8c", "own copy", "A leader counts its own copy of an entry only once it is on its disk.")
             .keptBy("putEntry", "persist", "rewriteFile")
+            .assumes(
+                    Part.ROLE,
+                    Part.LOG,
+                    Part.COMMIT_INDEX,
+                    Part.ACKNOWLEDGEMENTS,
+                    Part.FILE,
+                    Part.MESSAGES,
+                    Part.CONFIGURATIONS)
             .forbids(
                     Step.LeaderCommitted.class,
                     step -> step.index() > step.indexOnMajority(step.node().savedIndex()),
@@ -54,9 +66,11 @@ final class DiskRules {
 
     private static final StepRule RECOVERY = new StepRule(
                     "8c",
+                    "recovery",
                     "A restarted node has the term, the vote and the entries that it promised, each entry at its old"
                             + " index.")
             .keptBy("wal.onRecovery")
+            .watches(Part.VOTE_MESSAGES, Part.ACKNOWLEDGEMENTS)
             .forbids(
                     Step.Reloaded.class,
                     step -> step.node()
@@ -68,24 +82,32 @@ final class DiskRules {
                     step -> "recovered an entry of term %d at index %d, where it never was"
                             .formatted(
                                     step.entry().position().term(),
-                                    step.entry().position().index()))
+                                    step.entry().position().index()),
+                    Part.LOG)
             .forbids(
                     Step.Recovered.class,
                     step -> !step.node().isPromiseKeptBy(step.node().ballot()),
                     step -> "recovered %s, but had promised %s"
                             .formatted(
-                                    step.node().ballot(), step.node().promises().ballot()))
+                                    step.node().ballot(), step.node().promises().ballot()),
+                    Part.ROLE,
+                    Part.VOTE)
             .forbids(
                     Step.Recovered.class,
                     step -> !step.node().log().has(step.node().promises().entry()),
                     step -> "restarted without %s, which it had acknowledged"
-                            .formatted(step.node().promises().entry()));
+                            .formatted(step.node().promises().entry()),
+                    Part.ROLE,
+                    Part.LOG,
+                    Part.COMMIT_INDEX);
 
     private static final StepRule REWRITE = new StepRule(
                     "8d",
+                    "rewritten file",
                     "A rewritten file still has the term, the vote and the entries that the node promised, or a"
                             + " snapshot that covers those entries.")
-            .assumes(Starter.FILE)
+            .assumes(Part.ROLE, Part.FILE)
+            .watches(Part.VOTE_MESSAGES, Part.ACKNOWLEDGEMENTS)
             .forbids(
                     Step.FileReplaced.class,
                     step -> !step.node().isPromiseKeptBy(step.contents().ballot()),
@@ -97,11 +119,14 @@ final class DiskRules {
                     Step.FileReplaced.class,
                     step -> !step.contents().has(step.node().promises().entry()),
                     step -> "wrote a file from which it cannot recover %s, which it had acknowledged"
-                            .formatted(step.node().promises().entry()));
+                            .formatted(step.node().promises().entry()),
+                    Part.LOG,
+                    Part.COMMIT_INDEX);
 
     private static final StepRule FORWARD_ONLY = new StepRule(
-                    "8d", "A node ignores a snapshot that is older than its own.")
+                    "8d", "old snapshots", "A node ignores a snapshot that is older than its own.")
             .keptBy("receiveSnapshot")
+            .assumes(Part.LOG, Part.SNAPSHOT, Part.SNAPSHOT_MESSAGES)
             .forbids(
                     Step.SnapshotSettled.class,
                     step -> step.isFromLeader()
@@ -111,9 +136,11 @@ final class DiskRules {
 
     private static final StepRule WHOLE_SNAPSHOT = new StepRule(
                     "8d",
+                    "whole snapshot",
                     "A node discards only entries that its snapshot covers, and goes on from the snapshot's index and"
                             + " sessions.")
             .keptBy("takeSnapshot", "restore")
+            .assumes(Part.LOG, Part.SNAPSHOT)
             .forbids(
                     Step.SnapshotSettled.class,
                     step -> step.node().log().base().index() > step.index(),
@@ -128,14 +155,20 @@ final class DiskRules {
                             .formatted(
                                     step.index(),
                                     step.node().lastApplied(),
-                                    step.node().log().lastIndex()))
+                                    step.node().log().lastIndex()),
+                    Part.LAST_APPLIED)
             .forbids(
                     Step.SnapshotSettled.class,
                     step -> step.node().lastApplied() == step.index()
                             && !step.snapshot()
-                                    .map("sessions")
-                                    .equals(step.node().fields().get("sessions").map("latestBySession")),
-                    step -> "has other sessions than its snapshot of the same index, %d".formatted(step.index()));
+                                    .map(Starter.SESSIONS)
+                                    .equals(step.node()
+                                            .fields()
+                                            .get(Starter.SESSIONS)
+                                            .map(Starter.LATEST_BY_SESSION)),
+                    step -> "has other sessions than its snapshot of the same index, %d".formatted(step.index()),
+                    Part.LAST_APPLIED,
+                    Part.SNAPSHOT_SESSIONS);
 
     static final List<StepRule> ALL =
             List.of(VOTE_SAVED, ENTRIES_SAVED, OWN_COPY_SAVED, RECOVERY, REWRITE, FORWARD_ONLY, WHOLE_SNAPSHOT);

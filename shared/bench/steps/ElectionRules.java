@@ -4,14 +4,26 @@ import java.util.List;
 
 /** Terms and votes: sections 5.1 and 5.2 of the Raft paper. */
 public final class ElectionRules {
-    private static final StepRule TERMS_GROW = new StepRule("8a", "A node's term never decreases.")
+    private static final StepRule TERMS_GROW = new StepRule("8a", "rising terms", "A node's term never decreases.")
             .forbids(
                     Step.TermChanged.class,
                     step -> step.node().term() < step.before(),
                     step -> "went back from term %d to term %d"
                             .formatted(step.before(), step.node().term()));
 
-    private static final StepRule OLD_MESSAGES = new StepRule("8a", "A message of an earlier term changes nothing.")
+    private static final StepRule OLD_MESSAGES = new StepRule(
+                    "8a", "old messages", "A message of an earlier term changes nothing.")
+            .watches(
+                    Part.VOTE,
+                    Part.ROLE,
+                    Part.KNOWN_LEADER,
+                    Part.LOG,
+                    Part.MATCH_INDEX,
+                    Part.VOTE_MESSAGES,
+                    Part.HEARTBEATS,
+                    Part.APPENDS,
+                    Part.SNAPSHOT_MESSAGES,
+                    Part.ACKNOWLEDGEMENTS)
             .forbids(
                     Step.Reacted.class,
                     step -> step.messageTerm() < step.ownTerm(),
@@ -19,7 +31,10 @@ public final class ElectionRules {
                             .formatted(step.message().type(), step.messageTerm(), step.what()));
 
     public static final StepRule ONE_VOTE = new StepRule(
-                    "8a", "A node votes for one candidate per term, and remembers its vote for the whole term.")
+                    "8a",
+                    "one vote",
+                    "A node votes for one candidate per term, and remembers its vote for the whole term.")
+            .assumes(Part.ROLE, Part.VOTE_MESSAGES)
             .forbids(
                     Step.Voted.class,
                     step -> !step.ballot().keeps(step.earlier()) && !step.isForWinner(),
@@ -33,12 +48,15 @@ public final class ElectionRules {
                     step -> !step.node().isPromiseKeptBy(step.node().ballot()),
                     step -> "is in %s, but has told another node of %s"
                             .formatted(
-                                    step.node().ballot(), step.node().promises().ballot()));
+                                    step.node().ballot(), step.node().promises().ballot()),
+                    Part.VOTE);
 
     private static final StepRule MAJORITY = new StepRule(
-                    "8a", "A candidate becomes leader only with this term's votes from a majority of the members.")
+                    "8a",
+                    "counting votes",
+                    "A candidate becomes leader only with this term's votes from a majority of the members.")
             .keptBy("startElection")
-            .assumes(Starter.MESSAGES, Starter.CONFIGURATIONS)
+            .assumes(Part.ROLE, Part.VOTE_MESSAGES, Part.MESSAGES, Part.CONFIGURATIONS)
             .forbids(
                     Step.Elected.class,
                     step -> !step.node().isMajority(step.node().voters()),
@@ -49,7 +67,9 @@ public final class ElectionRules {
                                     step.node().configurations().getLast()));
 
     public static final StepRule ONE_LEADER = new StepRule(
-                    "8a", "Only the one winner of a term's election acts as leader in that term.")
+                    "8a", "one leader", "Only the one winner of a term's election acts as leader in that term.")
+            .assumes(Part.ROLE)
+            .watches(Part.HEARTBEATS, Part.APPENDS, Part.SNAPSHOT_MESSAGES)
             .forbids(
                     Step.Elected.class,
                     step -> !winner(step.node()).equals(step.node().id()),

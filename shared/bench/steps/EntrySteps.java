@@ -1,5 +1,6 @@
 package bench.steps;
 
+import bench.source.Starter;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -8,10 +9,10 @@ import tools.jackson.databind.JsonNode;
 
 /** Turns the entries that one incarnation stores into steps. */
 record EntrySteps(Replica node, Referee referee, FieldSteps fields, boolean membersChange) {
-    private static final Set<String> CLIENT_OPERATIONS = Set.of("read", "write", "cas");
 
     void storing(long index, Reflected stored, NodeTask task) {
         Entry entry = read(index, stored);
+        node.storing(index);
         if (referee.story().isKept()) {
             String verb = index <= node.log().lastIndex() ? "cuts its log to store " : "stores ";
             List<String> topics = task.isRecovery() ? List.of() : topicsOf(entry.position());
@@ -23,7 +24,7 @@ record EntrySteps(Replica node, Referee referee, FieldSteps fields, boolean memb
         }
         task.hasChangedLog = true;
         fields.reacted(task, "log");
-        if (task.type().equals("append_entries")) {
+        if (task.handles(Starter.APPEND_ENTRIES)) {
             referee.judge(new Step.Copied(node, entry, endOfMessage(task)));
         } else if (node.group().original(entry.position()).filter(entry::equals).isEmpty()) {
             created(entry);
@@ -38,9 +39,9 @@ record EntrySteps(Replica node, Referee referee, FieldSteps fields, boolean memb
     }
 
     private static Position endOfMessage(NodeTask task) {
-        JsonNode entries = task.field("entries");
-        long term = entries.path(entries.size() - 1).path("term").asLong(Log.NO_TERM);
-        return new Position(task.field("prev_log_index").asLong(0) + entries.size(), term);
+        JsonNode entries = task.field(Starter.ENTRIES);
+        long term = entries.path(entries.size() - 1).path(Starter.TERM.json()).asLong(Log.NO_TERM);
+        return new Position(task.field(Starter.PREV_LOG_INDEX).asLong(0) + entries.size(), term);
     }
 
     private void created(Entry entry) {
@@ -52,31 +53,33 @@ record EntrySteps(Replica node, Referee referee, FieldSteps fields, boolean memb
     }
 
     private Entry read(long index, Reflected stored) {
-        Optional<?> content = stored.get("command").as(Optional.class);
-        Optional<Reflected> command = content.map(Reflected::new);
+        Optional<Reflected> command =
+                Optional.of(stored.get(Starter.COMMAND)).filter(content -> content.target() != null);
+        boolean mayHaveMembers = membersChange && referee.coverage().has(Part.CONFIGURATIONS);
         return new Entry(
-                new Position(index, stored.number("term")),
+                new Position(index, stored.number(Starter.TERM)),
                 node.log().at(index - 1),
-                command.map(each -> each.text("session") + " " + each.number("sequence"))
+                command.map(each -> each.text(Starter.SESSION) + " " + each.number(Starter.SEQUENCE))
                         .orElse(""),
-                membersChange ? command.flatMap(each -> membersIn(each.get("operation"))) : Optional.empty());
+                mayHaveMembers ? command.flatMap(each -> membersIn(each.get(Starter.OPERATION))) : Optional.empty());
     }
 
     private Optional<Set<String>> membersIn(Reflected operation) {
-        String name = operation.text("name");
-        List<?> arguments = operation.list("arguments");
-        if (name.equals("configure")
+        String name = operation.text(Starter.NAME);
+        List<?> arguments = operation.list(Starter.ARGUMENTS);
+        if (name.equals(Starter.CONFIGURE.json())
                 && arguments.size() == 1
                 && arguments.getFirst() instanceof JsonNode json
                 && json.size() == 2
-                && !json.path("members").isEmpty()) {
-            return Optional.of(new TreeSet<>(json.path("members")
+                && !json.path(Starter.MEMBERS.json()).isEmpty()) {
+            return Optional.of(new TreeSet<>(json.path(Starter.MEMBERS.json())
                     .valueStream()
                     .map(member -> member.asString(""))
                     .toList()));
         }
-        if (!CLIENT_OPERATIONS.contains(name)) {
-            referee.doWithout(Starter.CONFIGURATIONS, "put operations of their own into the log");
+        if (!Starter.CLIENT_OPERATIONS.contains(name)) {
+            referee.coverage()
+                    .doWithout(Part.CONFIGURATIONS, "put operations of their own into the log, such as " + name);
         }
         return Optional.empty();
     }

@@ -1,7 +1,8 @@
 package bench.steps;
 
+import bench.source.Starter;
 import bench.steps.Violation.Note;
-import java.util.HashMap;
+import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -12,13 +13,15 @@ import java.util.stream.Stream;
 
 /** Turns the changes of one incarnation's Raft fields into steps. */
 final class FieldSteps {
+    private static final Map<Starter, Part> TEXT_FIELDS = new EnumMap<>(
+            Map.of(Starter.ROLE, Part.ROLE, Starter.VOTED_FOR, Part.VOTE, Starter.LEADER, Part.KNOWN_LEADER));
+
     private final Replica node;
     private final Referee referee;
     private final Story story;
-    private final Map<String, String> texts =
-            new HashMap<>(Map.of("role", "FOLLOWER", "votedFor", "null", "leader", "null"));
-    private final Map<String, Long> numbers = new HashMap<>();
-    private final Map<String, Long> matchIndexes = new HashMap<>();
+    private final Coverage coverage;
+    private final Map<Starter, String> texts = new EnumMap<>(Starter.class);
+    private final Map<Starter, Long> numbers = new EnumMap<>(Starter.class);
 
     /** The steps to judge when the next task ends, each with its note if the story is kept. */
     private final Map<Class<?>, Runnable> unsettled = new LinkedHashMap<>();
@@ -27,35 +30,30 @@ final class FieldSteps {
         this.node = node;
         this.referee = referee;
         this.story = referee.story();
+        this.coverage = referee.coverage();
+        TEXT_FIELDS.forEach((field, part) -> {
+            if (coverage.has(part)) {
+                texts.put(field, node.fields().text(field));
+            }
+        });
     }
 
     /** The field may belong to another object than the node, or have kept its value. */
-    void assigned(String field, NodeTask task) {
+    void assigned(Starter field, NodeTask task) {
         node.reread(field);
-        if (texts.containsKey(field)) {
-            textAssigned(field, task);
-        } else if (field.equals("currentTerm")) {
-            numberAssigned(field, node.term(), task);
-        } else if (node.log() instanceof MemoryLog log) {
-            switch (field) {
-                case "matchIndex" -> matchIndexAssigned(task);
-                case "commitIndex" -> numberAssigned(field, node.commitIndex(), task);
-                case "snapshot" -> settleSnapshot(task, "has a new snapshot");
-                default -> {
-                    log.reread();
-                    numberAssigned("lastIncludedIndex", log.base().index(), task);
-                }
-            }
+        switch (field) {
+            case ROLE, VOTED_FOR, LEADER -> textAssigned(field, task);
+            case CURRENT_TERM -> numberAssigned(field, node.term(), task);
+            case COMMIT_INDEX -> numberAssigned(field, node.commitIndex(), task);
+            case SNAPSHOT -> settleSnapshot(task, "has a new snapshot");
+            default ->
+                numberAssigned(Starter.LAST_INCLUDED_INDEX, node.log().base().index(), task);
         }
     }
 
     /** Most assignments, such as those for a heartbeat, change nothing. Seeing that needs no reflection. */
-    boolean isKnown(String field, Object value, NodeTask task) {
+    boolean isKnown(Starter field, Object value) {
         return switch (value) {
-            case Long index
-            when field.equals("matchIndex") ->
-                task.type().equals("append_entries_reply")
-                        && index.equals(matchIndexes.get(task.envelope().src()));
             case Long number -> number.equals(numbers.get(field));
             case Enum<?> constant -> constant.name().equals(texts.get(field));
             case String text -> text.equals(texts.get(field));
@@ -63,55 +61,58 @@ final class FieldSteps {
         };
     }
 
-    private void textAssigned(String field, NodeTask task) {
+    private void textAssigned(Starter field, NodeTask task) {
+        if (!texts.containsKey(field)) {
+            return;
+        }
         String after = node.fields().text(field);
         String before = texts.put(field, after);
         if (after.equals(before) || task.isRecovery()) {
             return;
         }
-        String change = field + " " + before + " -> " + after;
+        String change = field.member() + " " + before + " -> " + after;
         if (story.isKept()) {
             story.add(task.note(change, Optional.empty()), topicsOf(field, task));
         }
-        reacted(task, field);
-        if (field.equals("votedFor")) {
+        reacted(task, field.member());
+        if (field == Starter.VOTED_FOR) {
             settleBallot(task, change);
-        } else if (field.equals("role") && node.isLeader()) {
+        } else if (field == Starter.ROLE && node.isLeader()) {
             referee.judge(new Step.Elected(node));
             node.won();
-            matchIndexes.clear();
+            expectOfPeers(Part.VOTE_MESSAGES, "elect a leader without RequestVoteReply");
         }
     }
 
-    private void numberAssigned(String field, long after, NodeTask task) {
+    private void numberAssigned(Starter field, long after, NodeTask task) {
         long before = Objects.requireNonNullElse(numbers.put(field, after), 0L);
         if (after == before || task.isRecovery()) {
             return;
         }
-        String change = story.isKept() ? field + " " + before + " -> " + after : "";
+        String change = story.isKept() ? field.member() + " " + before + " -> " + after : "";
         if (story.isKept()) {
             story.add(task.note(change, Optional.empty()), topicsOf(field, task));
         }
         switch (field) {
-            case "currentTerm" -> {
+            case CURRENT_TERM -> {
                 referee.judge(new Step.TermChanged(node, before));
                 settleBallot(task, change);
             }
-            case "commitIndex" -> committed(before, after, task);
+            case COMMIT_INDEX -> committed(before, after, task);
             default -> compacted(change, task);
         }
     }
 
-    private List<String> topicsOf(String field, NodeTask task) {
+    private List<String> topicsOf(Starter field, NodeTask task) {
         String elections = Story.elections(node.id());
         String log = Story.log(node.id());
         return switch (field) {
-            case "leader" -> List.of();
-            case "role" ->
+            case LEADER -> List.of();
+            case ROLE ->
                 node.isLeader() ? List.of(elections, Story.victory(node.group(), node.term())) : List.of(elections);
-            case "commitIndex" ->
+            case COMMIT_INDEX ->
                 Stream.concat(Stream.of(log), topicsOfFirstCommits()).toList();
-            case "lastIncludedIndex" ->
+            case LAST_INCLUDED_INDEX ->
                 task.mayRestoreSnapshot() ? List.of(log, Story.restorations(node.id())) : List.of(log);
             default -> List.of(elections);
         };
@@ -125,15 +126,20 @@ final class FieldSteps {
 
     /** While a node restores a snapshot, from a message of any type, its log may still lag behind its commit index. */
     private void committed(long before, long after, NodeTask task) {
-        if (after < before) {
+        if (after < before || !coverage.has(Part.LOG)) {
             return;
         }
         boolean leads = node.hasWon(node.term());
         if (leads) {
             referee.judge(new Step.LeaderCommitted(node, node.group().configurationsFrom(before, node.log()), after));
+            expectOfPeers(Part.ACKNOWLEDGEMENTS, "commit without AppendEntriesReply");
+            expectOfPeers(Part.APPENDS, "commit without AppendEntries");
+            if (coverage.has(Part.ACKNOWLEDGEMENTS)) {
+                expectOfPeers(Part.MATCH_INDEX, "commit, but the judge never saw a reply raise a matchIndex");
+            }
         }
         if (leads
-                || task.type().equals("append_entries")
+                || task.handles(Starter.APPEND_ENTRIES)
                 || after > node.group().commitIndex()) {
             referee.judge(new Step.Committed(node, after));
             node.group().commit(node.log(), after);
@@ -150,25 +156,14 @@ final class FieldSteps {
             node.promises().releaseAfter(Position.START);
         }
         reacted(task, "log");
+        coverage.expect(Part.SNAPSHOT, "discard entries without assigning the field snapshot");
         settleSnapshot(task, change);
     }
 
-    private void matchIndexAssigned(NodeTask task) {
-        if (!task.type().equals("append_entries_reply") || !node.isLeader()) {
-            return;
-        }
-        String follower = task.envelope().src();
-        var progress = new Reflected(node.fields().map("followers").get(follower));
-        long after = progress.target() == null ? 0 : progress.number("matchIndex");
-        long before = Objects.requireNonNullElse(matchIndexes.put(follower, after), 0L);
-        if (after > before) {
-            if (story.isKept()) {
-                story.add(
-                        task.note("matchIndex " + before + " -> " + after, Optional.empty()),
-                        List.of(Story.log(node.id())));
-            }
-            reacted(task, "matchIndex");
-            referee.judge(new Step.MatchIndexRaised(node, follower, after));
+    /** A step that breaks a rule, or that a node may take alone, says nothing about how the nodes work together. */
+    private void expectOfPeers(Part part, String reason) {
+        if (!coverage.hasSeen(part) && referee.isActive() && !node.isMajority(List.of(node.id()))) {
+            coverage.expect(part, reason);
         }
     }
 
@@ -183,12 +178,13 @@ final class FieldSteps {
     }
 
     private void settleSnapshot(NodeTask task, String change) {
-        if (node.fields().has("snapshot") && node.fields().get("snapshot").target() != null) {
-            judgeLater(
-                    new Step.SnapshotSettled(
-                            node, node.fields().get("snapshot"), task.type().equals("install_snapshot")),
-                    task,
-                    change);
+        if (!coverage.has(Part.SNAPSHOT)) {
+            return;
+        }
+        Reflected snapshot = node.fields().get(Starter.SNAPSHOT);
+        if (snapshot.target() != null) {
+            coverage.saw(Part.SNAPSHOT);
+            judgeLater(new Step.SnapshotSettled(node, snapshot, task.handles(Starter.INSTALL_SNAPSHOT)), task, change);
         }
     }
 
@@ -203,9 +199,11 @@ final class FieldSteps {
 
     /** The starter declares a vote and a leader just before those steps, and a rule explains them better. */
     void declaring(String invariant, Object value, NodeTask task) {
-        if (invariant.startsWith("vote of ")) {
+        if (invariant.startsWith(Starter.VOTE_INVARIANT)) {
             settle();
-        } else if (invariant.startsWith("leader of term ") && node.id().equals(value) && !node.hasWon(node.term())) {
+        } else if (invariant.startsWith(Starter.LEADER_INVARIANT)
+                && node.id().equals(value)
+                && !node.hasWon(node.term())) {
             if (story.isKept()) {
                 story.add(task.note("becomes leader", Optional.empty()), List.of());
             }

@@ -7,9 +7,11 @@ import java.util.List;
 public final class LogRules {
     private static final StepRule UP_TO_DATE = new StepRule(
                     "8b",
+                    "election restriction",
                     "A node votes only for a candidate whose log ends in a later term than its own, or in the same"
                             + " term and is at least as long.")
             .keptBy("isUpToDate")
+            .assumes(Part.ROLE, Part.LOG, Part.VOTE_MESSAGES, Part.CANDIDATE_LOG)
             .forbids(
                     Step.Granted.class,
                     step -> !step.node().promises().wasUpToDate(step.ballot()),
@@ -17,7 +19,8 @@ public final class LogRules {
                             .formatted(step.node().log().last(), step.ballot().candidate(), step.endOfCandidate()));
 
     private static final StepRule LEADER_APPENDS = new StepRule(
-                    "8b", "Only a leader creates entries, in its own term and at the end of its log.")
+                    "8b", "new entries", "Only a leader creates entries, in its own term and at the end of its log.")
+            .assumes(Part.ROLE, Part.LOG, Part.APPENDS)
             .forbids(
                     Step.Created.class,
                     step -> !step.node().hasWon(step.node().term()),
@@ -36,8 +39,10 @@ public final class LogRules {
 
     private static final StepRule LOG_MATCHING = new StepRule(
                     "8b",
+                    "log matching",
                     "A follower stores an entry only at the leader's index for it, after the same entry as in the"
                             + " leader's log.")
+            .assumes(Part.LOG, Part.APPENDS)
             .forbids(
                     Step.Copied.class,
                     step -> step.original()
@@ -55,7 +60,11 @@ public final class LogRules {
                                     step.node().log().describeAt(step.index() - 1)));
 
     private static final StepRule ONLY_CONFLICTS = new StepRule(
-                    "8b", "A follower removes entries only for a conflict: an entry of another term at the same index.")
+                    "8b",
+                    "truncation",
+                    "A follower removes entries only for a conflict: an entry of another term at the same index.")
+            .assumes(Part.LOG, Part.APPENDS)
+            .watches(Part.COMMIT_INDEX)
             .forbids(
                     Step.Copied.class,
                     step -> step.node()
@@ -69,9 +78,10 @@ public final class LogRules {
 
     private static final StepRule TRUE_ACKNOWLEDGEMENT = new StepRule(
                     "8b",
+                    "acknowledgements",
                     "A follower acknowledges an index only in the leader's term, and only if it knows that its log"
                             + " equals the leader's up to there.")
-            .assumes(Starter.MESSAGES)
+            .assumes(Part.ROLE, Part.ACKNOWLEDGEMENTS, Part.MESSAGES)
             .forbids(
                     Step.Acknowledged.class,
                     step -> step.term() > step.node().term(),
@@ -82,20 +92,26 @@ public final class LogRules {
                             && step.index() > step.node().log().base().index()
                             && !step.node().group().isInLogOfLeader(step.term(), step.entry()),
                     step -> "acknowledged index %d, but its log %s, unlike the leader's"
-                            .formatted(step.index(), step.node().log().describeAt(step.index())))
+                            .formatted(step.index(), step.node().log().describeAt(step.index())),
+                    Part.LOG)
             .forbids(
                     Step.Acknowledged.class,
                     step -> step.isOfCurrentTerm()
                             && step.index() > step.node().log().base().index()
                             && !step.node().hasHeardOf(step.entry()),
-                    step -> "acknowledged %s, which is beyond all that this leader has sent it"
-                            .formatted(step.entry()));
+                    step -> "acknowledged %s, which is beyond all that this leader has sent it".formatted(step.entry()),
+                    Part.LOG,
+                    Part.COMMIT_INDEX,
+                    Part.APPENDS,
+                    Part.SNAPSHOT_MESSAGES);
 
     private static final StepRule MATCH_INDEX = new StepRule(
                     "8b",
+                    "match index",
                     "A leader raises a follower's `matchIndex` only to what that follower has acknowledged in this"
                             + " term.")
-            .assumes(Starter.MESSAGES)
+            .assumes(Part.ROLE, Part.MATCH_INDEX, Part.ACKNOWLEDGEMENTS, Part.SNAPSHOT_MESSAGES, Part.MESSAGES)
+            .keptBy("receiveReply")
             .forbids(
                     Step.MatchIndexRaised.class,
                     step -> step.index() > step.node().acknowledgedBy(step.follower()),
@@ -104,8 +120,10 @@ public final class LogRules {
                                     step.follower(), step.index(), step.node().acknowledgedBy(step.follower())));
 
     private static final StepRule MAJORITY = new StepRule(
-                    "8b", "A leader commits only what a majority of the members has acknowledged in this term.")
-            .assumes(Starter.MESSAGES, Starter.CONFIGURATIONS)
+                    "8b",
+                    "counting copies",
+                    "A leader commits only what a majority of the members has acknowledged in this term.")
+            .assumes(Part.ROLE, Part.LOG, Part.COMMIT_INDEX, Part.ACKNOWLEDGEMENTS, Part.MESSAGES, Part.CONFIGURATIONS)
             .forbids(
                     Step.LeaderCommitted.class,
                     step -> step.index() > step.indexOnMajority(),
@@ -114,8 +132,8 @@ public final class LogRules {
 
     /** Section 5.4.2 allows an exception for an entry that every member has. */
     private static final StepRule OWN_TERM = new StepRule(
-                    "8b", "A leader counts copies only for entries of its own term.")
-            .assumes(Starter.MESSAGES, Starter.CONFIGURATIONS)
+                    "8b", "old entries", "A leader counts copies only for entries of its own term.")
+            .assumes(Part.ROLE, Part.LOG, Part.COMMIT_INDEX, Part.ACKNOWLEDGEMENTS, Part.MESSAGES, Part.CONFIGURATIONS)
             .forbids(
                     Step.LeaderCommitted.class,
                     step -> step.node().log().at(step.index()).term()
@@ -130,7 +148,10 @@ public final class LogRules {
 
     public static final StepRule SAME_ENTRIES = new StepRule(
                     "8b",
+                    "same entries",
                     "Every node commits and applies the same entries, and only those that a leader has committed.")
+            .assumes(Part.ROLE, Part.LOG, Part.COMMIT_INDEX)
+            .watches(Part.APPENDS)
             .forbids(
                     Step.Committed.class,
                     step -> step.index() > step.known().index() && !canSeeCommit(step.node(), step.index()),

@@ -8,8 +8,9 @@ import java.util.stream.Stream;
 final class MembershipRules {
     private static final StepRule ONE_AT_A_TIME = new StepRule(
                     "8e",
+                    "one change",
                     "A leader adds or removes one member at a time, and only after the previous change is committed.")
-            .assumes(Starter.CONFIGURATIONS)
+            .assumes(Part.CONFIGURATIONS)
             .forbids(
                     Step.ChangeBegun.class,
                     step -> step.earlier().size() > 1,
@@ -22,8 +23,10 @@ final class MembershipRules {
                             .formatted(step.earlier().getLast(), step.members()));
 
     private static final StepRule COMMIT_FIRST = new StepRule(
-                    "8e", "A leader begins a change only after it has committed an entry of its own term.")
-            .assumes(Starter.CONFIGURATIONS)
+                    "8e",
+                    "first change",
+                    "A leader begins a change only after it has committed an entry of its own term.")
+            .assumes(Part.CONFIGURATIONS)
             .forbids(
                     Step.ChangeBegun.class,
                     step -> lastCommitted(step.node()).term() != step.node().term(),
@@ -31,9 +34,9 @@ final class MembershipRules {
                             .formatted(step.members(), lastCommitted(step.node())));
 
     private static final StepRule CONFIRM_COMMITTED = new StepRule(
-                    "8e", "A node confirms a change only after it is committed in the log.")
-            .assumes(Starter.CONFIGURATIONS, Starter.MESSAGES)
+                    "8e", "confirmed change", "A node confirms a change only after it is committed in the log.")
             .keptBy("changeTo")
+            .assumes(Part.CONFIGURATIONS, Part.MESSAGES)
             .forbids(
                     Step.ChangeConfirmed.class,
                     step -> step.isAddition()

@@ -1,27 +1,14 @@
 package bench.steps;
 
+import bench.source.Starter;
 import java.util.List;
 
-/** A node's {@code RaftLog}. */
-final class MemoryLog implements Log {
-    private final Reflected log;
-    private Position base;
-    private List<?> entries;
-
+/** A node's {@code RaftLog}, until the node assigns one of its fields. The list is the node's own. */
+record MemoryLog(Position base, List<?> entries) implements Log {
     MemoryLog(Reflected log) {
-        this.log = log;
-        reread();
-    }
-
-    /** Must be called when the node has assigned one of the log's fields. */
-    void reread() {
-        base = new Position(log.number("lastIncludedIndex"), log.number("lastIncludedTerm"));
-        entries = log.list("entries");
-    }
-
-    @Override
-    public Position base() {
-        return base;
+        this(
+                new Position(log.number(Starter.LAST_INCLUDED_INDEX), log.number(Starter.LAST_INCLUDED_TERM)),
+                log.list(Starter.ENTRIES));
     }
 
     @Override
@@ -31,6 +18,6 @@ final class MemoryLog implements Log {
 
     @Override
     public long termAtOffset(int offset) {
-        return new Reflected(entries.get(offset)).number("term");
+        return new Reflected(entries.get(offset)).number(Starter.TERM);
     }
 }

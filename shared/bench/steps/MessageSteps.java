@@ -1,14 +1,24 @@
 package bench.steps;
 
+import bench.source.Starter;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import sim.engine.Envelope;
 import tools.jackson.databind.JsonNode;
 
 /** Turns the Raft messages that one incarnation sends into steps, and counts those that it receives. */
 final class MessageSteps {
+    private static final Set<Starter> LEADER_TYPES =
+            EnumSet.of(Starter.HEARTBEAT, Starter.APPEND_ENTRIES, Starter.INSTALL_SNAPSHOT);
+    private static final Set<Starter> VOTE_FIELDS =
+            EnumSet.of(Starter.TERM, Starter.LAST_LOG_INDEX, Starter.LAST_LOG_TERM, Starter.VOTE_GRANTED);
+
     private final Replica node;
     private final Referee referee;
+    private final Coverage coverage;
     private final FieldSteps fields;
 
     /** An idle follower repeats this with every heartbeat, which promises nothing new. */
@@ -17,30 +27,38 @@ final class MessageSteps {
     MessageSteps(Replica node, Referee referee, FieldSteps fields) {
         this.node = node;
         this.referee = referee;
+        this.coverage = referee.coverage();
         this.fields = fields;
     }
 
     void received(NodeTask task) {
         task.termAtStart = node.term();
-        long term = task.field("term").asLong(0);
+        long term = task.field(Starter.TERM).asLong(0);
         String sender = task.envelope().src();
-        if (task.type().equals("append_entries")) {
+        if (task.handles(Starter.APPEND_ENTRIES)) {
+            coverage.saw(Part.APPENDS);
             node.receivedEntries(
                     term,
-                    task.field("prev_log_index").asLong(0)
-                            + task.field("entries").size());
-        } else if (task.type().equals("install_snapshot")) {
+                    task.field(Starter.PREV_LOG_INDEX).asLong(0)
+                            + task.field(Starter.ENTRIES).size());
+        } else if (task.handles(Starter.INSTALL_SNAPSHOT)) {
             node.receivedEntries(
-                    term, task.field("snapshot").path("last_included_index").asLong(Long.MAX_VALUE));
-        } else if (task.type().equals("append_entries_reply")
-                && task.field("success").asBoolean(false)) {
-            node.receivedAcknowledgement(term, sender, task.field("match_index").asLong(0));
-        } else if (task.type().equals("request_vote")
+                    term,
+                    task.field(Starter.SNAPSHOT)
+                            .path(Starter.LAST_INCLUDED_INDEX.json())
+                            .asLong(Long.MAX_VALUE));
+        } else if (task.handles(Starter.APPEND_ENTRIES_REPLY)
+                && task.field(Starter.SUCCESS).asBoolean(false)) {
+            coverage.saw(Part.ACKNOWLEDGEMENTS);
+            node.receivedAcknowledgement(
+                    term, sender, task.field(Starter.MATCH_INDEX).asLong(0));
+        } else if (task.handles(Starter.REQUEST_VOTE)
                 && !endOfCandidate(task).isBehind(node.log().last())) {
             node.promises().wasAskedByUpToDate(new Ballot(term, sender));
-        } else if (task.type().equals("request_vote_reply") && !node.isLeader()) {
+        } else if (task.handles(Starter.REQUEST_VOTE_REPLY) && !node.isLeader()) {
             note(task, "", Optional.empty(), List.of(Story.elections(node.id())));
-            if (task.field("vote_granted").asBoolean(false)) {
+            if (task.field(Starter.VOTE_GRANTED).asBoolean(false)) {
+                coverage.saw(Part.VOTE_MESSAGES);
                 node.receivedVote(term, sender);
             }
         }
@@ -48,36 +66,63 @@ final class MessageSteps {
 
     private static Position endOfCandidate(NodeTask task) {
         return new Position(
-                task.field("last_log_index").asLong(0),
-                task.field("last_log_term").asLong(0));
+                task.field(Starter.LAST_LOG_INDEX).asLong(0),
+                task.field(Starter.LAST_LOG_TERM).asLong(0));
     }
 
     void sent(Envelope sent, NodeTask task) {
         JsonNode body = sent.message().body();
         String type = sent.message().type();
-        long term = body.path("term").asLong(node.term());
-        if (Starter.LEADER_TYPES.contains(type)) {
+        long term = body.path(Starter.TERM.json()).asLong(node.term());
+        Starter name = coverage.message(type);
+        if (name == Starter.REQUEST_VOTE || name == Starter.REQUEST_VOTE_REPLY) {
+            sentInElection(name, term, sent, task);
+        } else if (LEADER_TYPES.contains(name)) {
             note(task, "sends a leader's message", Optional.of(sent), List.of());
             referee.judge(new Step.Led(node, type, term));
-        } else if (type.equals("append_entries_reply") && body.path("success").asBoolean(false)) {
-            acknowledged(term, body.path("match_index").asLong(0), sent, task);
-        } else if (type.equals("request_vote")) {
-            voted(new Ballot(term, node.id()), sent, task);
-        } else if (type.equals("request_vote_reply")
-                && body.path("vote_granted").asBoolean(false)) {
-            voted(new Ballot(term, sent.dest()), sent, task);
+        } else if (name == Starter.APPEND_ENTRIES_REPLY
+                && body.path(Starter.SUCCESS.json()).asBoolean(false)) {
+            acknowledged(term, body.path(Starter.MATCH_INDEX.json()).asLong(0), sent, task);
         } else if (type.endsWith("_member_ok") && type.equals(task.type() + "_ok")) {
             note(task, "confirms it", Optional.of(sent), List.of());
             referee.judge(new Step.ChangeConfirmed(node, task.field("node").asString(""), type.startsWith("add")));
-        } else if (!Starter.RAFT_TYPES.contains(type) && !body.has("in_reply_to") && !isKnownRequest(type)) {
-            referee.doWithout(Starter.MESSAGES, "send messages of their own, such as " + type);
+        } else if (name == Starter.UNKNOWN && !body.has("in_reply_to") && !isKnownRequest(type)) {
+            coverage.doWithout(Part.MESSAGES, "send messages of their own, such as " + type);
         }
     }
 
     private boolean isKnownRequest(String type) {
-        return Starter.OTHER_TYPES.contains(type)
-                || (node.fields().has("commandHandlers")
-                        && node.fields().map("commandHandlers").containsKey(type));
+        return Starter.OTHER_REQUESTS.contains(type)
+                || Part.ofMessage(Starter.ofType(type)).isPresent()
+                || (node.fields().has(Starter.COMMAND_HANDLERS)
+                        && node.fields().map(Starter.COMMAND_HANDLERS).containsKey(type));
+    }
+
+    private void sentInElection(Starter name, long term, Envelope sent, NodeTask task) {
+        JsonNode body = sent.message().body();
+        for (Map.Entry<String, JsonNode> field : body.properties()) {
+            if (!isHarmlessInVote(field.getKey(), field.getValue(), sent)) {
+                coverage.doWithout(Part.VOTE_MESSAGES, "add the field " + field.getKey() + " to " + name.json());
+                return;
+            }
+        }
+        if (name == Starter.REQUEST_VOTE) {
+            voted(new Ballot(term, node.id()), sent, task);
+        } else if (body.path(Starter.VOTE_GRANTED.json()).asBoolean(false)) {
+            voted(new Ballot(term, sent.dest()), sent, task);
+        }
+    }
+
+    /**
+     * A further field could turn a vote into a pre-vote, unless it names the sender or the receiver. If the starter's
+     * description of the candidate's log is gone, a field that begins like it has taken its place.
+     */
+    private boolean isHarmlessInVote(String field, JsonNode value, Envelope sent) {
+        return field.equals("type")
+                || VOTE_FIELDS.contains(Starter.ofType(field))
+                || (value.isString() && List.of(sent.src(), sent.dest()).contains(value.asString()))
+                || (!coverage.has(Part.CANDIDATE_LOG)
+                        && Starter.END_OF_LOG.matcher(field).matches());
     }
 
     private void voted(Ballot ballot, Envelope sent, NodeTask task) {
@@ -92,9 +137,9 @@ final class MessageSteps {
         if (step.isForWinner()) {
             return;
         }
-        if (task.type().equals("request_vote")
+        if (task.handles(Starter.REQUEST_VOTE)
                 && !step.isForItself()
-                && task.field("term").asLong(0) == ballot.term()) {
+                && task.field(Starter.TERM).asLong(0) == ballot.term()) {
             referee.judge(new Step.Granted(node, ballot, endOfCandidate(task)));
         }
         node.promises().voted(ballot);
@@ -124,6 +169,8 @@ final class MessageSteps {
         lastAcknowledgement = step;
         referee.judge(step);
         if (step.isPromise()
+                && coverage.has(Part.LOG)
+                && coverage.has(Part.COMMIT_INDEX)
                 && step.isOfCurrentTerm()
                 && index >= node.log().base().index()) {
             node.promises().acknowledged(term, step.entry());

@@ -1,5 +1,6 @@
 package bench.steps;
 
+import bench.source.Starter;
 import bench.steps.Violation.Note;
 import java.util.List;
 import java.util.Optional;
@@ -12,7 +13,7 @@ final class NodeTask {
     private final String node;
     private final Optional<Envelope> message;
     private final String type;
-    private final boolean handlesRaftMessage;
+    private final Starter raftType;
     private final Loop loop;
     private final long firstTurn;
     private final long startNanos;
@@ -20,16 +21,19 @@ final class NodeTask {
     /** The node's term when the task began. */
     long termAtStart;
 
+    /** If the task handles a follower's reply, the last {@code matchIndex} that it was seen to have for that follower. */
+    long matchIndex;
+
     boolean hasChangedLog;
 
     private Object lastEntry;
     private long lastIndex;
 
-    NodeTask(String node, Optional<Envelope> message, Loop loop) {
+    NodeTask(String node, Optional<Envelope> message, Coverage coverage, Loop loop) {
         this.node = node;
         this.message = message;
         this.type = message.isPresent() ? message.get().message().type() : "";
-        this.handlesRaftMessage = message.isPresent() && Starter.RAFT_TYPES.contains(type);
+        this.raftType = coverage.message(type);
         this.loop = loop;
         this.firstTurn = loop.turns();
         this.startNanos = loop.nanoTime();
@@ -41,7 +45,12 @@ final class NodeTask {
     }
 
     boolean handlesRaftMessage() {
-        return handlesRaftMessage;
+        return raftType != Starter.UNKNOWN;
+    }
+
+    /** Whether it handles this message of Raft, in a form that the judge recognises. */
+    boolean handles(Starter name) {
+        return raftType == name;
     }
 
     boolean isRecovery() {
@@ -49,11 +58,15 @@ final class NodeTask {
     }
 
     boolean mayRestoreSnapshot() {
-        return isRecovery() || type.equals("install_snapshot");
+        return isRecovery() || handles(Starter.INSTALL_SNAPSHOT);
     }
 
     Envelope envelope() {
         return message.orElseThrow();
+    }
+
+    JsonNode field(Starter name) {
+        return field(name.json());
     }
 
     JsonNode field(String name) {

@@ -1,6 +1,6 @@
 package bench.steps;
 
-/** The nodes differ so much from the starter that their steps cannot be judged. The message continues "the nodes". */
+/** The judge cannot read a {@link Part} of the nodes. The message continues "the nodes". */
 final class NotTheStarter extends RuntimeException {
     private static final long serialVersionUID = 1;
 

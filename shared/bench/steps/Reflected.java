@@ -1,10 +1,12 @@
 package bench.steps;
 
+import bench.source.Starter;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import sim.runtime.NodeCode;
 import sim.runtime.Probes;
@@ -36,10 +38,21 @@ final class Reflected {
     };
 
     private final Object target;
+    private final Starter origin;
     private Members members;
 
     Reflected(Object target) {
+        this(target, Starter.UNKNOWN);
+    }
+
+    private Reflected(Object target, Starter origin) {
         this.target = target;
+        this.origin = origin;
+    }
+
+    private NotTheStarter unexpectedValue() {
+        String place = origin == Starter.UNKNOWN ? "one of the starter's collections" : origin.member();
+        return new NotTheStarter("have " + (target == null ? "null" : "a value of another type") + " in " + place);
     }
 
     Object target() {
@@ -48,7 +61,7 @@ final class Reflected {
 
     private Members members() {
         if (target == null) {
-            throw new NotTheStarter("have null in one of the starter's fields");
+            throw unexpectedValue();
         }
         if (members == null) {
             members = MEMBERS.get(target.getClass());
@@ -56,50 +69,56 @@ final class Reflected {
         return members;
     }
 
-    boolean has(String field) {
-        return members().fields().containsKey(field);
+    boolean has(Starter field) {
+        return members().fields().containsKey(field.member());
     }
 
-    Reflected get(String name) {
-        Field field = members().fields().get(name);
+    Reflected get(Starter name) {
+        Field field = members().fields().get(name.member());
         if (field == null) {
-            throw new NotTheStarter("lack the starter's field " + name);
+            throw new NotTheStarter("lack the starter's field " + name.member());
         }
+        return new Reflected(valueOf(field, target), name);
+    }
+
+    /** Returns the value of an accessible field. For an {@code Optional}, that is its content or null. */
+    static Object valueOf(Field field, Object owner) {
         try {
-            return new Reflected(field.get(target));
+            Object value = field.get(owner);
+            return value instanceof Optional<?> optional ? optional.orElse(null) : value;
         } catch (IllegalAccessException e) {
             throw new IllegalStateException(e);
         }
     }
 
     /** Calls a method that only reads, and that has no parameters but ints. */
-    Reflected call(String name, Object... arguments) {
-        Method method = members().methods().get(new Signature(name, arguments.length));
+    Reflected call(Starter name, Object... arguments) {
+        Method method = members().methods().get(new Signature(name.member(), arguments.length));
         if (method == null) {
-            throw new NotTheStarter("lack the starter's method " + name);
+            throw new NotTheStarter("lack the starter's method " + name.member());
         }
         return Probes.unobserved(() -> {
             try {
-                return new Reflected(method.invoke(target, arguments));
+                return new Reflected(method.invoke(target, arguments), name);
             } catch (ReflectiveOperationException _) {
-                throw new NotTheStarter("throw an exception from " + name);
+                throw new NotTheStarter("throw an exception from " + name.member());
             }
         });
     }
 
     <T> T as(Class<T> type) {
         if (!type.isInstance(target)) {
-            throw new NotTheStarter("have another type where the starter has a " + type.getSimpleName());
+            throw unexpectedValue();
         }
         return type.cast(target);
     }
 
-    long number(String field) {
+    long number(Starter field) {
         return get(field).as(Number.class).longValue();
     }
 
     /** Returns a string, or the name of an enum constant, or "null". */
-    String text(String field) {
+    String text(Starter field) {
         Reflected value = get(field);
         return switch (value.target) {
             case null -> "null";
@@ -108,11 +127,11 @@ final class Reflected {
         };
     }
 
-    List<?> list(String field) {
+    List<?> list(Starter field) {
         return get(field).as(List.class);
     }
 
-    Map<?, ?> map(String field) {
+    Map<?, ?> map(Starter field) {
         return get(field).as(Map.class);
     }
 }

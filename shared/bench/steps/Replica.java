@@ -1,5 +1,6 @@
 package bench.steps;
 
+import bench.source.Starter;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -20,34 +21,50 @@ final class Replica {
 
     private final String id;
     private final Reflected fields;
-    private final Log log;
+    private final Coverage coverage;
     private final Group group;
     private final Promises promises;
     private final Map<Long, Received> receivedByTerm = new HashMap<>();
+    private Log log;
+    private long highestStoredIndex;
     private Received current;
     private long term;
     private long commitIndex;
     private boolean isLeader;
 
-    Replica(String id, Reflected fields, Log log, Group group, Promises promises) {
+    Replica(String id, Reflected fields, Coverage coverage, Group group, Promises promises) {
         this.id = id;
         this.fields = fields;
-        this.log = log;
+        this.coverage = coverage;
         this.group = group;
         this.promises = promises;
-        List.of("currentTerm", "commitIndex", "role").forEach(this::reread);
+        List.of(Starter.CURRENT_TERM, Starter.COMMIT_INDEX, Starter.ROLE, Starter.LOG)
+                .forEach(this::reread);
     }
 
-    /** Must be called when the node has assigned a field. Nearly every rule reads these three. */
-    void reread(String field) {
-        if (field.equals("currentTerm")) {
-            term = fields.number(field);
-            current = receivedByTerm.computeIfAbsent(term, _ -> new Received());
-        } else if (field.equals("commitIndex") && log instanceof MemoryLog) {
-            commitIndex = fields.number(field);
-        } else if (field.equals("role")) {
-            isLeader = fields.text(field).equals("LEADER");
+    /** Must be called when the node has assigned a field. A part that the judge cannot read stays 0, false or empty. */
+    void reread(Starter field) {
+        switch (field) {
+            case CURRENT_TERM -> {
+                term = fields.number(field);
+                current = receivedByTerm.computeIfAbsent(term, _ -> new Received());
+            }
+            case COMMIT_INDEX -> commitIndex = coverage.has(Part.COMMIT_INDEX) ? fields.number(field) : 0;
+            case ROLE ->
+                isLeader = coverage.has(Part.ROLE) && fields.text(field).equalsIgnoreCase(Starter.LEADER.name());
+            case LOG, ENTRIES, LAST_INCLUDED_INDEX, LAST_INCLUDED_TERM ->
+                log = coverage.has(Part.LOG) ? new MemoryLog(fields.get(Starter.LOG)) : new SavedState();
+            default -> {}
         }
+    }
+
+    void storing(long index) {
+        highestStoredIndex = Math.max(highestStoredIndex, index);
+    }
+
+    /** Whether the log has an entry that the judge did not see the node store. */
+    boolean hasUnseenEntries() {
+        return log.lastIndex() > highestStoredIndex && log.size() > 0;
     }
 
     String id() {
@@ -75,7 +92,7 @@ final class Replica {
     }
 
     Ballot ballot() {
-        return new Ballot(term(), fields.text("votedFor"));
+        return coverage.has(Part.VOTE) ? new Ballot(term, fields.text(Starter.VOTED_FOR)) : promises.ballotIn(term);
     }
 
     boolean isLeader() {
@@ -87,7 +104,7 @@ final class Replica {
     }
 
     long lastApplied() {
-        return fields.number("lastApplied");
+        return fields.number(Starter.LAST_APPLIED);
     }
 
     private Received receivedIn(long someTerm) {
@@ -101,7 +118,8 @@ final class Replica {
     /** Returns the nodes that have voted for this one in its current term. */
     Set<String> voters() {
         var voters = new TreeSet<>(current.voters);
-        if (ballot().candidate().equals(id)
+        if (!coverage.has(Part.VOTE)
+                || ballot().candidate().equals(id)
                 || promises.ballotIn(term()).candidate().equals(id)) {
             voters.add(id);
         }

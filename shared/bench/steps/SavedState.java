@@ -1,29 +1,24 @@
 package bench.steps;
 
+import bench.source.Starter;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** What a node could recover from its write-ahead log. Only the start of each record is read, which is far cheaper. */
 final class SavedState implements Log {
-    static final String FILE = "raft.wal";
 
-    private static final String HEADER = "write-ahead log, format 1";
     private static final int MAX_READ_CHARACTERS = 200;
-    private static final Pattern ENTRY =
-            Pattern.compile("\\w+ log_entry \\{\"index\":(\\d{1,18}),\"entry\":\\{\"term\":(\\d{1,18}),");
-    private static final Pattern VOTE =
-            Pattern.compile("\\w+ term_and_vote \\{\"term\":(\\d{1,18}),\"voted_for\":\"?(\\w+)\"?}");
-    private static final Pattern SNAPSHOT =
-            Pattern.compile("\\w+ snapshot \\{\"last_included_index\":(\\d{1,18}),\"last_included_term\":(\\d{1,18}),");
+    private static final Pattern ANY_RECORD = Pattern.compile("\\w+ (\\w+) \\{");
 
     private final List<Long> terms = new ArrayList<>();
     private Position base = Position.START;
     private long term;
     private String vote = "null";
-    private boolean hasOtherRecords;
+    private Optional<String> otherRecord = Optional.empty();
 
     /** Reads the next bytes of the file. An incomplete line is a torn write, which recovery removes. */
     void read(byte[] bytes) {
@@ -36,16 +31,17 @@ final class SavedState implements Log {
     }
 
     private void readLine(String line) {
-        Matcher record = ENTRY.matcher(line);
+        Matcher record = Starter.SAVED_ENTRY.matcher(line);
         if (record.lookingAt()) {
             put(positionIn(record));
-        } else if (record.usePattern(VOTE).lookingAt()) {
+        } else if (record.usePattern(Starter.SAVED_VOTE).lookingAt()) {
             term = Long.parseLong(record.group(1));
-            vote = record.group(2);
-        } else if (record.usePattern(SNAPSHOT).lookingAt()) {
+            vote = String.valueOf(record.group(2));
+        } else if (record.usePattern(Starter.SAVED_SNAPSHOT).lookingAt()) {
             startAfter(positionIn(record));
-        } else if (!line.equals(HEADER)) {
-            hasOtherRecords = true;
+        } else if (!line.equals(Starter.FILE_HEADER) && otherRecord.isEmpty()) {
+            boolean hasType = record.usePattern(ANY_RECORD).lookingAt();
+            otherRecord = Optional.of(hasType ? Starter.classNameOf(record.group(1)) : "text");
         }
     }
 
@@ -74,8 +70,9 @@ final class SavedState implements Log {
         return new Ballot(term, vote);
     }
 
-    boolean hasOtherRecords() {
-        return hasOtherRecords;
+    /** Names the first record that the judge could not read. */
+    Optional<String> otherRecord() {
+        return otherRecord;
     }
 
     @Override

@@ -1,13 +1,15 @@
 package bench.steps;
 
+import bench.source.Starter;
 import java.util.List;
 
 /** Owners and moves: chapters 9a and 9b. */
 final class ShardRules {
     private static final StepRule ONLY_THE_OWNER = new StepRule(
-                    "9a", "A group serves or changes a shard only while it owns that shard.")
-            .assumes(Starter.UPDATES)
+                    "9a", "ownership", "A group serves or changes a shard only while it owns that shard.")
             .keptBy("ownedShard", "callOwner")
+            .assumes(Part.SHARDS, Part.MOVES, Part.UPDATES)
+            .watches(Part.EXECUTIONS, Part.TRANSACTIONS)
             .forbids(
                     AppliedCommand.class,
                     step -> !step.before().isOwned()
@@ -16,9 +18,12 @@ final class ShardRules {
 
     private static final StepRule REPLICATED = new StepRule(
                     "9a",
+                    "same shards",
                     "Only commands change a shard, so members that have applied the same entries have the same shards,"
                             + " also after a snapshot.")
             .keptBy("saveShards", "restoreShards")
+            .assumes(Part.SHARDS)
+            .watches(Part.SNAPSHOT_MESSAGES, Part.MOVES, Part.TRANSACTIONS)
             .forbids(
                     Step.ShardCompared.class,
                     step -> !step.own().equals(step.first()),
@@ -26,8 +31,10 @@ final class ShardRules {
                             .formatted(step.shard(), step.own(), step.first()));
 
     private static final StepRule OLD_MOVES = new StepRule(
-                    "9b", "A repeated command of a move, or a command of an earlier move, changes nothing.")
-            .assumes(Starter.UPDATES)
+                    "9b",
+                    "old moves",
+                    "A repeated command of a move, or a command of an earlier move, changes nothing.")
+            .assumes(Part.SHARDS, Part.MOVES, Part.UPDATES)
             .forbids(
                     AppliedCommand.class,
                     step -> step.isPartOfMove()
@@ -44,7 +51,8 @@ final class ShardRules {
                                     step.before().move()));
 
     private static final StepRule FREEZE_FIRST = new StepRule(
-                    "9b", "A group takes a shard over only after the previous owner has frozen it.")
+                    "9b", "takeover", "A group takes a shard over only after the previous owner has frozen it.")
+            .assumes(Part.SHARDS)
             .forbids(
                     AppliedCommand.class,
                     step -> step.takesOver() && step.ownership().owner().isPresent(),
@@ -52,9 +60,10 @@ final class ShardRules {
                             .formatted(step.shard(), step.ownership().owner().getAsInt()));
 
     private static final StepRule WHOLE_SHARD = new StepRule(
-                    "9b", "The new owner installs all that was frozen, and not only the values.")
-            .assumes(Starter.UPDATES)
+                    "9b", "whole shard", "The new owner installs all that was frozen, and not only the values.")
             .keptBy("install", "handOverIfFrozen")
+            .assumes(Part.SHARDS, Part.UPDATES)
+            .watches(Part.TRANSACTIONS)
             .forbids(
                     AppliedCommand.class,
                     step -> step.takesOver() && !lostInMove(step).isEmpty(),
@@ -62,21 +71,22 @@ final class ShardRules {
                             .formatted(step.shard(), String.join(" and ", lostInMove(step))));
 
     private static final StepRule INSTALL_FIRST = new StepRule(
-                    "9b", "A group deletes a shard only after the next owner has installed it.")
-            .assumes(Starter.UPDATES)
+                    "9b", "deletion", "A group deletes a shard only after the next owner has installed it.")
             .keptBy("handOverIfFrozen")
+            .assumes(Part.SHARDS, Part.MOVES, Part.UPDATES)
             .forbids(
                     AppliedCommand.class,
-                    step -> step.name().equals("Delete")
+                    step -> step.type() == Starter.DELETE
                             && step.changesData()
                             && step.ownership().lastOwner() == step.group(),
                     step -> "deleted shard %d, which no other group had installed".formatted(step.shard()));
 
     private static final StepRule CONFIRM_SERVED = new StepRule(
                     "9b",
+                    "confirmed move",
                     "A node confirms a move only if the target group has owned the shard since the request arrived.")
-            .assumes(Starter.UPDATES)
             .keptBy("move")
+            .assumes(Part.SHARDS, Part.UPDATES)
             .forbids(
                     Step.MoveConfirmed.class,
                     step -> !step.wasServed(),
@@ -90,7 +100,7 @@ final class ShardRules {
 
     /** A Delete has the number of the Freeze before it. */
     private static boolean isOutdated(AppliedCommand step) {
-        return step.name().equals("Delete")
+        return step.type() == Starter.DELETE
                 ? step.move() < step.before().move()
                 : step.move() <= step.before().move();
     }

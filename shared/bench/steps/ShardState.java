@@ -1,9 +1,11 @@
 package bench.steps;
 
+import bench.source.Starter;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import tools.jackson.databind.JsonNode;
 
@@ -34,19 +36,19 @@ record ShardState(
     }
 
     /** The result shares the node's maps. A shard that the node does not have is empty. */
-    static List<ShardState> allOf(Reflected node) {
-        Map<?, ?> shards = node.map("shards");
+    static List<ShardState> allOf(Reflected node, Coverage coverage) {
+        Map<?, ?> shards = node.map(Starter.SHARDS);
         var states = new ArrayList<ShardState>(COUNT);
         for (int number = 0; number < COUNT; number++) {
-            states.add(of(node, number, new Reflected(shards.get(number))));
+            states.add(of(node, number, new Reflected(shards.get(number)), coverage));
         }
         return states;
     }
 
-    private static ShardState of(Reflected node, int number, Reflected shard) {
-        boolean isOwned = node.call("owns", number).as(Boolean.class);
-        long move = node.has("configurations")
-                ? node.call("configurationOf", number).number("number")
+    private static ShardState of(Reflected node, int number, Reflected shard, Coverage coverage) {
+        boolean isOwned = node.call(Starter.OWNS, number).as(Boolean.class);
+        long move = coverage.has(Part.MOVES)
+                ? node.call(Starter.CONFIGURATION_OF, number).number(Starter.NUMBER)
                 : 0;
         if (shard.target() == null) {
             return new ShardState(number, isOwned, move, Map.of(), Map.of(), Map.of(), Map.of());
@@ -55,10 +57,10 @@ record ShardState(
                 number,
                 isOwned,
                 move,
-                shard.get("store").map("values"),
-                shard.get("sessions").map("latestBySession"),
-                shard.map("prepared"),
-                shard.map("decisions"));
+                shard.get(Starter.STORE).map(Starter.VALUES),
+                shard.get(Starter.SESSIONS).map(Starter.LATEST_BY_SESSION),
+                coverage.has(Part.TRANSACTIONS) ? shard.map(Starter.PREPARED) : Map.of(),
+                coverage.has(Part.TRANSACTIONS) ? shard.map(Starter.DECISIONS) : Map.of());
     }
 
     static int numberOf(JsonNode key) {
@@ -91,7 +93,9 @@ record ShardState(
 
     /** Returns the empty string if there is no decision. */
     String decisionOn(String transaction) {
-        return decisions.get(transaction) instanceof Enum<?> decision ? decision.name() : "";
+        return decisions.get(transaction) instanceof Enum<?> decision
+                ? decision.name().toUpperCase(Locale.ROOT)
+                : "";
     }
 
     /** Names the parts of the data that differ. The two may come from different class loaders. */
@@ -115,7 +119,7 @@ record ShardState(
     private Map<String, Long> sequences() {
         var sequences = new HashMap<String, Long>();
         sessions.forEach(
-                (session, latest) -> sequences.put(session.toString(), new Reflected(latest).number("sequence")));
+                (session, latest) -> sequences.put(session.toString(), new Reflected(latest).number(Starter.SEQUENCE)));
         return sequences;
     }
 }

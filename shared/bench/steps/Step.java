@@ -1,5 +1,6 @@
 package bench.steps;
 
+import bench.source.Starter;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -57,7 +58,7 @@ sealed interface Step
     /** A handler of one of Raft's messages changes something. The node was in {@code ownTerm} when the message came. */
     record Reacted(Replica node, Message message, long ownTerm, String what) implements OfLog {
         long messageTerm() {
-            return message.body().path("term").asLong(ownTerm);
+            return message.body().path(Starter.TERM.json()).asLong(ownTerm);
         }
     }
 
@@ -178,7 +179,7 @@ sealed interface Step
     /** A task has ended after the node took or restored a snapshot. */
     record SnapshotSettled(Replica node, Reflected snapshot, boolean isFromLeader) implements OfLog {
         long index() {
-            return snapshot.number("lastIncludedIndex");
+            return snapshot.number(Starter.LAST_INCLUDED_INDEX);
         }
     }
 

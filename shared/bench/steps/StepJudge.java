@@ -1,5 +1,6 @@
 package bench.steps;
 
+import bench.source.Starter;
 import bench.source.StepHooks;
 import java.util.HashMap;
 import java.util.List;
@@ -7,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import node.Node;
 import sim.engine.Engine;
@@ -15,7 +17,12 @@ import sim.engine.NodeObserver;
 
 /** Watches the nodes of one simulated run, and finds the first step that breaks a rule of their stage. */
 public final class StepJudge implements NodeObserver {
-    private record Watched(Replica node, FieldSteps fields, EntrySteps entries, MessageSteps messages) {}
+    private record Watched(
+            Replica node,
+            FieldSteps fields,
+            EntrySteps entries,
+            MessageSteps messages,
+            Optional<MatchIndexSteps> matchIndexes) {}
 
     private static final class Incarnation {
         private final Node node;
@@ -30,6 +37,7 @@ public final class StepJudge implements NodeObserver {
     private final Engine engine;
     private final String stage;
     private final Set<String> firstNodes;
+    private final Coverage coverage;
     private final Referee referee;
     private final Optional<CommandSteps> commands;
     private final Map<String, Incarnation> running = new HashMap<>();
@@ -44,7 +52,8 @@ public final class StepJudge implements NodeObserver {
         this.engine = engine;
         this.stage = stage;
         this.firstNodes = new TreeSet<>(engine.nodeIds());
-        this.referee = new Referee(rules, new Story(engine.recorder().isRecording()), onViolation);
+        this.coverage = new Coverage(stage);
+        this.referee = new Referee(rules, coverage, new Story(engine.recorder().isRecording()), onViolation);
         this.commands = stage.startsWith("9") ? Optional.of(new CommandSteps(referee)) : Optional.empty();
     }
 
@@ -55,12 +64,13 @@ public final class StepJudge implements NodeObserver {
     /** Says which rules did not apply to these nodes, and why. */
     public Optional<String> remark() {
         return promises.isEmpty()
-                ? Optional.of("the step rules did not apply, because the judge cannot see into a process")
+                ? Optional.of("the " + StepRule.NOT_APPLIED + ", because the judge cannot see into a process")
                 : referee.remark();
     }
 
     @Override
     public void started(String id, Node node) {
+        Part.missingFrom(node.getClass()).forEach(coverage::doWithout);
         running.put(id, new Incarnation(node));
         promises.computeIfAbsent(id, _ -> new Promises());
     }
@@ -69,7 +79,7 @@ public final class StepJudge implements NodeObserver {
     public void crashed(String id) {
         Optional.ofNullable(running.remove(id)).ifPresent(incarnation -> incarnation.hasCrashed = true);
         if (referee.story().isKept()) {
-            var crash = new NodeTask(id, Optional.empty(), engine.loop());
+            var crash = new NodeTask(id, Optional.empty(), coverage, engine.loop());
             referee.story()
                     .add(crash.note("crashes", Optional.empty()), List.of(Story.elections(id), Story.restorations(id)));
         }
@@ -77,28 +87,39 @@ public final class StepJudge implements NodeObserver {
 
     /** A node knows its members only once its {@code init} has begun. */
     private Watched watch(String id) {
-        boolean hasLog = !stage.equals("8a");
-        Starter.requireMessages(running.get(id).node, hasLog);
         var fields = new Reflected(running.get(id).node);
-        if (!fields.has("wal")) {
-            referee.doWithout(Starter.FILE, "do not have the starter's write-ahead log");
-        }
-        Log log = hasLog ? new MemoryLog(fields.get("log")) : new SavedState(); // 8a gets an empty log.
-        var node =
-                new Replica(id, fields, log, groups.computeIfAbsent(membersOf(fields), Group::new), promises.get(id));
+        var node = new Replica(
+                id, fields, coverage, groups.computeIfAbsent(membersOf(fields), Group::new), promises.get(id));
         var fieldSteps = new FieldSteps(node, referee);
         return new Watched(
                 node,
                 fieldSteps,
                 new EntrySteps(node, referee, fieldSteps, stage.equals("8e")),
-                new MessageSteps(node, referee, fieldSteps));
+                new MessageSteps(node, referee, fieldSteps),
+                coverage.has(Part.MATCH_INDEX)
+                        ? Optional.of(new MatchIndexSteps(
+                                node,
+                                referee,
+                                fieldSteps,
+                                MatchIndexes.of(fields.target().getClass())))
+                        : Optional.empty());
+    }
+
+    /** A node may change its state in ways that call no hook. The judge's picture of it would then be wrong. */
+    private void checkForUnseenChanges(Replica node) {
+        if (!coverage.hasSeen(Part.TERM) && node.term() != node.fields().number(Starter.CURRENT_TERM)) {
+            coverage.doWithout(Part.TERM, "change currentTerm in code that has none of the starter's classes");
+        }
+        if (node.hasUnseenEntries()) {
+            coverage.doWithout(Part.LOG, "store entries without RaftLog.put");
+        }
     }
 
     private Set<String> membersOf(Reflected node) {
-        if (commands.isEmpty() && !node.has("commandHandlers")) {
+        if (commands.isEmpty() && !node.has(Starter.COMMAND_HANDLERS)) {
             return firstNodes;
         }
-        List<?> members = node.call("members").as(List.class);
+        List<?> members = node.call(Starter.MEMBERS).as(List.class);
         return new TreeSet<>(members.stream().map(Object::toString).toList());
     }
 
@@ -108,10 +129,15 @@ public final class StepJudge implements NodeObserver {
             code.run();
             return;
         }
-        var task = new NodeTask(id, message, engine.loop());
+        var task = new NodeTask(id, message, coverage, engine.loop());
         var hooks = new TaskHooks(id, task);
         if (task.handlesRaftMessage()) {
-            hooks.look(node -> node.messages().received(task));
+            hooks.look(node -> {
+                node.messages().received(task);
+                if (task.handles(Starter.APPEND_ENTRIES_REPLY)) {
+                    node.matchIndexes().ifPresent(steps -> steps.received(task));
+                }
+            });
         }
         try {
             ScopedValue.where(StepHooks.LISTENER, hooks).run(code);
@@ -124,22 +150,18 @@ public final class StepJudge implements NodeObserver {
     @Override
     public void sent(Envelope message) {
         if (StepHooks.listener() instanceof TaskHooks hooks) {
-            hooks.look(node -> {
-                node.messages().sent(message, hooks.task);
-                if (commands.isPresent() && message.involvesClient()) {
-                    commands.get().repliedToClient(message, hooks.task);
-                }
-            });
+            hooks.look(node -> node.messages().sent(message, hooks.task));
+            if (commands.isPresent() && message.involvesClient()) {
+                hooks.lookAtShards((steps, _) -> steps.repliedToClient(message, hooks.task));
+            }
         }
     }
 
     @Override
     public void declaring(String name, Object value) {
         if (StepHooks.listener() instanceof TaskHooks hooks) {
-            hooks.look(node -> {
-                node.fields().declaring(name, value, hooks.task);
-                commands.ifPresent(steps -> steps.declaring(name, value, hooks.task));
-            });
+            hooks.look(node -> node.fields().declaring(name, value, hooks.task));
+            hooks.lookAtShards((steps, _) -> steps.declaring(name, value, hooks.task));
         }
     }
 
@@ -167,9 +189,11 @@ public final class StepJudge implements NodeObserver {
     }
 
     private void requireStarterFile(String file, SavedState contents) {
-        if (!file.equals(SavedState.FILE) || contents.hasOtherRecords()) {
-            referee.doWithout(Starter.FILE, "save files or records of their own");
+        if (!file.equals(Starter.FILE)) {
+            coverage.doWithout(Part.FILE, "save files of their own, such as " + file);
         }
+        contents.otherRecord()
+                .ifPresent(name -> coverage.doWithout(Part.FILE, "save " + name + " in a form of their own"));
     }
 
     /** Passes on what one task does, as long as its incarnation is up. */
@@ -184,11 +208,22 @@ public final class StepJudge implements NodeObserver {
             this.task = task;
         }
 
+        void lookAtShards(BiConsumer<CommandSteps, Replica> action) {
+            if (commands.isPresent()) {
+                look(Part.SHARDS, node -> action.accept(commands.get(), node.node()));
+            }
+        }
+
         void look(Consumer<Watched> action) {
+            look(Part.TERM, action);
+        }
+
+        /** If the action cannot read the node, the judge does without this part from then on. */
+        void look(Part part, Consumer<Watched> action) {
             boolean isUp = !incarnation.hasCrashed
                     && incarnation.node.id() != null
                     && !engine.loop().isEnding();
-            if (!isUp || isLooking || !referee.isActive()) {
+            if (!isUp || isLooking || !referee.isActive() || !coverage.has(part)) {
                 return;
             }
             isLooking = true;
@@ -196,9 +231,10 @@ public final class StepJudge implements NodeObserver {
                 if (incarnation.watched == null) {
                     incarnation.watched = watch(id);
                 }
+                checkForUnseenChanges(incarnation.watched.node());
                 action.accept(incarnation.watched);
             } catch (NotTheStarter difference) {
-                referee.giveUp(difference.getMessage());
+                coverage.doWithout(part, difference.getMessage());
             } finally {
                 isLooking = false;
             }
@@ -209,42 +245,42 @@ public final class StepJudge implements NodeObserver {
             if (watched != null && watched.fields().isSettled() && !task.mayRestoreSnapshot()) {
                 return;
             }
-            look(node -> {
-                node.fields().ended(task);
-                if (commands.isPresent() && task.mayRestoreSnapshot()) {
-                    commands.get().restored(node.node(), task);
-                }
-            });
+            look(node -> node.fields().ended(task));
+            if (task.mayRestoreSnapshot()) {
+                lookAtShards((steps, node) -> steps.restored(node, task));
+            }
         }
 
         @Override
-        public void assigned(String field, Object value) {
+        public void assigned(Starter field, Object value) {
+            coverage.saw(Part.TERM); // Any hook shows that the code has them all.
             Watched watched = incarnation.watched;
-            if (watched == null || !watched.fields().isKnown(field, value, task)) {
+            if (watched == null || !watched.fields().isKnown(field, value)) {
                 look(node -> node.fields().assigned(field, task));
             }
         }
 
         @Override
         public void storing(long index, Object entry) {
-            if (task.isNewEntry(index, entry) && !stage.equals("8a")) {
-                look(node -> {
-                    node.entries().storing(index, new Reflected(entry), task);
-                    commands.ifPresent(steps -> steps.storing(node.node(), index, task));
-                });
+            if (task.isNewEntry(index, entry)) {
+                look(Part.LOG, node -> node.entries().storing(index, new Reflected(entry), task));
+                lookAtShards((steps, node) -> steps.storing(node, index, task));
             }
         }
 
         @Override
-        public void changedMap() {
+        public void changedContainer() {
+            if (task.handles(Starter.APPEND_ENTRIES_REPLY)) {
+                look(node -> node.matchIndexes().ifPresent(steps -> steps.mayHaveChanged(task)));
+            }
             if (referee.story().isKept()) {
-                commands.ifPresent(steps -> look(_ -> steps.changedMap()));
+                lookAtShards((steps, _) -> steps.changedContainer());
             }
         }
 
         @Override
         public void applying(Object command) {
-            commands.ifPresent(steps -> look(node -> steps.applying(node.node(), new Reflected(command), task)));
+            lookAtShards((steps, node) -> steps.applying(node, new Reflected(command), task));
         }
 
         @Override
@@ -255,7 +291,7 @@ public final class StepJudge implements NodeObserver {
         @Override
         public void applied() {
             if (commands.isPresent() && commands.get().isApplying()) {
-                look(_ -> commands.get().applied(task));
+                lookAtShards((steps, _) -> steps.applied(task));
             }
         }
     }

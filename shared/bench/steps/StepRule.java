@@ -15,8 +15,20 @@ public final class StepRule {
     /** The anomaly of every step rule. */
     public static final String ANOMALY = "broken rule";
 
-    /** @param fact says what such a step did, as the rest of a sentence that begins with its actor */
-    record Ban<S extends Step>(StepRule rule, Class<S> kind, Predicate<S> isBroken, Function<S, String> fact) {
+    static final String NOT_APPLIED = "step rules did not apply";
+
+    /**
+     * One kind of step that breaks a rule.
+     *
+     * @param fact says what such a step did, as the rest of a sentence that begins with its actor
+     * @param assumptions the parts of the starter without which a correct step could look like this one
+     */
+    record Ban<S extends Step>(
+            StepRule rule, Class<S> kind, Predicate<S> isBroken, Function<S, String> fact, Set<Part> assumptions) {
+        boolean appliesWithout(Set<Part> replaced) {
+            return Collections.disjoint(assumptions, replaced);
+        }
+
         Optional<String> judge(Step step) {
             S typed = kind.cast(step);
             return isBroken.test(typed) ? Optional.of(step.actor() + " " + fact.apply(typed) + ".") : Optional.empty();
@@ -24,14 +36,22 @@ public final class StepRule {
     }
 
     private final String stage;
+    private final String name;
     private final String sentence;
     private final List<Ban<?>> bans = new ArrayList<>();
-    private final Set<Starter> assumptions = EnumSet.noneOf(Starter.class);
+    private final Set<Part> assumptions = EnumSet.of(Part.TERM);
+    private final Set<Part> sources = EnumSet.noneOf(Part.class);
     private List<String> methods = List.of();
 
-    StepRule(String stage, String sentence) {
+    StepRule(String stage, String name, String sentence) {
         this.stage = stage;
+        this.name = name;
         this.sentence = sentence;
+    }
+
+    /** Whether a run's remark is the one that names the step rules that did not apply. */
+    public static boolean isNotAppliedRemark(String remark) {
+        return remark.contains(NOT_APPLIED);
     }
 
     /** Returns the rules of a stage and of those that it builds on. Stage 9 builds on 8d. */
@@ -52,12 +72,23 @@ public final class StepRule {
                 .toList();
     }
 
-    <S extends Step> StepRule forbids(Class<S> kind, Predicate<S> isBroken, Function<S, String> fact) {
-        bans.add(new Ban<>(this, kind, isBroken, fact));
+    /** @param alsoAssumed the parts that only this ban assumes */
+    <S extends Step> StepRule forbids(
+            Class<S> kind, Predicate<S> isBroken, Function<S, String> fact, Part... alsoAssumed) {
+        Set<Part> assumed = EnumSet.copyOf(assumptions);
+        assumed.addAll(List.of(alsoAssumed));
+        bans.add(new Ban<>(this, kind, isBroken, fact, assumed));
         return this;
     }
 
-    StepRule assumes(Starter... parts) {
+    /** Names the parts without which the rule still holds, but misses some steps. */
+    StepRule watches(Part... parts) {
+        sources.addAll(List.of(parts));
+        return this;
+    }
+
+    /** Names the parts that all of the following bans assume. */
+    StepRule assumes(Part... parts) {
         assumptions.addAll(List.of(parts));
         return this;
     }
@@ -73,6 +104,11 @@ public final class StepRule {
         return stage;
     }
 
+    /** Returns a few words that identify the rule without giving it away. */
+    public String name() {
+        return name;
+    }
+
     public String sentence() {
         return sentence;
     }
@@ -85,7 +121,13 @@ public final class StepRule {
         return bans;
     }
 
-    boolean appliesWithout(Set<Starter> replaced) {
-        return Collections.disjoint(assumptions, replaced);
+    /** Whether any of the rule is left. */
+    boolean appliesWithout(Set<Part> replaced) {
+        return bans.stream().anyMatch(ban -> ban.appliesWithout(replaced));
+    }
+
+    boolean uses(Part part) {
+        return sources.contains(part)
+                || bans.stream().anyMatch(ban -> ban.assumptions().contains(part));
     }
 }

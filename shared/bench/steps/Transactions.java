@@ -1,5 +1,6 @@
 package bench.steps;
 
+import bench.source.Starter;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -13,7 +14,7 @@ import tools.jackson.databind.node.MissingNode;
 
 /** How each transaction has really fared. A step is JSON, as a client sends it, and no two appends are equal. */
 final class Transactions {
-    static final String COMMIT = "COMMIT";
+    static final String COMMIT = Starter.COMMIT.name();
 
     private final Map<String, Attempt> byId = new HashMap<>();
     private final Map<JsonNode, Set<Attempt>> byAppend = new HashMap<>();

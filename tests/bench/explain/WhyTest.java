@@ -25,7 +25,7 @@ class WhyTest {
         assertTrue(text.contains(right), () -> original + " no longer contains " + right);
         String changed = text.replaceAll("(?m)^//SOURCES .*", "")
                 .replace(right, wrong)
-                .replace("lastLogTerm", "lastTerm"); // With other messages than the starter's, no step rule applies.
+                .replace("currentTerm", "myTerm"); // Without this field, no step rule applies.
         Path file = Files.writeString(folder.resolve(original.getFileName()), changed);
         return Check.line("check " + options, file).out().replaceAll("\\s+", " ");
     }
