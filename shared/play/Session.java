@@ -14,6 +14,7 @@ import bench.run.Script;
 import bench.run.Trial;
 import bench.run.Verdict;
 import bench.source.Nodes;
+import bench.steps.StepRule;
 import bench.support.UserError;
 import bench.workload.Options;
 import java.nio.file.Path;
@@ -196,6 +197,9 @@ public final class Session {
         if (latest.outcome().verdict() == Verdict.VACUOUS) {
             notes.add("This run proves nothing: " + latest.outcome().opinion().vacuous() + ".");
         }
+        latest.outcome().opinion().remarks().stream()
+                .filter(StepRule::isNotAppliedRemark)
+                .forEach(remark -> notes.add("In this run, " + remark + "."));
         boolean hasCrash =
                 position.plan().all(Action.BeginFault.class).stream().anyMatch(fault -> fault.kind() == Fault.CRASH);
         if (hasCrash && latest.trace().events().stream().noneMatch(Event.Synced.class::isInstance)) {

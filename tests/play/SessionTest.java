@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static testing.Texts.assertContains;
 
 import bench.check.Target;
 import bench.checker.set.SetAction;
@@ -15,6 +16,7 @@ import bench.run.Outcome;
 import bench.run.Script;
 import bench.run.Simulation;
 import bench.run.Stage;
+import bench.run.Strictness;
 import bench.run.Trial;
 import bench.source.NodeSource;
 import bench.source.SourceProblem;
@@ -35,6 +37,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import testing.FullRun;
 import testing.Matrix;
 import tools.jackson.databind.JsonNode;
 
@@ -255,6 +258,36 @@ class SessionTest {
         session = Session.of(STARTER, new Failure(trial, outcome));
 
         assertEquals(outcome.gravest().text(), firstAnomaly(at(0, new Command.Reload()), "text"));
+    }
+
+    @Test
+    @Tag("long")
+    void aBrokenRuleFailsTheStrictRunThatWasOpenedAndIsOtherwiseAWarning() throws SourceProblem {
+        Path file = Path.of("challenges/variants/8c-no-sync.java");
+        Trial trial = Target.named("8c")
+                .trials(List.of("--time-limit", "1"))
+                .getFirst()
+                .with(Strictness.STRICT);
+        Outcome outcome = Simulation.run(NodeSource.read(file).load(), trial.workload(), trial, 1);
+
+        session = Session.of(file, new Failure(trial, outcome));
+        PageState opened = at(0, new Command.Judge());
+        assertEquals("fail", opened.verdict());
+        assertEquals(outcome.gravest().text(), firstAnomaly(opened, "text"));
+
+        open("8c", file);
+        PageState playing = at(0, new Command.Reload());
+        assertEquals("broken rule", firstAnomaly(playing, "type"));
+        assertTrue(playing.canAdvance());
+    }
+
+    @Test
+    @Tag("long")
+    @FullRun
+    void aNoteNamesTheRulesThatDoNotApply() {
+        open("8a", Path.of("challenges/variants/8a-pre-vote.java"));
+
+        assertContains(at(0, new Command.Reload()).notes().toString(), "pre_vote", "counting votes");
     }
 
     @Test

@@ -33,6 +33,7 @@ public final class Opinions {
     private static final double SHORT_HOP_MILLIS = 5;
 
     private static final String NEVER_READ = "never-read";
+    private static final String FORBIDDEN_SERVICE = "forbidden service";
 
     private final WorkloadRun<?> run;
     private final Trial trial;
@@ -109,8 +110,8 @@ public final class Opinions {
     }
 
     private Opinion opinion() {
-        if (run.violation().isEmpty() || trial.strictness() != Strictness.STRICT) {
-            addNodeFailures(); // Otherwise the run ended at a broken rule, and any failure follows from that.
+        if (!run.endedAtBrokenRule()) {
+            addNodeFailures(); // Otherwise any failure follows from the broken rule.
         }
         boolean nodesWorked = anomalies.isEmpty() && !run.wasCutShort(); // Otherwise no progress is to be expected.
         if (!run.wasCutShort()) {
@@ -130,6 +131,9 @@ public final class Opinions {
             }
         } else if (nodesWorked && trial.schedule().isEmpty()) { // A search's few operations may all fail.
             checkProgress();
+        }
+        if (nodesWorked && traffic.services() > 0) {
+            checkServices();
         }
         run.violation().map(Symptom::brokenRule).ifPresent(anomalies::addFirst);
         run.unjudgedSteps().ifPresent(remarks::add);
@@ -180,10 +184,15 @@ public final class Opinions {
         }
         if (stress.requiresRecovery()) {
             run.missedFailover().ifPresent(anomalies::add);
-            if (traffic.services() > 0) {
-                String text = "the nodes used one of Maelstrom's services, but this stage asks them to do without";
-                anomalies.addFirst(Anomaly.fails("forbidden service", 1, text));
-            }
+        }
+    }
+
+    private void checkServices() {
+        boolean areForbidden = task.map(rules -> rules.forbids(FORBIDDEN_SERVICE))
+                .orElse(trial.stress().filter(Stress::requiresRecovery).isPresent());
+        if (areForbidden) {
+            String text = "the nodes used one of Maelstrom's services, but this stage asks them to do without";
+            anomalies.addFirst(Anomaly.fails(FORBIDDEN_SERVICE, 1, text));
         }
     }
 

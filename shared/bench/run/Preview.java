@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.LongPredicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import node.Node;
 import sim.engine.Engine;
 import sim.engine.VirtualTime;
@@ -16,6 +17,7 @@ import sim.event.Trace;
  * A simulated run that may have been stopped before its end. Up to there it is the same as {@link Simulation#run}'s.
  *
  * @param outcome if the run was stopped, no checker has seen it, and its only anomalies are the nodes' own failures
+ *     and a broken step rule
  * @param originNanos the time on the trace's clock at which the history's clock starts
  * @param setUpNanos the time on the history's clock at which the nodes were set up. Faults count from there.
  * @param endNanos the time on the history's clock at which the run ended
@@ -53,15 +55,21 @@ public record Preview(Outcome outcome, long originNanos, long setUpNanos, long e
         };
         Engines.run(engine, () -> run.run(mainPhase));
 
-        boolean wasStopped = !run.isComplete() && !engine.incidents().hasFailures();
+        boolean wasStopped = !run.isComplete() && !engine.incidents().hasFailures() && !run.endedAtBrokenRule();
         Outcome outcome = wasStopped ? unjudged(seed, run) : Opinions.outcome(seed, run);
         return new Preview(
                 outcome, run.originNanos(), run.setUpNanos(), time.nanoTime() - run.originNanos(), wasStopped);
     }
 
     private static Outcome unjudged(long seed, WorkloadRun<?> run) {
-        List<Anomaly> anomalies = run.malformed().stream().toList();
-        var opinion = new Judge.Opinion(Findings.of(anomalies, null), anomalies, null);
+        List<Anomaly> anomalies = Stream.concat(
+                        run.violation().map(Symptom::brokenRule).stream(), run.malformed().stream())
+                .toList();
+        var opinion = new Judge.Opinion(
+                Findings.of(anomalies, null),
+                anomalies,
+                null,
+                run.unjudgedSteps().stream().toList());
         return new Outcome(seed, run.history(), opinion, new Outcome.Stats(0, 0, 0, 0, 0, 0), run.log());
     }
 }

@@ -70,6 +70,10 @@ final class WorkloadRun<A> {
         }
     }
 
+    boolean endedAtBrokenRule() {
+        return violation().isPresent() && trial.strictness() == Strictness.STRICT;
+    }
+
     Optional<Violation> violation() {
         return steps.flatMap(StepJudge::violation);
     }
