@@ -21,11 +21,12 @@ public final class RuleText {
     /** Returns wrapped lines. Step rules are only mentioned, because they give away the solution. */
     public static List<String> of(Exercise exercise) {
         String stage = exercise.stage().id();
-        var rules = new ArrayList<>(Task.of(stage).orElseThrow().ownRules());
+        Task task = Task.of(stage).orElseThrow();
+        var rules = new ArrayList<>(task.ownRules());
         if (stage.equals(FIRST_STAGE)) {
             rules.addAll(Task.COMMON_RULES);
         }
-        String text = Rule.listOf(rules).replace(":\n\n", ":\n");
+        String text = task.networkNote() + Rule.listOf(rules).replace(":\n\n", ":\n");
         text += "\nThe chapter's task defines the terms, and says what each reply promises and in which runs.\n";
         if (!stage.equals(FIRST_STAGE)) {
             text += "The rules of every stage apply too. Exercise " + FIRST_STAGE + " lists them.\n";

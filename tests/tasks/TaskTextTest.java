@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.joining;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static testing.Texts.assertContains;
 
+import bench.check.Target;
 import bench.run.Stage;
 import bench.steps.StepRule;
 import bench.task.Rule;
@@ -28,7 +29,16 @@ class TaskTextTest {
     @MethodSource("stages")
     void theChapterListsItsRules(String stage) throws IOException {
         String link = stage.equals("1") ? "" : "\nThe xref:1.adoc#common-rules[rules of every stage] apply too.\n";
-        assertRegion(stage, "rules", Rule.listOf(Task.of(stage).orElseThrow().ownRules()) + link);
+        Task task = Task.of(stage).orElseThrow();
+        assertRegion(stage, "rules", task.networkNote() + Rule.listOf(task.ownRules()) + link);
+    }
+
+    @ParameterizedTest
+    @MethodSource("stages")
+    void aTaskWithSeveralNodesSaysThatMessagesCanOvertake(String stage) {
+        int nodes = Target.named(stage).trials(List.of()).getFirst().options().nodeCount();
+
+        assertEquals(nodes > 1, Task.of(stage).orElseThrow().networkNote().contains("overtake"));
     }
 
     static List<String> stagesWithStepRules() {
@@ -70,7 +80,7 @@ class TaskTextTest {
         List<StepRule> rules = StepRule.upTo(stage);
         String items = rules.stream()
                 .filter(rule -> rule.stage().equals(stage))
-                .map(rule -> "* " + rule.sentence() + "\n")
+                .map(rule -> "* _" + rule.name() + "_: " + rule.sentence() + "\n")
                 .collect(joining());
         String earlier = rules.stream()
                 .map(StepRule::stage)
@@ -80,7 +90,7 @@ class TaskTextTest {
                 .collect(joining(", "));
         return """
             If you keep the starter's messages and fields, the judge also watches each step of each node.
-            Adding messages of your own turns some of that off, and the judge says so.
+            If you change them or add messages, the judge names the rules that it could not apply.
             Breaking one of these xref:../docs/how-the-judge-works.adoc#step-rules[step rules] is a warning \
             (`broken rule`), which stops `watch` and `--strict`:
 
