@@ -73,7 +73,7 @@ final class ShardRules {
     private static final StepRule INSTALL_FIRST = new StepRule(
                     "9b", "deletion", "A group deletes a shard only after the next owner has installed it.")
             .keptBy("handOverIfFrozen")
-            .assumes(Part.SHARDS, Part.MOVES, Part.UPDATES)
+            .assumes(Part.SHARDS, Part.FROZEN_SHARDS, Part.MOVES, Part.UPDATES)
             .forbids(
                     AppliedCommand.class,
                     step -> step.type() == Starter.DELETE
