@@ -18,6 +18,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import testing.FullRun;
 
 /** The code that a starter gives to learners neither fails a correct solution nor hides a bug. */
@@ -71,6 +73,15 @@ class CompletedStartersTest {
         Check check = Check.run("check", fileOf("8c").toString(), "--strict", "--test-count", "60", "--no-story");
 
         assertEquals(0, check.exit(), check::toString);
+    }
+
+    @FullRun
+    @ParameterizedTest
+    @ValueSource(strings = {"8a", "8b", "8c", "8d", "8e", "9a", "9b", "9c"})
+    void everyStepRuleAppliesToTheSolutionAndTheStarter(String stage) {
+        Check.line("check --strict --seeds 3 --no-story " + stage, fileOf(stage))
+                .passes()
+                .omits("did not apply");
     }
 
     /** Slow and lossy links build up a backlog, which one round trip per transaction could not work off. */
