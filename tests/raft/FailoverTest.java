@@ -27,12 +27,12 @@ class FailoverTest {
 
     @Tag("long")
     @Test
-    void aStoreWithoutReplicationFailsAndIsExplainedByItsPartition() {
+    void aStoreWithoutReplicationFailsAndIsExplainedByItsMissingElection() {
         Check check = Check.run("check", FIXED_LEADER, "--seed", "4");
 
         assertFailsWith("a connected majority (n1, n2) served nothing while n0 was cut off", check);
-        assertFailsWith("1 partition)", check);
-        assertFailsWith("This run passes without the partition", check);
+        assertFailsWith("n1 and n2 send nothing", check);
+        assertFailsWith("| void startElection() {}", check);
     }
 
     @Test
