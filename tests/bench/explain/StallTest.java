@@ -117,6 +117,35 @@ class StallTest {
         assertBegins(check, "does not own shard", "because `handovers.contains(");
     }
 
+    @Test
+    @FullRun
+    void candidatesThatAwaitForEver() throws IOException {
+        Check check = EditedSolution.of("8b")
+                .replacing("void persist() {}", "void persist() { promise().get(); }")
+                .check(workspace, "--seed", "1");
+        assertBegins(check, "nothing unless a client asks", "and still does, with ");
+    }
+
+    @Test
+    @FullRun
+    void aRecoveryThatNeverTellsTheOtherShards() throws IOException {
+        Check check = EditedSolution.of("9c")
+                .replacing(
+                        "conclude(transaction, Transaction.Decision.ABORT)",
+                        "proposeTo(transaction.shards().getFirst(), transaction, Transaction.Decision.ABORT)")
+                .check(workspace);
+        check.failsWith("is locked", "sends the same `decide`", "called from");
+    }
+
+    @Test
+    @FullRun
+    void aRemovedNodesElectionsAreNotBlamedForARefusedChange() throws IOException {
+        Check check = EditedSolution.of("8e")
+                .replacing("|| isChanging", "|| isChanging || next.equals(committed)")
+                .check(workspace);
+        assertBegins(check, "because `next.equals(committed)`");
+    }
+
     private Check echo(String handler, String timer, String options) throws IOException {
         Path file = Files.writeString(workspace.resolve("echo.java"), ECHO_NODE.formatted(handler, timer));
         return Check.line("check -w echo --strict --time-limit 3 --seed 1 " + options, file);

@@ -57,6 +57,13 @@ final class CycleReport {
         }
     }
 
+    /** Mentions background work that succeeds each time, and yet is never done. */
+    void showUnfinishedWork(Cycle cycle) {
+        TracedMessage request = cycle.last().message();
+        facts.detail("Meanwhile, " + request.src() + " sends the same " + Words.quote(request.type()) + " "
+                + Words.times(cycle.turns().size()) + graph.where(request.sent()) + reasons.callersOf(request.sent()));
+    }
+
     /** Adds what the turns have in common, and the refusals of the other loops if they have other conditions. */
     void showDetails(List<Cycle> cycles) {
         showFixedFields(cycles.getFirst());

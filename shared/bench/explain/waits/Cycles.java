@@ -27,7 +27,7 @@ final class Cycles {
         /** The node's own code refuses the failed request, or one that was made for it. */
         REQUEST_REFUSED,
         REQUEST_DROPPED,
-        /** Another node than the client's keeps starting over. That does no harm if it has left the cluster. */
+        /** A node keeps starting over while others work normally. That does no harm if it has left the cluster. */
         FUTILE_ELSEWHERE,
         /** It looks healthy, but it is all that the nodes did while the request waited. */
         ROUTINE,
@@ -71,6 +71,18 @@ final class Cycles {
                 .toList();
     }
 
+    /** Returns the rarest request that a node keeps making of its own accord, always with the same contents. */
+    static Optional<Cycle> ofUnfinishedWork(StuckPeriod period) {
+        List<Exchange> requests = Exchange.before(period.end(), period.graph()).stream()
+                .filter(each -> each.message().expectsReply() && period.isBackground(each.message()))
+                .toList();
+        Predicate<Exchange> isRecent = each -> period.contains(each.message().sent());
+        return endingAmong(requests.stream().filter(isRecent).toList(), requests, isRecent, period.graph()).stream()
+                .filter(cycle -> cycle.ending() == Ending.ACCEPTED
+                        && cycle.fixed().equals(cycle.last().fields()))
+                .min(Comparator.comparing(cycle -> cycle.turns().size()));
+    }
+
     private static List<Cycle> endingAmong(
             List<Exchange> candidates, List<Exchange> all, Predicate<Exchange> isRecent, EventGraph graph) {
         record Pattern(Channel channel, Ending ending) {}
@@ -88,8 +100,14 @@ final class Cycles {
                 .filter(isRecent)
                 .filter(each -> period.isBackground(each.message()))
                 .toList();
-        for (Cycle cycle : endingAmong(background, all, isRecent, graph)) {
-            signInBackground(cycle).filter(_ -> !wasResolved(cycle, background)).ifPresent(sign -> add(sign, cycle));
+        List<Cycle> inBackground = endingAmong(background, all, isRecent, graph);
+        boolean hasRoutine =
+                inBackground.stream().anyMatch(cycle -> cycle.ending() == Ending.ACCEPTED && !cycle.startsOver());
+        for (Cycle cycle : inBackground) {
+            signInBackground(cycle)
+                    .map(sign -> hasRoutine && cycle.startsOver() ? Sign.FUTILE_ELSEWHERE : sign)
+                    .filter(_ -> !wasResolved(cycle, background))
+                    .ifPresent(sign -> add(sign, cycle));
         }
         // A node that merely fails each request is not stuck, and one shrunk request shows its mistake best.
         for (Cycle cycle : endingAmong(ofWitness, all, isRecent, graph)) {
@@ -134,13 +152,8 @@ final class Cycles {
         if (cycle.ending() == Ending.DROPPED || !period.hasHandlerFinished()) {
             return Optional.empty();
         }
-        if (cycle.resendsData()) {
+        if (cycle.resendsData() || cycle.startsOver()) {
             return Optional.of(Sign.FUTILE);
-        }
-        if (cycle.startsOver()) {
-            boolean isAtServer =
-                    cycle.last().message().src().equals(period.witness().server());
-            return Optional.of(isAtServer ? Sign.FUTILE : Sign.FUTILE_ELSEWHERE);
         }
         boolean hasWaited = ofWitness.stream()
                 .anyMatch(each -> each.ending() == Ending.TIMED_OUT

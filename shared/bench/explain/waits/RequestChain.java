@@ -10,6 +10,7 @@ import bench.explain.graph.Phrases;
 import bench.explain.graph.TracedMessage;
 import bench.explain.graph.TracedTask;
 import bench.explain.graph.Words;
+import bench.explain.why.Reasons;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -145,7 +146,8 @@ final class RequestChain {
             follow(wait.call().get());
             return;
         }
-        facts.link(wait.start(), waited, wait.wokenBy().isEmpty() ? ", and nothing ended that wait in this run" : "");
+        String endless = new Reasons(graph).callersOf(wait.start()) + ", and nothing ended that wait in this run";
+        facts.link(wait.start(), waited, wait.wokenBy().isEmpty() ? endless : "");
         Optional<TracedTask> other = wait.wokenBy().or(() -> blocker(task, wait));
         Optional<Integer> exception = other.flatMap(blocker -> exception(blocker, wait.end()));
         if (other.isEmpty()) {

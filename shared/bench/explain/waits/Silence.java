@@ -7,20 +7,24 @@ import bench.explain.graph.Phrases;
 import bench.explain.graph.TracedMessage;
 import bench.explain.graph.Words;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** Explains nodes that no longer do anything of their own accord. */
 record Silence(StuckPeriod period, Facts facts) {
     private static final int MAX_NODES = 3;
 
     /**
-     * Whether all these nodes are silent. Many correct nodes only ever react, so that counts if a timer has stopped, or if
-     * no request failed and the anomaly is about their own work, such as an election.
+     * Whether all these nodes are silent. Many correct nodes only ever react, so that counts if a timer has stopped, if
+     * its tasks pile up, or if no request failed and the anomaly is about the nodes' own work, such as an election.
      */
     boolean isOf(List<String> nodes) {
         return sendNothing(nodes)
                 && (!stoppedTimers(nodes).isEmpty()
+                        || hangingTasks().stream().anyMatch(waits -> waits.size() >= Cycle.MIN_TURNS)
                         || period.witness().operation().isOk());
     }
 
@@ -43,7 +47,9 @@ record Silence(StuckPeriod period, Facts facts) {
             facts.detail(timer.sentence(period));
             lastMessage(List.of(timer.task().node())).ifPresent(this::reportLast);
         }
-        if (timers.isEmpty()) {
+        List<List<Wait>> hanging = hangingTasks();
+        hanging.forEach(this::reportHanging);
+        if (timers.isEmpty() && hanging.isEmpty()) {
             IdleTimer.rarest(period).map(IdleTimer::sentence).ifPresent(facts::detail);
         }
         facts.show(period.witness().requests().getLast().sent());
@@ -57,6 +63,28 @@ record Silence(StuckPeriod period, Facts facts) {
                 .map(timer -> timer.sentence(period))
                 .or(() -> IdleTimer.rarest(period).map(IdleTimer::sentence))
                 .ifPresent(facts::detail);
+    }
+
+    /** Returns the waits of the server's background tasks that outlast the period, grouped by their line. */
+    private List<List<Wait>> hangingTasks() {
+        EventGraph graph = period.graph();
+        Map<String, List<Wait>> byLine = graph.tasks().stream()
+                .filter(task -> task.message().isEmpty()
+                        && task.node().equals(period.witness().server()))
+                .flatMap(task -> Wait.open(graph, task, period.end()).stream())
+                .filter(wait -> !period.contains(wait.start()) && wait.wokenBy().isEmpty())
+                .collect(Collectors.groupingBy(
+                        wait -> graph.where(wait.start()), LinkedHashMap::new, Collectors.toList()));
+        return List.copyOf(byLine.values());
+    }
+
+    private void reportHanging(List<Wait> waits) {
+        EventGraph graph = period.graph();
+        int first = waits.getFirst().start();
+        facts.detail("A task of " + period.witness().server() + " began to await " + graph.when(first)
+                + graph.where(first) + ", and still does"
+                + (waits.size() == 1 ? "" : ", with " + Phrases.count(waits.size() - 1, "later task")));
+        facts.show(first);
     }
 
     private void reportLast(TracedMessage last) {

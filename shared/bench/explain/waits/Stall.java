@@ -81,6 +81,9 @@ public final class Stall {
         var report = new CycleReport(period.graph(), facts);
         TracedMessage repeated = cycles.getFirst().last().message();
         report.showTurn(cycles.getFirst());
+        if (!period.isBackground(repeated)) {
+            Cycles.ofUnfinishedWork(period).ifPresent(report::showUnfinishedWork);
+        }
         timerBehind(repeated, period).ifPresent(facts::detail);
         report.showDetails(cycles);
         FinalLabels.report(period.graph(), facts);

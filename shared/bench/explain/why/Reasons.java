@@ -20,6 +20,7 @@ import sim.event.Place;
 /** Reads from a recording why a turn of a loop achieved nothing. It knows only the node's own code. */
 public final class Reasons {
     private static final int MAX_SENTENCES = 2;
+    private static final int MAX_CALLERS = 2;
 
     /** Earlier branches of a handler mostly check that the message is current. */
     private static final int LAST_BRANCHES = 3;
@@ -42,6 +43,25 @@ public final class Reasons {
     /** Returns the line that sent a message. For an error, that is the line that threw it. */
     public Optional<Place> placeOf(TracedMessage message) {
         return thrownFor(message).flatMap(Step::place).or(message::place);
+    }
+
+    /** Returns {@code ", called from line 54"} with the node's own calls that led to an event, or else an empty text. */
+    public String callersOf(int event) {
+        Optional<TracedTask> task = graph.taskOf(event);
+        // Given code may hand a request to a task of its own, while the node's call waits.
+        List<String> lines = Stream.concat(task.stream(), task.flatMap(TracedTask::parent).stream())
+                .flatMap(each -> stepsOf(each).reversed().stream())
+                .filter(step -> step.event() < event)
+                .limit(1)
+                .filter(step -> step.is(Kind.CALL))
+                .flatMap(call -> Stream.concat(Stream.of(call), Condition.controls(call)))
+                .filter(step -> step.is(Kind.CALL) && !step.place().equals(graph.placeOf(event)))
+                .flatMap(call -> call.place().stream())
+                .distinct()
+                .limit(MAX_CALLERS)
+                .map(graph::name)
+                .toList();
+        return lines.isEmpty() ? "" : ", called from " + String.join(" via ", lines.reversed());
     }
 
     public Optional<Place> lastLineOf(TracedTask task) {
