@@ -1,3 +1,12 @@
+// JBang cannot expand a wildcard over HTTP, so a header names this file, which names the others.
+//SOURCES Bodies.java ClassCache.java Condition.java Disk.java Dispatcher.java Driver.java EmptyOptionals.java
+//SOURCES ErrorReply.java FailureReports.java FileStorage.java FinalFields.java HiddenFields.java Invariants.java
+//SOURCES Json.java JsonSettings.java KernelObserver.java LineReader.java Loop.java Message.java MessageTypes.java
+//SOURCES Misfit.java MonotonicClock.java Mutex.java Node.java NodeContext.java Notice.java NullComponent.java
+//SOURCES ObservedMapper.java Observers.java OpenRequests.java OtherThreads.java Parallel.java RealTimeLoop.java
+//SOURCES RecordCreation.java Remedies.java Request.java RequestLimits.java ResettableTimer.java RoundTrips.java
+//SOURCES RpcError.java SimulatorHints.java Stdio.java Storage.java TimerPurpose.java TimerTask.java Timers.java
+
 /**
  * The kernel, on which every solution stands. Start with {@link node.Node}.
  *

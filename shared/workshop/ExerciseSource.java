@@ -96,6 +96,8 @@ public final class ExerciseSource {
 
     private static String forWorkspace(Path file) {
         String source = PATH_TO_ROOT.matcher(read(file)).replaceAll("../");
+        // Workspaces use wildcards. A pass has the Fingerprint of the given code, so another header would void it.
+        source = source.replace("/package-info.java", "/*.java");
         source = BOOK_TAG.matcher(source).replaceAll("");
         return PART.matcher(source)
                 .replaceAll(

@@ -160,6 +160,9 @@ public final class Snapshot {
     }
 
     private static String relocatedPath(String path, Path original, Map<Path, Path> copies) {
+        if (path.contains("://")) {
+            return path;
+        }
         Path newFolder = copies.get(original).getParent();
         int wildcard = path.indexOf('*'); // Windows has no Path with a wildcard.
         if (wildcard >= 0) {

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import bench.run.Stage;
+import bench.source.NodeSource;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,6 +14,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * An answer is one file, which a stock JBang runs, and which sees the kernel and the stores' clients only. Those of stages
@@ -58,6 +60,23 @@ class ChallengesTest {
     }
 
     @ParameterizedTest
+    @ValueSource(strings = {"shared/node", "shared/kv"})
+    void packageInfoNamesEveryOtherFileOfItsFolder(Path folder) throws Exception {
+        Path list = folder.resolve("package-info.java");
+        List<Path> named = NodeSource.read(list).directives("SOURCES").stream()
+                .flatMap(line -> Stream.of(line.split(" ")))
+                .map(folder::resolve)
+                .sorted()
+                .toList();
+        try (Stream<Path> files = Files.list(folder)) {
+            List<Path> others = files.filter(file -> file.toString().endsWith(".java") && !file.equals(list))
+                    .sorted()
+                    .toList();
+            assertEquals(others, named, "the //SOURCES lines of " + list);
+        }
+    }
+
+    @ParameterizedTest
     @MethodSource("challenges")
     void tellsJBangAllItNeeds(Path challenge) throws IOException {
         var head = head(challenge);
@@ -66,8 +85,8 @@ class ChallengesTest {
                         "///usr/bin/env true; exec \"$(dirname \"$0\")/../jbang\" run \"$0\" \"$@\"",
                         "//JAVA 25+",
                         "//DEPS tools.jackson.core:jackson-databind:3.3.0",
-                        "//SOURCES ../shared/node/*.java",
-                        usesStores ? "//SOURCES ../shared/kv/*.java" : "")
+                        "//SOURCES ../shared/node/package-info.java",
+                        usesStores ? "//SOURCES ../shared/kv/package-info.java" : "")
                 .filter(line -> !line.isEmpty())
                 .toList();
         assertEquals(expected, head.subList(0, head.size() - 1));

@@ -5,9 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static testing.Texts.assertContains;
 
+import bench.support.LoopbackServer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -20,7 +22,7 @@ final class StockJBangTest {
 
     /** A whole program: stage 1's answer, for the temporary folder. */
     private static String echo() throws IOException {
-        return Files.readString(Path.of("challenges/1.java")).replace("//SOURCES ../shared/node/*.java", KERNEL);
+        return Files.readString(Path.of("challenges/1.java")).replaceFirst("//SOURCES .*", KERNEL);
     }
 
     private void warnsOf(String text, String refusal) throws IOException {
@@ -38,6 +40,24 @@ final class StockJBangTest {
         warnsOf(echo().replace(KERNEL, ""), refusal);
         warnsOf(echo().replace(KERNEL, "//SOURCES ../shared/node/*.java"), refusal);
         warnsOf(echo().replace("node/*.java", "node/Node.java"), refusal);
+        warnsOf(echo().replace(KERNEL, "//SOURCES ../shared/node/package-info.java"), refusal);
+    }
+
+    @Test
+    void theKernelMayBeNamedByItsAddressAndNothingIsDownloaded() throws IOException {
+        var requests = new AtomicInteger();
+        try (var server = new LoopbackServer(0)) {
+            server.start(_ -> LoopbackServer.Response.text(404, "request " + requests.incrementAndGet()));
+            String sources = "//SOURCES " + server.url();
+            String text = echo().replace(KERNEL, sources + "shared/node/package-info.java");
+            Check.shortly(Check.source(folder, "1-remote.java", text).toString(), "--strict")
+                    .passes();
+
+            warnsOf(text.replace("package-info", "*"), "FILE needs the line " + KERNEL);
+            Path withHelper = Check.source(folder, "1-helper.java", sources + "Helper.java\n" + text);
+            Check.shortly(withHelper.toString()).hasNoNodeWith("the judge downloads nothing");
+        }
+        assertEquals(0, requests.get());
     }
 
     /** From its own folder to the kernel's, and it is judged by the clients of the stores that it uses as well. */

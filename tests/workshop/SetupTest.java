@@ -41,6 +41,9 @@ class SetupTest {
             for (var pattern : source.directives("SOURCES")) {
                 assertTrue(Files.exists(file.resolveSibling(pattern.replace("/*.java", ""))), pattern);
             }
+            for (NodeSource given : source.companions()) {
+                assertFalse(given.text().contains("package-info"), "a new header would void earlier passes");
+            }
             assertTrue(source.text().lines().count() <= 300, file::toString);
         }
         var elsewhere = Workspaces.snapshot(result.workspace().folder());

@@ -48,7 +48,7 @@ class SnapshotTest {
         Workspaces.write(workspace, "1", Workspaces.read(workspace, "1").replace("//MAIN", header));
         write("src/util/A.java", "// inner\r\n//SOURCES ../../shared/kv/*.java\r\n");
         write("util/A.java", "// outer\n");
-        write("given/B.java", "// given\n//SOURCES ../src/C.java\n");
+        write("given/B.java", "// given\n//SOURCES ../src/C.java https://example.org/shared/kv/package-info.java\n");
         write("src/C.java", "// base\n");
 
         NodeSource kept = NodeSource.read(keep("with-cache").file());
@@ -61,7 +61,7 @@ class SnapshotTest {
                 List.of(
                         "// inner\r\n//SOURCES ../../../../shared/kv/*.java\r\n",
                         "// outer\n",
-                        "// given\n//SOURCES ../C.java\n",
+                        "// given\n//SOURCES ../C.java https://example.org/shared/kv/package-info.java\n",
                         "// base\n"),
                 kept.companions().stream().map(NodeSource::text).toList());
         assertTrue(kept.hasGivenCode());

@@ -161,7 +161,15 @@ public record NodeSource(Path file, String text, Optional<CompiledNode> compiled
         }
     }
 
+    /** Whether this word of a {@code //SOURCES} line is a web address instead of a path. */
+    static boolean isAddress(String reference) {
+        return reference.matches("https?://.*");
+    }
+
     private Path sibling(String pattern) throws SourceProblem {
+        if (isAddress(pattern)) {
+            throw new SourceProblem("the judge downloads nothing; save this file, and name it by its path");
+        }
         if (pattern.contains("*")) throw new SourceProblem("the judge does not expand wildcards; name each file");
         try {
             var sibling = file.resolveSibling(pattern);

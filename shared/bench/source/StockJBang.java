@@ -79,9 +79,16 @@ final class StockJBang {
     private static boolean names(NodeSource source, String part) {
         return source.directives("SOURCES").stream()
                 .flatMap(patterns -> Stream.of(patterns.split("\\s+")))
-                .filter(pattern -> pattern.matches("(.*/)?shared/" + part + "/\\*+\\.java"))
-                .map(pattern -> pattern.substring(0, pattern.lastIndexOf('/')))
-                .anyMatch(folder -> Files.isDirectory(source.file().resolveSibling(folder)));
+                .filter(pattern -> pattern.matches("(.*/)?shared/" + part + "/(\\*+|package-info)\\.java"))
+                .anyMatch(pattern -> isReachable(source, pattern));
+    }
+
+    /** An address is taken on trust, because the judge downloads nothing. */
+    private static boolean isReachable(NodeSource source, String pattern) {
+        if (NodeSource.isAddress(pattern)) {
+            return !pattern.contains("*");
+        }
+        return Files.exists(source.file().resolveSibling(pattern.replaceFirst("/\\*+\\.java$", "")));
     }
 
     /** JBang splits a directive at spaces, commas and semicolons, so it cannot name a path that has one. */

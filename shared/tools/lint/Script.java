@@ -38,7 +38,7 @@ record Script(Set<Path> sources) {
     }
 
     /**
-     * Leaves out patterns: a node may use them only for the packages in {@code shared}, which are on the source path.
+     * Leaves out whole packages: a node may name only those in {@code shared}, which are on the source path.
      * Leaves out missing files too, so that the compiler reports the line that needs them.
      */
     private static List<Path> namedSources(Path file) throws IOException {
@@ -46,7 +46,7 @@ record Script(Set<Path> sources) {
         for (var line : lines(file)) {
             if (line.startsWith(SOURCES)) {
                 for (var name : line.substring(SOURCES.length()).strip().split("\\s+")) {
-                    if (!name.contains("*")) {
+                    if (!name.contains("*") && !name.endsWith("/package-info.java")) {
                         named.add(file.resolveSibling(name).normalize());
                     }
                 }
