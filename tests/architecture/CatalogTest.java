@@ -2,8 +2,10 @@ package architecture;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static testing.Texts.assertContains;
 
 import bench.run.Stage;
+import bench.source.NodeSource;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -63,7 +65,8 @@ class CatalogTest {
     }
 
     private static String script(String name) throws IOException {
-        return aliases().get(name).get("script-ref").stringValue();
+        JsonNode alias = aliases().get(name);
+        return alias.path("script").asString(alias.get("script-ref").stringValue());
     }
 
     static Collection<String> names() throws IOException {
@@ -97,6 +100,21 @@ class CatalogTest {
     @MethodSource("names")
     void namesAScriptThatIsThere(String name) throws IOException {
         assertTrue(Files.exists(Path.of(script(name))), script(name) + " is not there");
+    }
+
+    @Test
+    void aStockJBangReachesTheSameScriptAsTheLauncher() throws Exception {
+        for (String verb : VERBS) {
+            NodeSource script = NodeSource.read(Path.of(script(verb)));
+            if (script.directives("SOURCES").isEmpty()) {
+                continue; // A single file runs from anywhere.
+            }
+            Path header = Path.of(aliases().get(verb).get("script-ref").stringValue());
+            assertContains(
+                    Files.readString(header),
+                    " ../../" + script(verb).replace(".java", "?java\n"),
+                    " -Dcatalog.main=" + script.directives("MAIN").getFirst() + "\n");
+        }
     }
 
     @Test

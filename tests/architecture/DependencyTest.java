@@ -290,6 +290,7 @@ class DependencyTest {
         WORKSHOP_JUDGE("workshop.judge", "workshop.exercise", "bench..", "sim..", "node"),
         WATCH("workshop.watch", "workshop", "workshop.exercise", "workshop.judge", "bench..", "sim..", "node"),
         VERBS("cli", "workshop..", "play", "brokercheck", "tools..", "bench..", "sim..", "node"),
+        CATALOG("tools.catalog"),
         FORMAT("tools.format");
 
         private final String folder;

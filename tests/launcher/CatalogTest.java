@@ -65,10 +65,12 @@ class CatalogTest {
         }
     }
 
+    private static String script(JsonNode alias) {
+        return alias.path("script").asString(alias.get("script-ref").asString());
+    }
+
     private static Set<String> scripts() throws IOException {
-        return aliases().values().stream()
-                .map(alias -> alias.get("script-ref").asString())
-                .collect(Collectors.toSet());
+        return aliases().values().stream().map(CatalogTest::script).collect(Collectors.toSet());
     }
 
     @Test
@@ -118,7 +120,7 @@ class CatalogTest {
     void theLauncherReadsEveryAliasAsJBangDoes() throws Exception {
         var clone = new Clone(folder).fetched();
         for (var alias : aliases().entrySet()) {
-            var script = alias.getValue().get("script-ref").asString();
+            var script = script(alias.getValue());
             if (!Files.exists(clone.root.resolve(script))) clone.write(script, "any script");
         }
         for (var alias : aliases().entrySet()) {

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -17,7 +18,8 @@ import testing.FullRun;
 @DisabledOnOs(OS.WINDOWS)
 @FullRun
 class StockCatalogTest {
-    private static final String LOCATION = "shared/bench/support/Location.java";
+    private static final List<String> REAL_FILES = List.of(
+            "shared/bench/support/Location.java", "config/verbs/Bench.java", "shared/tools/catalog/CatalogMain.java");
 
     @TempDir
     Path folder;
@@ -27,12 +29,14 @@ class StockCatalogTest {
         var clone = new Clone(folder, "my clone");
         clone.withRealTools().set("JBANG_DIR", folder.resolve("jbang-settings").toString());
 
-        clone.write(LOCATION, Files.readString(Clone.repository().resolve(LOCATION)));
+        for (String file : REAL_FILES) {
+            clone.write(file, Files.readString(Clone.repository().resolve(file)));
+        }
         clone.write("shared/bench/Bench.java", """
             //SOURCES support/Location.java
-            //MAIN Bench
-            class Bench {
-                void main() {
+            package cli;
+            public class Bench {
+                public static void main(String[] arguments) {
                     IO.println(bench.support.Location.find().orElseThrow());
                 }
             }

@@ -35,7 +35,9 @@ record OfflineCatalog(String text, List<String> omitted, Set<String> omittedScri
         var omittedScripts = new HashSet<String>();
         for (Map.Entry<String, JsonNode> alias :
                 Json.MAPPER.readTree(complete).get("aliases").properties()) {
-            String script = alias.getValue().get("script-ref").asString();
+            JsonNode entry = alias.getValue();
+            String script =
+                    entry.path("script").asString(entry.get("script-ref").asString());
             if (!script.equals(JUDGE_SCRIPT) && !isPlainNode(root.resolve(script))) {
                 omittedScripts.add(script);
             }
