@@ -94,6 +94,8 @@ build() {
   if [ -e "$launch" ]; then
     say "building $script again, because its cached build is damaged"
     rm -rf "$launch"
+  elif [ -z "$is_archive" ] && [ "$source" = "$root/shared/bench/Bench.java" ] && ! has_earlier_build; then
+    say "building the judge. This happens once, and takes about a minute."
   else
     say "building $script"
   fi
@@ -138,14 +140,11 @@ try_jbang() {
 
 build_with_jbang() {
   remove_sidecars
-  if ! try_jbang; then
-    remove_login_pages || explain_failure
-    # JBang remembers which libraries it has resolved, and a missing POM leaves that list incomplete.
-    if ! try_jbang --fresh; then
-      refuse_login_pages
-      explain_failure
-    fi
-  fi
+  fresh=''
+  until try_jbang $fresh; do
+    remove_login_pages "$work/log" || explain_failure
+    fresh=--fresh # JBang remembers which libraries it has resolved, and a missing POM leaves that list incomplete.
+  done
   eval "keep $words" || fail "cannot write to $builds. Is the disk full?"
 }
 

@@ -68,23 +68,26 @@ $(sed -n 's|^[0-9a-f]*  \(.*\):\(.*\):\(.*\)|<artifactItem><groupId>\1</groupId>
   </plugin></plugins></build>
 </project>
 POM
-  set -- mvn -B -U -q -Dstyle.color=never -f "$work/pom.xml" "$copy_plugin:copy" "-DoutputDirectory=$work/lib"
+  set -- mvn -B -U -Dstyle.color=never -f "$work/pom.xml" "$copy_plugin:copy" "-DoutputDirectory=$work/lib"
   # Java takes the home from the password file; the user's word for it is HOME.
   set -- env JDK_JAVA_OPTIONS="$(proxy_options) ${JDK_JAVA_OPTIONS:-} $quick \"-Duser.home=$user\"" "$@"
   # It runs on the user's Java, unless there is none.
   if [ -n "${JAVA_HOME:-}" ]; then [ -x "$JAVA_HOME/bin/java" ]; else command -v java >/dev/null; fi ||
     set -- env JAVA_HOME="$java_home" "$@"
-  remove_login_pages
-  # Two Mavens that begin with the same empty repository can be in each other's way, hence a second try.
-  if ! run "$@" && ! run "$@"; then
-    refuse_login_pages
+  while :; do
+    # Two Mavens that begin with the same empty repository can be in each other's way, hence a second try. Its log
+    # names every library that Maven loads.
+    run "$@" -q || run "$@" -X
+    remove_login_pages "$work/log" "$checksums" || break
+    rm -f "$work"/lib/*
+  done
+  if [ "$code" -ne 0 ]; then
     [ -z "$(plain_log | sed -n '/No space left on device/p')" ] || no_space
     reason=$(plain_log | sed -n -e 's/ -> \[Help.*//' -e 's/^\[ERROR\] \(.*\(Could not transfer\)\)*/\2/p' | head -n 1)
-    fail "Maven could not fetch JBang: ${reason:-$(plain_log)}
+    fail "Maven could not fetch JBang: ${reason:-$(plain_log | grep -v '^.DEBUG' | tail)}
 Check the network, and the mirrors and proxies in Maven's settings.xml; or install JBang: https://www.jbang.dev${how:+
 $how}"
   fi
-  refuse_login_pages
   sed -n 's/^\([0-9a-f]*\)  .*:\(.*\):\(.*\)/\1 \2-\3.jar/p' "$checksums" >"$work/sums"
   in_maven="Maven's local repository"
   while read -r sum jar; do check_sum "$work/lib/$jar" "$sum"; done <"$work/sums"

@@ -22,32 +22,62 @@ proxy_for() {
 }
 
 # A network's login page can arrive in place of a library, and Maven would keep it for ever. Removes such pages from
-# the local repository, and succeeds if there were any.
+# the libraries that the files $@ name, such as a build's log, and succeeds if there were any. Ends this script if a
+# page has come back.
 remove_login_pages() {
-  repository=$(sed -n 's|.*<localRepository>\(.*\)</localRepository>.*|\1|p' "$user/.m2/settings.xml" 2>/dev/null)
-  [ -d "$repository" ] || repository=$user/.m2/repository
-  removed=$(find_web_pages "$repository" | while IFS= read -r page; do rm -f "$page" && printf '%s\n' "$page"; done)
+  removed=$(library_folders "$@" | while IFS= read -r folder; do remove_web_pages "$folder"; done)
   [ -n "$removed" ] || return 1
-  say "removed web pages that were stored in place of libraries, such as ${removed%%"$newline"*}"
+  page=${removed%%"$newline"*}
+  case $removed_pages in
+    *"$page$newline"*)
+      fail "the network sent a web page in place of a library. Log in to the network in a browser, and try again." ;;
+  esac
+  removed_pages=$removed_pages$removed$newline
+  say "removed web pages that were stored in place of libraries, such as $page"
 }
+removed_pages=''
 
-# Prints the libraries, POMs and checksums in Maven repository $1 that begin like HTML.
-find_web_pages() (
+# Prints the folder of each library that the files $@ name, and those of its parent POMs.
+library_folders() (
   export LC_ALL=C
-  html="^($byte_order_mark)?[[:space:]]*<(!doctype html|html)"
-  find "$1/" -type f -size -512k \( -name '*.pom' -o -name '*.jar' -o -name '*.sha1' \) \
-    -exec grep -liE "$html" {} + |
-    while IFS= read -r candidate; do
-      if grep -avE '^[[:space:]]*(<\?xml[^>]*>|<!--.*-->)?[[:space:]]*$' "$candidate" | head -n 1 | grep -aqiE "$html"
-      then
-        printf '%s\n' "$candidate"
-      fi
+  repository=$(xml_element localRepository "$(xml_text "$user/.m2/settings.xml")")
+  case $repository in
+    '') repository=$user/.m2/repository ;;
+    '${user.home}'* | '${env.HOME}'*) repository=$user${repository#*\}} ;;
+  esac
+  sed -n -E 's|.*Non-[a-z]+ POM (/[^:]*)/[^/:]*\.pom: .*|\1|p' "$@"
+  word='[[:alnum:]][[:alnum:]._-]*'
+  seen=' '
+  for library in $(grep -ahoE "$word:$word:([a-z][[:alnum:]_-]*:)*[0-9][[:alnum:]._-]*" "$@" | sort -u); do
+    group=${library%%:*} artifact=${library#*:} version=${library##*:}
+    while [ -n "$version" ]; do
+      artifact=${artifact%%:*}
+      case $seen in *" $group:$artifact:$version "*) break ;; esac
+      seen="$seen$group:$artifact:$version "
+      folder=$repository/$(printf '%s\n' "$group" | sed 's|\.|/|g')/$artifact/$version
+      [ -d "$folder" ] || break
+      printf '%s\n' "$folder"
+      parent=$(xml_element parent "$(xml_text "$folder/$artifact-$version.pom")")
+      group=$(xml_element groupId "$parent")
+      artifact=$(xml_element artifactId "$parent")
+      version=$(xml_element version "$parent")
     done
+  done
 ) 2>/dev/null
 
-# Ends this script if the latest download brought a login page.
-refuse_login_pages() {
-  if remove_login_pages; then
-    fail "the network sent a web page in place of a library. Log in to the network in a browser, and try again."
-  fi
-}
+# Prints XML file $1 on one line, without its comments.
+xml_text() { sed -n -E -e H -e '$!d' -e x -e 's/\n/ /g' -e 's/<!--([^-]|-[^-])*-->//g' -e p "$1"; }
+
+# Prints the content of element $1 in the line of XML $2.
+xml_element() { printf '%s\n' "$2" | sed -n -e "s|[[:space:]]*</$1>.*||" -e "s|.*<$1>[[:space:]]*||p"; }
+
+# Removes and prints the jars, POMs and checksums in folder $1 that begin like HTML.
+remove_web_pages() (
+  export LC_ALL=C
+  html="^($byte_order_mark)?[[:space:]]*<(!doctype html|html)"
+  for file in "$1"/*.pom "$1"/*.jar "$1"/*.sha1; do
+    if grep -avE '^[[:space:]]*(<\?xml[^>]*>|<!--.*-->)?[[:space:]]*$' "$file" | head -n 1 | grep -aqiE "$html"; then
+      rm -f "$file" && printf '%s\n' "$file"
+    fi
+  done
+) 2>/dev/null

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -25,16 +26,54 @@ class LaptopTest extends Fetching {
 
     @Test
     void aLoginPageIsNamedAndNotKept() throws Exception {
-        Path repository = Files.createDirectories(Path.of(clone.get("HOME"), ".m2", "repository"));
+        Path repository = Files.createDirectories(Path.of(clone.get("HOME"), ".m2/repository/org/example/plugin/1.0"));
         Files.writeString(repository.resolve("real.pom"), "<project>\n<html>true</html>\n</project>\n");
         clone.command("mvn", """
             #!/bin/sh
-            echo '<!DOCTYPE html><p>Accept the terms' >"$HOME/.m2/repository/plugin.pom"
+            echo '<!DOCTYPE html><p>Accept the terms' >"$HOME/.m2/repository/org/example/plugin/1.0/plugin-1.0.pom"
+            echo '[ERROR] Failed to read artifact descriptor for org.example:plugin:jar:1.0'
             exit 1
             """);
         String complaint = clone.jbang("5c").err();
         assertTrue(complaint.contains("Log in to the network"), complaint);
         assertEquals(List.of("real.pom"), Clone.names(repository));
+    }
+
+    @Test
+    void onlyTheLibrariesOfTheFailedBuildLoseTheirLoginPages() throws Exception {
+        clone.write("../home/.m2/settings.xml", """
+            <settings>
+              <!-- no-longer used:
+              <localRepository>${user.home}/old</localRepository> -->
+              <localRepository>
+                ${user.home}/my jars
+              </localRepository>
+            </settings>
+            """);
+        Path library = clone.write(
+                "../home/my jars/org/used/1/used-1.pom",
+                "<parent><groupId>org</groupId><artifactId>base</artifactId><version>2</version></parent>");
+        Path parent = clone.write("../home/my jars/org/base/2/base-2.pom", "<html>");
+        Path unused = clone.write("../home/my jars/org/unused/1/unused-1.pom", "<html>");
+        Path commented = clone.write("../home/old/org/used/1/used-1.pom", "<html>");
+        clone.fetched().set("DURING_BUILD", "echo 'Could not read artifact descriptor for org:used:jar:1'; exit 1");
+
+        clone.jbang("5c").isUnavailable("removed web pages");
+
+        assertEquals(
+                List.of(parent),
+                Stream.of(library, parent, unused, commented)
+                        .filter(Files::notExists)
+                        .toList());
+    }
+
+    @Test
+    void onlyTheFirstBuildOfTheJudgeSaysThatItHappensOnce() throws Exception {
+        assertTrue(clone.fetched().jbang("check").err().contains("This happens once"));
+        clone.write("shared/bench/Bench.java", "edited");
+        assertEquals(
+                "jbang: building shared/bench/Bench.java\n",
+                clone.jbang("check").err());
     }
 
     @Test
