@@ -1,7 +1,9 @@
-# Makes the full run every night. See "Tests and source checks" in docs/carrying-on.adoc.
-name: Full run
+# Runs the gate for a pull request, and makes the full run every night.
+# See "Tests and source checks" in docs/carrying-on.adoc.
+name: Checks
 
 on:
+  pull_request:
   schedule:
     - cron: "17 2 * * *"
   workflow_dispatch:
@@ -10,7 +12,7 @@ permissions:
   contents: read
 
 jobs:
-  full-run:
+  checks:
     runs-on: ubuntu-latest
     timeout-minutes: 180
     steps:
@@ -23,4 +25,7 @@ jobs:
           java-version: "25"
       # .ci/run can install these only as root. The runner has Maven, npm and Chrome.
       - run: sudo apt-get update && sudo apt-get install -y --no-install-recommends kcat prometheus
-      - run: .ci/run --full
+      - if: github.event_name == 'pull_request'
+        run: .ci/run
+      - if: github.event_name != 'pull_request'
+        run: .ci/run --full

@@ -1,4 +1,4 @@
-# Publishes the course's site. See "Publish the site" in docs/carrying-on.adoc.
+# Publishes the course's site and its offline archive. See "Publish the site" in docs/carrying-on.adoc.
 name: Pages
 
 on:
@@ -23,8 +23,10 @@ jobs:
         with:
           distribution: temurin
           java-version: "25"
+      - run: mkdir -p build/book && ./jbang dist --out build/book/gossip-glomers.zip
+      - run: cd build/book && sha256sum gossip-glomers.zip >gossip-glomers.zip.sha256
       - run: ./jbang book --out build/book
-      - uses: actions/upload-pages-artifact@v4
+      - uses: actions/upload-pages-artifact@v5
         with:
           path: build/book
 
@@ -39,4 +41,4 @@ jobs:
       url: ${{ steps.deploy.outputs.page_url }}
     steps:
       - id: deploy
-        uses: actions/deploy-pages@v4
+        uses: actions/deploy-pages@v5

@@ -113,8 +113,8 @@ final class BookCommand implements Callable<Integer> {
     }
 
     /** @param top the folder of the pages: the workspace or the course */
-    private Publication publication(Path root, Path top, Press press) {
-        return notebook ? new NotebookSite(root, top, press, this::tell) : new Site(root, press);
+    private Publication publication(Path root, Path top, Press press, List<String> downloads) {
+        return notebook ? new NotebookSite(root, top, press, this::tell) : new Site(root, press, downloads);
     }
 
     private Measurement.Scope scope() {
@@ -134,7 +134,7 @@ final class BookCommand implements Callable<Integer> {
         var folder = out != null ? out : top.resolve(notebook ? "target/notebook" : "build/book");
         var output = SiteFolder.at(folder);
         try (var press = new Press()) {
-            output.replaceBy(publication(root, top, press).build());
+            output.replaceBy(publication(root, top, press, output.downloads()).build());
         }
         var index = folder.resolve("index.html");
         spec.commandLine().getOut().println(index);
@@ -147,7 +147,7 @@ final class BookCommand implements Callable<Integer> {
         try (var press = new Press();
                 var server = new Server(
                         top,
-                        publication(root, top, press),
+                        publication(root, top, press, List.of()),
                         port,
                         spec.commandLine().getErr())) {
             server.start();

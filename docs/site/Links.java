@@ -23,12 +23,14 @@ final class Links {
 
     private final Path root;
     private final Map<Course.Entry, Document> pages;
+    private final List<String> downloads;
     private final Set<Path> sources = new TreeSet<>();
     private final Set<Path> images = new TreeSet<>();
 
-    Links(Path root, Map<Course.Entry, Document> pages) {
+    Links(Path root, Map<Course.Entry, Document> pages, List<String> downloads) {
         this.root = root;
         this.pages = pages;
+        this.downloads = downloads;
     }
 
     static String sourcePage(Path source) {
@@ -69,7 +71,7 @@ final class Links {
         var problems = new ArrayList<String>();
         for (var link : page.select("a[href]")) {
             var target = link.attr("href");
-            if (isElsewhere(target) || target.startsWith("#")) continue;
+            if (isElsewhere(target) || target.startsWith("#") || downloads.contains(target)) continue;
             var resolved = resolve(source, target);
             if (resolved == null)
                 problems.add(place(source, target, target.replace(".html", ".adoc")) + "broken link to " + target);

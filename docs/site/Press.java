@@ -72,12 +72,17 @@ public final class Press implements AutoCloseable {
      * @throws BrokenBook where the data that it names are of another version
      */
     public Sheet print(Path root, Path source) throws IOException {
+        return print(root, source, Map.of());
+    }
+
+    Sheet print(Path root, Path source, Map<String, String> moreAttributes) throws IOException {
         records.clear();
         sources.begin(root);
         var file = root.resolve(source);
         requireText(source, file);
         var attributes = attributes();
         attributes.setAttribute("attribute-missing", "warn");
+        moreAttributes.forEach(attributes::setAttribute);
         Numbers.attributes(root, source).forEach(attributes::setAttribute);
         repositoryAddress(root).ifPresent(address -> attributes.setAttribute("repository", address));
         // Only the unsafe mode sets pictures into the page.

@@ -31,6 +31,7 @@ public final class Site implements Publication {
 
     private final Path root;
     private final Press press;
+    private final List<String> downloads;
     private final Map<Path, Made<Press.Sheet>> sheets = new HashMap<>();
     private final Map<Path, Made<byte[]>> sourcePages = new HashMap<>();
     private List<Course.Entry> written = List.of();
@@ -43,6 +44,12 @@ public final class Site implements Publication {
      * @param press prints the pages, one by one
      */
     public Site(Path root, Press press) {
+        this(root, press, List.of());
+    }
+
+    /** @param downloads the files beside the site. If there are any, pages have the attribute {@code downloads}. */
+    public Site(Path root, Press press, List<String> downloads) {
+        this.downloads = downloads;
         this.root = root;
         this.press = press;
     }
@@ -67,7 +74,7 @@ public final class Site implements Publication {
             pages.put(entry, template.page(entry, sheet));
         }
         if (pages.isEmpty()) throw new BrokenBook(List.of(root + ": no pages found; run this in the repository"));
-        var links = new Links(root, pages);
+        var links = new Links(root, pages, downloads);
         problems.addAll(links.resolve());
         var files = new TreeMap<String, byte[]>();
         for (var source : List.copyOf(links.sources())) { // their pages have no links but those of the map
@@ -120,7 +127,7 @@ public final class Site implements Publication {
         var made = sheets.get(source);
         if (made != null && stamps(made.thing.material()).equals(made.stamps)) return made.thing;
         var begun = FileTime.from(Instant.now().minus(TICK));
-        var sheet = press.print(root, source);
+        var sheet = press.print(root, source, downloads.isEmpty() ? Map.of() : Map.of("downloads", ""));
         Listings.dress(sheet.body());
         var stamps = stamps(sheet.material());
         boolean isOfNow =

@@ -12,6 +12,9 @@ public final class SiteFolder {
     /** Lists what we wrote, so that no more than that is deleted. */
     static final String MARKER = ".gossip-glomers-book";
 
+    /** The offline archive and its checksum, which a publisher may put into the folder before the site is built. */
+    private static final List<String> ARCHIVE = List.of("gossip-glomers.zip", "gossip-glomers.zip.sha256");
+
     private final Path folder;
 
     private SiteFolder(Path folder) {
@@ -22,7 +25,7 @@ public final class SiteFolder {
     public static SiteFolder at(Path folder) throws IOException {
         if (Files.exists(folder) && !Files.isDirectory(folder))
             throw new Book.Refusal("--out " + folder + " is a file; name a folder");
-        if (Files.exists(folder) && !isEmpty(folder) && !Files.exists(folder.resolve(MARKER)))
+        if (Files.exists(folder) && hasOtherFiles(folder) && !Files.exists(folder.resolve(MARKER)))
             throw new Book.Refusal("--out " + folder + " already contains other files; name a new or empty folder");
         try {
             Files.createDirectories(folder);
@@ -33,10 +36,15 @@ public final class SiteFolder {
         return new SiteFolder(folder);
     }
 
-    private static boolean isEmpty(Path folder) throws IOException {
+    private static boolean hasOtherFiles(Path folder) throws IOException {
         try (Stream<Path> files = Files.list(folder)) {
-            return files.findAny().isEmpty();
+            return files.anyMatch(file -> !ARCHIVE.contains(file.getFileName().toString()));
         }
+    }
+
+    /** Returns the names of the archive and its checksum if both are here, and otherwise none. */
+    public List<String> downloads() {
+        return ARCHIVE.stream().map(folder::resolve).allMatch(Files::isRegularFile) ? ARCHIVE : List.of();
     }
 
     /** Writes these files, and deletes those of an earlier site that are not among them. */

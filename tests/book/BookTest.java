@@ -17,6 +17,7 @@ import java.util.Map;
 import node.Json;
 import org.jsoup.Jsoup;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import site.BrokenBook;
@@ -99,6 +100,15 @@ class BookTest extends WithPress {
         Files.writeString(git.resolve("config"), "[remote \"origin\"]\n\turl = " + remote + "\n");
         var body = press.print(root, Path.of("challenges/1.adoc")).body();
         assertEquals(shown == null ? "" : shown, body.select("#preamble").text());
+    }
+
+    @Test
+    void theArchiveIsOfferedOnlyIfItLiesBesideTheSiteWithItsChecksum(@TempDir Path out) throws IOException {
+        Path root = SmallBook.in(folder, "ifdef::downloads[]\nlink:gossip-glomers.zip[Download]\nendif::[]");
+        Files.createFile(out.resolve("gossip-glomers.zip"));
+        assertTrue(!page(new Site(root, press, SiteFolder.at(out).downloads())).contains(".zip"));
+        Files.createFile(out.resolve("gossip-glomers.zip.sha256"));
+        assertContains(page(new Site(root, press, SiteFolder.at(out).downloads())), "href=\"gossip-glomers.zip\"");
     }
 
     @Test
