@@ -65,7 +65,7 @@
         <dependency>
             <groupId>io.projectreactor</groupId>
             <artifactId>reactor-core</artifactId>
-            <version>3.7.8</version>
+            <version>3.9.0</version>
         </dependency>
         <dependency>
             <groupId>io.javalin</groupId>
@@ -167,7 +167,7 @@
         <dependency>
             <groupId>com.microsoft.playwright</groupId>
             <artifactId>playwright</artifactId>
-            <version>1.55.0</version>
+            <version>1.64.0</version>
             <exclusions>
                 <!-- A large download that only running the browser tests needs. -->
                 <exclusion>
@@ -266,7 +266,7 @@
             </plugin>
             <plugin>
                 <artifactId>maven-compiler-plugin</artifactId>
-                <version>3.14.1</version>
+                <version>3.16.0</version>
                 <configuration>
                     <proc>none</proc>
                     <excludes>

@@ -2,7 +2,7 @@
 //JAVA 25+
 //DEPS tools.jackson.core:jackson-databind:3.3.0
 //DEPS com.deque.html.axe-core:playwright:4.11.3
-//DEPS com.microsoft.playwright:playwright:1.55.0
+//DEPS com.microsoft.playwright:playwright:1.64.0
 //DEPS org.slf4j:slf4j-nop:2.0.18
 //DEPS info.picocli:picocli:4.7.7
 //RUNTIME_OPTIONS -XX:TieredStopAtLevel=1

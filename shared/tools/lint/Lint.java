@@ -10,7 +10,7 @@
 //DEPS org.apache.ratis:ratis-grpc:3.3.0
 //DEPS org.apache.ratis:ratis-metrics-default:3.3.0
 //DEPS io.scalecube:scalecube-cluster:2.7.10
-//DEPS io.projectreactor:reactor-core:3.7.8
+//DEPS io.projectreactor:reactor-core:3.9.0
 //DEPS io.javalin:javalin:7.3.0
 //DEPS io.micrometer:micrometer-registry-prometheus:1.18.0
 //DEPS org.asciidoctor:asciidoctorj:3.0.1
