@@ -1,15 +1,33 @@
 package bench.steps;
 
 import bench.source.Starter;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import node.Node;
 
 /** Turns what a leader does to a follower's {@code matchIndex}, while it handles that follower's reply, into steps. */
-record MatchIndexSteps(Replica node, Referee referee, FieldSteps fields, MatchIndexes indexes) {
+final class MatchIndexSteps {
+    private final Replica node;
+    private final Referee referee;
+    private final FieldSteps fields;
+    private final MatchIndexes indexes;
+
+    /** The followers whose assumed position in a list or an array has proved to be right. */
+    private final Set<String> located = new HashSet<>();
+
+    MatchIndexSteps(Replica node, Referee referee, FieldSteps fields, MatchIndexes indexes) {
+        this.node = node;
+        this.referee = referee;
+        this.fields = fields;
+        this.indexes = indexes;
+    }
+
     void received(NodeTask reply) {
         if (node.isLeader()) {
             reply.matchIndex = read(reply);
+            reply.otherMatchIndexes = isLocated(reply) ? List.of() : readOthers(reply);
         }
     }
 
@@ -20,7 +38,10 @@ record MatchIndexSteps(Replica node, Referee referee, FieldSteps fields, MatchIn
         long before = reply.matchIndex;
         long after = read(reply);
         reply.matchIndex = after;
-        if (after > before) {
+        if (after > before && !isLocated(reply)) {
+            locate(reply, before);
+        }
+        if (after > before && isLocated(reply)) {
             referee.coverage().saw(Part.MATCH_INDEX);
             note(reply, before);
             fields.reacted(reply, Starter.MATCH_INDEX.member());
@@ -29,6 +50,26 @@ record MatchIndexSteps(Replica node, Referee referee, FieldSteps fields, MatchIn
             note(reply, before);
             judge(reply);
         }
+    }
+
+    private boolean isLocated(NodeTask reply) {
+        return indexes.isByName() || located.contains(reply.envelope().src());
+    }
+
+    /** A position is the follower's if a new acknowledgement from it has raised that one alone. */
+    private void locate(NodeTask reply, long before) {
+        String follower = reply.envelope().src();
+        if (before < node.acknowledgedBy(follower) && readOthers(reply).equals(reply.otherMatchIndexes)) {
+            located.add(follower);
+        }
+    }
+
+    private List<Long> readOthers(NodeTask reply) {
+        Node leader = node.fields().as(Node.class);
+        return leader.nodes().stream()
+                .filter(other -> !other.equals(reply.envelope().src()))
+                .map(other -> indexes.read(leader, other))
+                .toList();
     }
 
     /** Such a value was set elsewhere, for example in an earlier term. */

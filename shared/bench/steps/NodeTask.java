@@ -24,6 +24,9 @@ final class NodeTask {
     /** If the task handles a follower's reply, the last {@code matchIndex} that it was seen to have for that follower. */
     long matchIndex;
 
+    /** Those of the other nodes when the reply arrived, as long as the judge is unsure which is whose. */
+    List<Long> otherMatchIndexes = List.of();
+
     boolean hasChangedLog;
 
     private Object lastEntry;
