@@ -96,7 +96,10 @@ final class StartCommand extends Verb {
         print("Then edit " + workspace.folder().relativize(workspace.file(exercise)) + " (exercise " + exercise.id()
                 + ": " + exercise.title() + ").");
         print("For completion and javadoc, open the folder's pom.xml in your IDE.");
-        print("To run the tests in test/ there, or with `mvn test`, first run ./jbang install.");
+        print(
+                Repository.verbsAndStages().contains("install")
+                        ? "To run the tests in test/ there, or with `mvn test`, first run ./jbang install."
+                        : "The JUnit tests in test/ are optional, and need a clone of the course.");
     }
 
     private static Path absolute(Path path) {

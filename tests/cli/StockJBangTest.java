@@ -54,6 +54,9 @@ final class StockJBangTest {
                     .passes();
 
             warnsOf(text.replace("package-info", "*"), "FILE needs the line " + KERNEL);
+            warnsOf(
+                    text + "class Store { Object type = kv.Kv.class; }",
+                    "FILE needs the line " + sources + "shared/kv/package-info.java");
             Path withHelper = Check.source(folder, "1-helper.java", sources + "Helper.java\n" + text);
             Check.shortly(withHelper.toString()).hasNoNodeWith("the judge downloads nothing");
         }

@@ -7,6 +7,7 @@ import bench.run.Simulation;
 import bench.run.Trial;
 import bench.source.Nodes;
 import bench.support.ExitCodes;
+import bench.support.Repository;
 import bench.support.Shell;
 import bench.support.UserError;
 import java.io.File;
@@ -109,7 +110,8 @@ public final class TestFile {
 
     /** Returns the command that runs the test. */
     public static String command(String launcher, Path test) {
-        return launcher + " test-node " + Shell.quoted(test.toString());
+        String note = Repository.verbsAndStages().contains("test-node") ? "" : "   # needs a clone of the course";
+        return launcher + " test-node " + Shell.quoted(test.toString()) + note;
     }
 
     private void write(Reproduction run, Path nodeFile) throws IOException {

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -43,7 +44,8 @@ final class StockJBang {
         for (var part : List.of("node", "kv"))
             if (models.stream().anyMatch(type -> uses(type, part))
                     && sources.stream().noneMatch(each -> names(each, part)))
-                refusals.add(missingSources(source.file(), shared.resolve(part)));
+                refusals.add(missingAddress(source, part)
+                        .orElseGet(() -> missingSources(source.file(), shared.resolve(part))));
         try {
             source.mainClass(classes);
             if (models.stream().noneMatch(StockJBang::serves))
@@ -89,6 +91,15 @@ final class StockJBang {
             return !pattern.contains("*");
         }
         return Files.exists(source.file().resolveSibling(pattern.replaceFirst("/\\*+\\.java$", "")));
+    }
+
+    /** A node that names the kernel by its address needs the other part from the same place. */
+    private static Optional<String> missingAddress(NodeSource source, String part) {
+        return source.directives("SOURCES").stream()
+                .filter(line -> NodeSource.isAddress(line) && line.endsWith("/node/package-info.java"))
+                .findFirst()
+                .map(kernel -> source.file() + " needs the line //SOURCES "
+                        + kernel.replace("/node/package-info", "/" + part + "/package-info"));
     }
 
     /** JBang splits a directive at spaces, commas and semicolons, so it cannot name a path that has one. */
