@@ -1,6 +1,7 @@
 package cli;
 
 import bench.check.CheckResult;
+import bench.check.Explanations;
 import bench.debug.DebugSession;
 import bench.regression.TestFile;
 import bench.report.Table;
@@ -103,7 +104,7 @@ final class FailureOptions {
 
     /** Returns only if the failure cannot be played, with the reason. */
     private Optional<String> play(CheckResult result, Table table) {
-        Optional<Failure> failure = result.smallestFailure();
+        Optional<Failure> failure = Explanations.shrunkFailure(result);
         Optional<String> obstacle = obstacle(result);
         if (obstacle.isPresent()) {
             return obstacle;
@@ -136,7 +137,7 @@ final class FailureOptions {
     }
 
     private void debug(CheckResult result, Table table) throws SourceProblem {
-        Optional<Failure> failure = result.smallestFailure();
+        Optional<Failure> failure = Explanations.shrunkFailure(result);
         Optional<String> obstacle = obstacle(result);
         if (obstacle.isPresent()) {
             table.print(List.of("    nothing to debug, because " + obstacle.get()));

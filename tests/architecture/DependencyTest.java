@@ -243,6 +243,7 @@ class DependencyTest {
                 "bench.history"),
         CHECK(
                 "bench.check",
+                "bench.shrink",
                 "bench.task",
                 "class sim.nemesis.Minorities",
                 "class sim.nemesis.GroupOutages",

@@ -1,9 +1,13 @@
 package bench.check;
 
+import bench.checker.AnomalyTrait;
 import bench.explain.Investigation;
 import bench.explain.Investigation.Found;
 import bench.explain.WireInvestigation;
+import bench.explain.experiment.Replays;
+import bench.run.Failure;
 import bench.run.Simulation;
+import bench.shrink.Shrinker;
 import bench.source.NodeSource;
 import bench.source.Nodes;
 import bench.source.SourceProblem;
@@ -43,6 +47,22 @@ public final class Explanations {
             Nodes nodes = result.request().subject().simulator().orElseThrow().nodes();
             return result.replacing(run, run.outcome().with(Simulation.notDeterministic("outcomes", nodes)));
         }
+    }
+
+    /** Returns the smallest failure for a user to step through. The explanation of a stuck cluster has not shrunk it. */
+    public static Optional<Failure> shrunkFailure(CheckResult result) {
+        boolean isWhole = result.explanation()
+                .filter(found -> found.explanation().shrunk() == null)
+                .isPresent();
+        return result.smallestFailure().map(failure -> {
+            String anomaly = failure.outcome().gravest().type();
+            if (!isWhole || !AnomalyTrait.STALL.appliesTo(anomaly)) {
+                return failure;
+            }
+            SimulatedRunner runner = result.request().subject().simulator().orElseThrow();
+            var replays = new Replays(runner.source(), runner.nodes(), () -> {});
+            return new Shrinker(replays::run, anomaly, failure).shrink();
+        });
     }
 
     private static Optional<Found> investigate(CheckResult result, Run run, Monitor monitor) throws SourceProblem {

@@ -3,10 +3,23 @@ package bench.explain;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import bench.check.CheckRequest;
+import bench.check.CheckResult;
+import bench.check.Checks;
+import bench.check.Explanations;
+import bench.check.Monitor;
+import bench.check.Plan;
+import bench.check.SeedChoice;
+import bench.check.Subject;
+import bench.check.Target;
+import bench.run.Outcome;
+import bench.source.NodeSource;
+import bench.source.SourceProblem;
 import cli.Check;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -74,7 +87,7 @@ class StallTest {
         Check check = EditedSolution.of("8b")
                 .replacing("Math.clamp(reply.conflictIndex(),", "Math.clamp(follower.nextIndex,")
                 .check(workspace, "--seed", "2");
-        assertBegins(check, "repeat this", "because `!log.matches(", "nextIndex` to ");
+        assertBegins(check, "repeat this", "because `!log.matches(", "conflict_index ", "nextIndex` to ");
     }
 
     @Test
@@ -144,6 +157,29 @@ class StallTest {
                 .replacing("|| isChanging", "|| isChanging || next.equals(committed)")
                 .check(workspace);
         assertBegins(check, "because `next.equals(committed)`");
+    }
+
+    @Test
+    @FullRun
+    void aTimerThatIsNeverStarted() throws IOException {
+        Check check = EditedSolution.of("8a")
+                .replacing("whenInitialised(this::resetElectionTimer);", "")
+                .check(workspace);
+        assertBegins(check, "From the start", "has never started a timer other than `every 50 ms`");
+    }
+
+    @Test
+    @FullRun
+    void aStuckRunIsShrunkForAUserWhoStepsThroughIt() throws SourceProblem {
+        NodeSource source = NodeSource.read(Path.of("tests/gallery/nodes/8a-unanimous.java"));
+        var request = CheckRequest.of(Subject.simulated(Target.named("8a"), source), List.of())
+                .with(SeedChoice.range(4, 4));
+        CheckResult result = Explanations.of(Checks.run(Plan.of(request), Monitor.silent()), Monitor.silent());
+
+        Outcome whole = result.smallestFailure().orElseThrow().outcome();
+        Outcome shrunk = Explanations.shrunkFailure(result).orElseThrow().outcome();
+        assertTrue(shrunk.failsFor("no leader"));
+        assertTrue(shrunk.stats().invocations() < whole.stats().invocations());
     }
 
     private Check echo(String handler, String timer, String options) throws IOException {

@@ -13,7 +13,7 @@ import tools.jackson.databind.JsonNode;
 /**
  * An exchange that repeats with the same ending.
  *
- * @param turns all of them since it last ended otherwise, in order
+ * @param turns all of them since it last ended better, in order
  * @param fixed the fields that are the same in every turn. The others, such as a term, may change.
  */
 record Cycle(List<Exchange> turns, List<Map.Entry<String, JsonNode>> fixed) {
@@ -51,10 +51,13 @@ record Cycle(List<Exchange> turns, List<Map.Entry<String, JsonNode>> fixed) {
             if (each.fields().containsAll(fixed)) {
                 long gapNanos = graph.nanos(turns.getLast().message().sent())
                         - graph.nanos(each.message().sent());
-                if (each.ending() != last.ending() || gapNanos > MAX_GAP_NANOS) {
+                boolean isAlike = each.ending() == last.ending();
+                if (!isAlike && each.ending() == Exchange.Ending.ACCEPTED || gapNanos > MAX_GAP_NANOS) {
                     break;
                 }
-                turns.add(each);
+                if (isAlike) {
+                    turns.add(each);
+                }
             }
         }
         return Optional.of(new Cycle(turns.reversed(), fixed)).filter(_ -> turns.size() >= MIN_TURNS);

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import sim.event.Trace;
 
 /** Explains nodes that no longer do anything of their own accord. */
 record Silence(StuckPeriod period, Facts facts) {
@@ -50,6 +51,7 @@ record Silence(StuckPeriod period, Facts facts) {
         List<List<Wait>> hanging = hangingTasks();
         hanging.forEach(this::reportHanging);
         if (timers.isEmpty() && hanging.isEmpty()) {
+            reportStartedTimers(period.witness().server());
             IdleTimer.rarest(period).map(IdleTimer::sentence).ifPresent(facts::detail);
         }
         facts.show(period.witness().requests().getLast().sent());
@@ -85,6 +87,19 @@ record Silence(StuckPeriod period, Facts facts) {
                 + graph.where(first) + ", and still does"
                 + (waits.size() == 1 ? "" : ", with " + Phrases.count(waits.size() - 1, "later task")));
         facts.show(first);
+    }
+
+    private void reportStartedTimers(String node) {
+        Trace trace = period.graph().trace();
+        List<String> names = trace.timerLog().periods().stream()
+                .filter(timer -> timer.node().equals(node))
+                .map(timer -> Words.quote(timer.name()))
+                .distinct()
+                .toList();
+        if (!trace.isFromWire()) {
+            facts.detail(node + " has never started a timer"
+                    + (names.isEmpty() ? "" : " other than " + Phrases.list(names)));
+        }
     }
 
     private void reportLast(TracedMessage last) {

@@ -10,6 +10,7 @@ import bench.explain.graph.TracedMessage;
 import bench.history.History;
 import bench.history.Operation;
 import bench.run.Symptom;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -31,10 +32,13 @@ public final class Stall {
         if (!AnomalyTrait.STALL.appliesTo(anomaly.type())) {
             return Optional.empty();
         }
-        return history.operations().reversed().stream()
-                .filter(each -> each.completion() != null && shows(anomaly, each))
+        List<Operation<?>> candidates = new ArrayList<>(history.operations());
+        candidates.removeIf(each -> each.completion() == null || !shows(anomaly, each));
+        // Later requests may only be queued behind the first one that hung.
+        return candidates.stream()
+                .filter(each -> each.completion().timeNanos() - each.startNanos() >= PERIOD_NANOS)
                 .findFirst()
-                .map(each -> each);
+                .or(() -> candidates.reversed().stream().findFirst());
     }
 
     private static boolean shows(Anomaly anomaly, Operation<?> operation) {
@@ -81,7 +85,7 @@ public final class Stall {
         var report = new CycleReport(period.graph(), facts);
         TracedMessage repeated = cycles.getFirst().last().message();
         report.showTurn(cycles.getFirst());
-        if (!period.isBackground(repeated)) {
+        if (!period.isBackground(repeated) && period.hasHandlerFinished()) {
             Cycles.ofUnfinishedWork(period).ifPresent(report::showUnfinishedWork);
         }
         timerBehind(repeated, period).ifPresent(facts::detail);
