@@ -97,9 +97,9 @@ final class StartCommand extends Verb {
                 + ": " + exercise.title() + ").");
         print("For completion and javadoc, open the folder's pom.xml in your IDE.");
         print(
-                Repository.verbsAndStages().contains("install")
-                        ? "To run the tests in test/ there, or with `mvn test`, first run ./jbang install."
-                        : "The JUnit tests in test/ are optional, and need a clone of the course.");
+                Repository.isArchive()
+                        ? "The JUnit tests in test/ are optional, and need a clone of the course."
+                        : "To run the tests in test/ there, or with `mvn test`, first run ./jbang install.");
     }
 
     private static Path absolute(Path path) {

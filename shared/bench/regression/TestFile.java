@@ -110,7 +110,7 @@ public final class TestFile {
 
     /** Returns the command that runs the test. */
     public static String command(String launcher, Path test) {
-        String note = Repository.verbsAndStages().contains("test-node") ? "" : "   # needs a clone of the course";
+        String note = Repository.isArchive() ? "   # needs a clone of the course" : "";
         return launcher + " test-node " + Shell.quoted(test.toString()) + note;
     }
 

@@ -1,5 +1,6 @@
 package bench.support;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
 import node.Json;
@@ -29,6 +30,11 @@ public final class Repository {
     public static Collection<String> verbsAndStages() {
         var catalog = Json.MAPPER.readTree(root().resolve(CATALOG).toFile());
         return catalog.get("aliases").propertyNames();
+    }
+
+    /** Whether this is the offline archive, which lists the verbs that it leaves out. */
+    public static boolean isArchive() {
+        return Files.exists(root().resolve("lib/omitted"));
     }
 
     /** As a person in the working directory would write it. */

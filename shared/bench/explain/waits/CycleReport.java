@@ -25,7 +25,10 @@ import sim.event.Event;
 final class CycleReport {
     private static final int MAX_OTHER_MESSAGES = 1;
     private static final int MAX_OTHER_REFUSALS = 2;
-    private static final int MESSAGE_WIDTH = 68;
+    private static final int MIN_MESSAGE_WIDTH = 50;
+
+    /** The room for a message and its source line on one row of the terminal. */
+    private static final int ROW_WIDTH = 80;
 
     private final EventGraph graph;
     private final Facts facts;
@@ -148,20 +151,20 @@ final class CycleReport {
         String drop = message.drop()
                 .map(fault -> ", but " + FaultPhrases.dropClause(fault))
                 .orElse("");
-        facts.detail(message.route() + " " + text(message) + line + drop + rest);
+        facts.detail(message.route() + " " + text(message, Math.max(MIN_MESSAGE_WIDTH, ROW_WIDTH - line.length()))
+                + line + drop + rest);
         facts.show(message.sent());
     }
 
     /** The type of a long response is obvious, so its fields get the room. */
-    private String text(TracedMessage message) {
+    private String text(TracedMessage message, int width) {
         boolean isResponse = message.sender()
                 .flatMap(TracedTask::message)
                 .filter(request ->
                         request.src().equals(message.dest()) && message.type().startsWith(request.type() + "_"))
                 .isPresent();
-        String text =
-                isResponse && message.text().length() > MESSAGE_WIDTH ? Bodies.reply(message.body()) : message.text();
-        return "`" + Words.oneLine(text, MESSAGE_WIDTH) + "`";
+        String text = isResponse && message.text().length() > width ? Bodies.reply(message.body()) : message.text();
+        return "`" + Words.oneLine(text, width) + "`";
     }
 
     private void showIgnoring(TracedTask handler) {
