@@ -182,6 +182,15 @@ class StallTest {
         assertTrue(shrunk.stats().invocations() < whole.stats().invocations());
     }
 
+    @Test
+    @FullRun
+    void theManualShowsARealExplanation() throws IOException {
+        String out = Check.line("check tests/gallery/nodes/8a-unanimous.java --seed 4")
+                .out();
+        String explanation = out.substring(out.indexOf('✗'), out.indexOf("Replay:"));
+        assertTrue(Files.readString(Path.of("docs/reading-a-run.adoc")).contains(explanation), explanation);
+    }
+
     private Check echo(String handler, String timer, String options) throws IOException {
         Path file = Files.writeString(workspace.resolve("echo.java"), ECHO_NODE.formatted(handler, timer));
         return Check.line("check -w echo --strict --time-limit 3 --seed 1 " + options, file);
