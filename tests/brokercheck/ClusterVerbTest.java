@@ -65,7 +65,8 @@ final class ClusterVerbTest {
     void theDataOutlivesTheClusterAndNoBrokerDoes() throws IOException, InterruptedException {
         int port = sixFreePorts();
         var first = start(port);
-        assertTrue(shell(first.commands().getFirst()).contains("\"offset\":0"));
+        String reply = shell(first.commands().getFirst());
+        assertTrue(reply.contains("\"offset\":0"), reply);
 
         shell("kill -STOP " + first.brokers().getFirst().pid());
         first.process().toHandle().destroyForcibly();
