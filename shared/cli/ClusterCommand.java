@@ -141,11 +141,14 @@ final class ClusterCommand extends Verb {
 
                 Append through one broker, and read through another:
 
-                  curl %s/topics/demo/records \\
-                    -H 'Content-Type: application/json' -d '{"records":[{"value":"hello"}]}'
-                  curl %s/topics/demo/partitions/0/records
+                  curl --retry 5 %s/topics/demo/records \\
+                    -H 'Content-Type: application/json' \\
+                    -d '{"producer":"me","sequence":0,"records":[{"value":"hello"}]}'
+                  curl --retry 5 %s/topics/demo/partitions/0/records
 
-                Or read with a Kafka client:
+                The sequence number makes a retry safe. Raise it for each new append.
+
+                You can also read with a Kafka client:
 
                   kcat -b %s -C -t demo -e
 

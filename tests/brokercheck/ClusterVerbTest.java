@@ -3,8 +3,11 @@ package brokercheck;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static testing.Texts.assertContains;
 
 import bench.process.Children;
+import bench.support.LoopbackServer;
+import bench.support.LoopbackServer.Response;
 import cli.Bench;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -13,6 +16,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -53,7 +57,10 @@ final class ClusterVerbTest {
     @Timeout(value = 10, unit = TimeUnit.MINUTES, threadMode = ThreadMode.SEPARATE_THREAD)
     void thePrintedCommandsWorkAndNoBrokerOutlivesTheCluster() throws IOException {
         Session cluster = start(sixFreePorts());
-        assertTrue(shell(cluster.commands().getFirst()).contains("\"offset\":0"));
+        String append = cluster.commands().getFirst();
+        assertContains(shell(append), "\"offset\":0");
+        assertContains(shell(append), "\"offset\":0"); // A retry adds no second record.
+        assertRetriesDuringAnElection(append);
         assertTrue(shell(cluster.commands().getLast()).contains("hello"));
         cluster.process().toHandle().destroyForcibly();
         cluster.brokers().forEach(broker -> broker.onExit().join());
@@ -73,7 +80,7 @@ final class ClusterVerbTest {
         first.brokers().forEach(broker -> broker.onExit().join());
 
         var second = start(port);
-        var read = second.commands().get(1).replace("curl", "curl --fail --retry 10");
+        var read = second.commands().get(1) + " --fail --retry 10";
         assertTrue(shell(read).contains("\"value\":\"hello\""));
 
         assertTrue(shell(second.commands().getLast()).contains("hello"));
@@ -89,6 +96,17 @@ final class ClusterVerbTest {
         Files.move(folder.resolve("my data/n0"), folder.resolve("lost"));
         start(port);
         assertTrue(shell(read.replace(":" + (port + 1), ":" + port)).contains("\"value\":\"hello\""));
+    }
+
+    private static void assertRetriesDuringAnElection(String command) throws IOException {
+        var requests = new AtomicInteger();
+        try (var broker = new LoopbackServer(0)) {
+            broker.start(_ -> {
+                int earlier = requests.getAndIncrement();
+                return earlier == 0 ? Response.text(503, "no leader") : Response.text(200, "appended");
+            });
+            assertContains(shell(command.replaceFirst("http://[^/]+/", broker.url())), "appended");
+        }
     }
 
     /** Returns the first of three HTTP ports, which three cluster ports follow. */
