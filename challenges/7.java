@@ -11,9 +11,8 @@
 //DEPS info.picocli:picocli:4.7.7
 //DEPS org.slf4j:slf4j-simple:2.0.18
 //DEPS org.apache.kafka:kafka-clients:4.4.0
-//SOURCES ../shared/broker/*.java
-//SOURCES ../shared/broker/*/*.java
-//SOURCES ../shared/org/apache/ratis/util/*.java
+//SOURCES ../shared/broker/package-info.java
+//SOURCES ../shared/org/apache/ratis/util/AtomicFileOutputStream.java
 //RUNTIME_OPTIONS --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow
 //RUNTIME_OPTIONS -XX:+ExitOnOutOfMemoryError -XX:MaxDirectMemorySize=1g
 //MAIN BrokerMain

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import bench.run.Stage;
-import bench.source.NodeSource;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,7 +13,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * An answer is one file, which a stock JBang runs, and which sees the kernel and the stores' clients only. Those of stages
@@ -57,23 +55,6 @@ class ChallengesTest {
                 .toList();
         assertEquals(14, Stage.DEFAULT.size());
         assertEquals(stages, challenges());
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"shared/node", "shared/kv"})
-    void packageInfoNamesEveryOtherFileOfItsFolder(Path folder) throws Exception {
-        Path list = folder.resolve("package-info.java");
-        List<Path> named = NodeSource.read(list).directives("SOURCES").stream()
-                .flatMap(line -> Stream.of(line.split(" ")))
-                .map(folder::resolve)
-                .sorted()
-                .toList();
-        try (Stream<Path> files = Files.list(folder)) {
-            List<Path> others = files.filter(file -> file.toString().endsWith(".java") && !file.equals(list))
-                    .sorted()
-                    .toList();
-            assertEquals(others, named, "the //SOURCES lines of " + list);
-        }
     }
 
     @ParameterizedTest

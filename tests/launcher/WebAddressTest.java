@@ -53,6 +53,12 @@ class WebAddressTest {
     }
 
     @Test
+    void theBrokerRunsByItsAddress() throws Exception {
+        assertContains(
+                jbang(0, "run", server.url() + "challenges/7.java", "--help").out(), "Runs a broker");
+    }
+
+    @Test
     void aRemoteCatalogRunsAStageAndSaysWhatAVerbNeeds() throws Exception {
         jbang(0, "catalog", "add", "--global", "--name", "glomers", server.url() + "jbang-catalog.json");
         assertContains(jbang(0, "9c@glomers").out(), "init_ok");

@@ -1,0 +1,52 @@
+package architecture;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import bench.source.NodeSource;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** JBang cannot expand a wildcard over HTTP, so the solutions reach each of their sources by its name. */
+class SourceListsTest {
+    @ParameterizedTest
+    @ValueSource(strings = {"shared/node", "shared/kv", "shared/broker"})
+    void packageInfoLeadsToEveryFileOfItsFolder(Path folder) throws Exception {
+        Path list = folder.resolve("package-info.java");
+        assertEquals(javaFiles(folder), sourcesFrom(list), "the //SOURCES lines of " + list + " and its subfolders");
+    }
+
+    @Test
+    void theBrokerNamesEveryClassThatItReplacesInALibrary() throws Exception {
+        Path folder = Path.of("shared/org");
+        List<Path> named = sourcesFrom(Path.of("challenges/7.java")).stream()
+                .filter(file -> file.startsWith(folder))
+                .toList();
+        assertEquals(javaFiles(folder), named, "the //SOURCES lines of challenges/7.java");
+    }
+
+    /** Returns the file and those that it names, directly or indirectly, in sorted order. */
+    private static List<Path> sourcesFrom(Path file) throws Exception {
+        var sources = new ArrayList<>(List.of(file));
+        for (String line : NodeSource.read(file).directives("SOURCES")) {
+            for (String name : line.split(" ")) {
+                sources.addAll(sourcesFrom(file.resolveSibling(name).normalize()));
+            }
+        }
+        return sources.stream().sorted().toList();
+    }
+
+    private static List<Path> javaFiles(Path folder) throws IOException {
+        try (Stream<Path> files = Files.walk(folder)) {
+            return files.filter(file -> file.toString().endsWith(".java"))
+                    .sorted()
+                    .toList();
+        }
+    }
+}
