@@ -15,8 +15,8 @@ import java.util.stream.Stream;
  * solution. A subclass calls the methods of this class and of {@link Setup} in its constructor.
  *
  * <p>To add a puzzle, add its class to {@link Puzzles#ALL}, which lists its levels on the front page. After the
- * chapter's first attempt, add a paragraph with the role {@code [.puzzle]} that links to the file. A page can have one.
- * Nodes that only a puzzle uses go into {@code docs/puzzles/nodes}.
+ * chapter's first attempt, add a paragraph with the role {@code [.puzzle]} that links to the file, inside
+ * {@code ifdef::site[]}. A page can have one. Nodes that only a puzzle uses go into {@code docs/puzzles/nodes}.
  *
  * <p>{@code ./jbang book} runs each design through every position, and fails if a wrong design cannot be broken or the
  * solution can. The clock stands still and the seed is fixed, so positions in which each node has had the same inputs

@@ -49,7 +49,7 @@ public final class Costs {
             System.exit(ExitCodes.USAGE);
         }
         Path file = Repository.root().resolve("docs/measured/stages/" + stage + "-costs.adoc");
-        Files.writeString(file, "// written by ./jbang book --measure\n|===\n" + String.join("\n", rows) + "\n|===\n");
+        Files.writeString(file, "|===\n" + String.join("\n", rows) + "\n|===\n");
     }
 
     /** @param name a file in {@code challenges}, without its extension */

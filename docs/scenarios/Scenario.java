@@ -20,7 +20,7 @@ import sim.Cluster;
  *   <li>If a caption depends on a random choice, state that with {@link Narration#assume}. The recorder takes the first
  *       seed that suits.
  *   <li>In the chapter, after a drawing in "The idea", add a paragraph with the role {@code [.scenario]} that links to the
- *       file.
+ *       file, inside {@code ifdef::site[]}.
  *   <li>Add the chapter to {@code docs/browser/ScenarioTests.java}, which limits a recording and its player to 500 kB.
  * </ol>
  *

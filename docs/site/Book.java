@@ -23,12 +23,14 @@
 //SOURCES ../../shared/bench/support/Folders.java
 //SOURCES ../../shared/bench/support/Location.java
 //SOURCES ../../shared/bench/support/LoopbackServer.java
+//SOURCES ../../shared/bench/support/MarkedText.java
 //SOURCES ../../shared/bench/support/Stdout.java
 //SOURCES ../../shared/bench/support/TextTable.java
 //SOURCES ../../shared/bench/support/WordWrap.java
 //SOURCES ../../shared/tools/score/Constant.java
 //SOURCES ../../shared/tools/score/ConstantFinder.java
 //SOURCES ../../shared/tools/score/TunedNode.java
+//SOURCES ../../shared/workshop/TextFiles.java
 //SOURCES ../../shared/workshop/WorkspaceSearch.java
 //MAIN site.Book
 
@@ -95,7 +97,7 @@ public final class Book {
     }
 
     /** The message of a subclass is often just a path, so its name has to say what went wrong. */
-    private static String reason(Exception problem) {
+    static String reason(Exception problem) {
         return problem.getClass() == IOException.class ? problem.getMessage() : problem.toString();
     }
 

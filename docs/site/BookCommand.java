@@ -54,7 +54,7 @@ final class BookCommand implements Callable<Integer> {
     @Option(
             names = "--measure",
             description =
-                    "Instead of building, run the simulations that the pages report on and refresh docs/measured.")
+                    "Instead of building, run the simulations that the pages report on and refresh their results.")
     private boolean measure;
 
     @Option(
@@ -68,7 +68,8 @@ final class BookCommand implements Callable<Integer> {
 
     @Option(
             names = "--redraw",
-            description = "Like --measure, but run nothing: rebuild tables, plots and numbers from the stored data.")
+            description = "Like --measure, but run nothing: refresh the pages' listings, tables, plots and numbers"
+                    + " from the code and the stored data.")
     private boolean redraw;
 
     @Option(

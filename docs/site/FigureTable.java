@@ -7,8 +7,8 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -53,10 +53,19 @@ final class FigureTable {
         return columns;
     }
 
-    String adoc() throws IOException {
-        var table = new StringBuilder("// written by ./jbang book --measure\n");
-        table.append(".Figures are from the official run, simulated with %d seeds. A verdict may rest on more runs."
-                .formatted(compared.seeds()));
+    /** Returns the solution's figure in the first column, with its name. */
+    String headline() {
+        Column first = columns.getFirst();
+        return first.heading + ": " + first.cell.apply(compared.scores().getFirst());
+    }
+
+    /** @param isForPress whether a cell may take two lines, because nobody reads this text raw */
+    String adoc(boolean isForPress) throws IOException {
+        boolean hasOfficialRun = chapter.contains("$ maelstrom test");
+        String run = hasOfficialRun ? "the official run" : "`+" + compared.arguments() + "+`";
+        var table =
+                new StringBuilder(".Figures are from %s, simulated with %d seeds.".formatted(run, compared.seeds()));
+        table.append(" A verdict may rest on more runs.");
         table.append(" The xref:../docs/measured/scores.adoc#stage-%s[full scores]".formatted(compared.stage()));
         table.append(" have more figures, every variant, and the faults that break it.\n");
         table.append("[caption=\"\",cols=\"<8,<3");
@@ -65,24 +74,29 @@ final class FigureTable {
         table.append("|===\n|design |verdict");
         columns.forEach(column -> table.append(" |").append(column.heading()));
         for (Score score : compared.scores()) {
-            table.append("\n\n|").append(design(score)).append("\n|").append(verdict(score));
+            table.append("\n|").append(design(score, isForPress)).append(" |").append(verdict(score));
             for (Column column : columns) {
-                table.append("\n|").append(score.stoppedEarly() ? "-" : column.cell.apply(score));
+                table.append(" |").append(score.stoppedEarly() ? "-" : column.cell.apply(score));
             }
         }
-        return table.append("\n|===\n").toString();
+        return Columns.aligned(table + "\n|===\n");
     }
 
-    /** Returns the variant's {@code // idea:} line, with the file's name below it. */
-    private String design(Score score) throws IOException {
-        if (score.isAnswer()) {
-            return "*This chapter's solution* +\n`" + compared.stage() + ".java`";
-        }
-        String file = compared.stage() + "-" + score.name() + ".java";
-        Matcher idea = IDEA.matcher(
-                Files.readString(root.resolve("challenges/variants").resolve(file)));
-        String label = idea.find() ? idea.group(1).replace("|", "\\|") : score.name();
-        return label + " +\n`" + file + "`";
+    private String design(Score score, boolean isForPress) throws IOException {
+        String file = compared.stage() + (score.isAnswer() ? "" : "-" + score.name()) + ".java";
+        String path = score.isAnswer() ? file : "variants/" + file;
+        String label =
+                score.isAnswer() ? "*This chapter's solution*" : idea(path).orElse(score.name());
+        return isForPress ? label + " +\n`" + file + "`" : label + " (link:" + path + "[])";
+    }
+
+    /** Returns a variant's {@code // idea:} line. */
+    private Optional<String> idea(String path) throws IOException {
+        String code = Files.readString(root.resolve("challenges").resolve(path));
+        return IDEA.matcher(code)
+                .results()
+                .findFirst()
+                .map(idea -> idea.group(1).replace("|", "\\|"));
     }
 
     /** A design is wrong if any run shows a bug in it, even if the runs that were measured all pass. */

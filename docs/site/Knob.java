@@ -22,6 +22,8 @@ import tools.score.TunedNode;
  * :measure-knob: ./jbang book --knob 3d
  * </pre>
  *
+ * <p>The table, and on the site the slider, appear in the {@linkplain Parts part} {@code output of {measure-knob}}.
+ *
  * @param values the positions of the slider, in milliseconds
  * @param options the options of {@code check} for every run
  * @param designs the nodes to compare; the first is the chapter's solution
@@ -74,7 +76,13 @@ public record Knob(String stage, String label, List<Integer> values, List<String
                 .toList();
     }
 
-    /** Returns the file with the measured runs, relative to the repository. */
+    /** Returns the table of the measured runs. */
+    public Result result() {
+        Path chapter = Path.of("challenges", stage + ".adoc");
+        return new Result(chapter, "output of {measure-knob}", table(), "./jbang book --knob " + stage);
+    }
+
+    /** Returns the file that the table is written to, relative to the repository. */
     public Path table() {
         return Measurement.STAGES.resolve(stage + "-knob.adoc");
     }

@@ -117,6 +117,8 @@ public final class KnobCommand {
                 String.join(" |", headings),
                 String.join("\n", rows));
         Files.writeString(root.resolve(knob.table()), table);
-        out.println(knob.table());
+        Result result = knob.result();
+        Result.moveIntoPages(root, List.of(result));
+        out.println(result.shown(root).isPresent() ? result.page() : result.file());
     }
 }

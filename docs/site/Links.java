@@ -120,7 +120,7 @@ final class Links {
     /** The places in a source are its lines. */
     private boolean hasPlace(Path source, String fragment) {
         if (fragment.isEmpty()) return true;
-        if (!source.toString().endsWith(".java") || !fragment.matches("#L[1-9]\\d{0,8}")) return false;
+        if (!fragment.matches("#L[1-9]\\d{0,8}")) return false;
         try {
             return Integer.parseInt(fragment.substring(2))
                     <= Files.readAllLines(root.resolve(source)).size();

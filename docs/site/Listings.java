@@ -22,7 +22,7 @@ final class Listings {
             var language = code.attr("data-lang");
             var text = code.wholeText();
             var bar = new Element("div").addClass("bar");
-            if (text.startsWith(SourceIncludes.ORIGIN)) {
+            if (text.startsWith(Excerpt.ORIGIN)) {
                 bar.appendChild(origin(text.lines().findFirst().orElseThrow()));
                 text = text.substring(text.indexOf('\n') + 1);
             } else bar.appendElement("span").text(language);
@@ -76,9 +76,9 @@ final class Listings {
         if (table.select("th.figures").size() > 1) table.addClass("metrics");
     }
 
-    /** @param line as {@link SourceIncludes} writes it */
+    /** @param line as {@link Excerpt} writes it */
     private static Element origin(String line) {
-        var words = line.substring(SourceIncludes.ORIGIN.length()).split(" ");
+        var words = line.substring(Excerpt.ORIGIN.length()).split(" ");
         var path = words[0];
         return new Element("a")
                 .attr("href", "/" + path + "#L" + words[1])

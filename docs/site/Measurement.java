@@ -14,7 +14,7 @@ import java.util.concurrent.Future;
 import java.util.stream.Stream;
 
 /**
- * Refreshes {@code docs/measured}: scores each chapter's stage and runs each page's {@linkplain Recipe recipes}.
+ * Refreshes all results: scores each chapter's stage and runs each page's {@linkplain Recipe recipes}.
  * Simulated runs use fixed seeds and virtual time, so the same code gives the same bytes on any machine.
  */
 public final class Measurement {
@@ -26,7 +26,7 @@ public final class Measurement {
     private static final int MAX_PARALLEL_COMMANDS = 4;
 
     /** How much to run. Each scope includes the ones before it. */
-    enum Scope {
+    public enum Scope {
         NOTHING,
         FAILURES,
         SIMULATED,
@@ -51,7 +51,7 @@ public final class Measurement {
     private final Checks checks;
     private final RunPictures pictures;
 
-    Measurement(Path root, PrintWriter out) {
+    public Measurement(Path root, PrintWriter out) {
         this.root = root;
         this.out = out;
         this.checks = new Checks(root, out);
@@ -63,7 +63,7 @@ public final class Measurement {
      *
      * @throws BrokenBook if any command failed; the others have still run, and their results are kept
      */
-    void run(List<Course.Entry> pages, Scope scope) throws IOException, InterruptedException {
+    public void run(List<Course.Entry> pages, Scope scope) throws IOException, InterruptedException {
         Files.createDirectories(root.resolve(STAGES));
         Files.createDirectories(root.resolve(FAILURES));
         var simulated = new ArrayList<Job>();
@@ -87,10 +87,23 @@ public final class Measurement {
         int cores = Runtime.getRuntime().availableProcessors();
         var problems = new ArrayList<>(runAll(simulated, Math.min(cores, MAX_PARALLEL_COMMANDS)));
         problems.addAll(runAll(real, 1)); // real processes need the machine to themselves
-        problems.addAll(runAll(List.of(new Pictures(root)::draw, this::writeNumbers, () -> Orphans.delete(root)), 1));
+        problems.addAll(redraw());
         if (!problems.isEmpty()) {
-            throw new BrokenBook(problems);
+            throw new BrokenBook(problems.stream().distinct().toList());
         }
+    }
+
+    /** Brings the pictures and the pages up to date, and returns the problems. */
+    private List<String> redraw() throws IOException, InterruptedException {
+        var jobs = new ArrayList<Job>(List.of(new Pictures(root)::draw, this::moveResults));
+        for (Path page : Page.all(root)) {
+            jobs.add(() -> Parts.refreshed(Page.read(root, page)).save());
+        }
+        List<String> problems = runAll(jobs, 1);
+        if (problems.isEmpty()) { // Otherwise a result may still be waiting for its page.
+            Orphans.delete(root);
+        }
+        return problems;
     }
 
     /** Runs the jobs and returns their problems. */
@@ -118,6 +131,9 @@ public final class Measurement {
     private static List<String> describe(Throwable failure) {
         if (failure instanceof BrokenBook broken) {
             return broken.problems();
+        }
+        if (failure instanceof IOException problem) {
+            return List.of("cannot read or write a file: " + Book.reason(problem));
         }
         return List.of(
                 failure + ", at " + Stream.of(failure.getStackTrace()).limit(3).toList());
@@ -160,11 +176,12 @@ public final class Measurement {
         write(recipe.file(".svg"), new SpaceTime(output.report()).svg());
     }
 
-    private void writeNumbers() throws IOException {
-        for (Path page : Numbers.pages(root)) {
-            Path file = root.resolve(page);
-            Files.writeString(file, Numbers.written(Files.readString(file), Numbers.of(root, page)));
+    private void moveResults() throws IOException {
+        var results = new ArrayList<Result>();
+        for (Path page : Page.all(root)) {
+            results.addAll(Result.of(root, page));
         }
+        Result.moveIntoPages(root, results);
     }
 
     private void write(Path file, String text) throws IOException {

@@ -136,7 +136,8 @@ public final class NotebookSite implements Publication {
     }
 
     private Press.Sheet print(LearnerFiles files, Path source, String name) throws IOException {
-        Press.Sheet printed = press.printConfined(workspace, source, NotebookData.withPlaceholders(files.text(source)));
+        Press.Sheet printed =
+                press.printConfined(workspace, source, NotebookData.withPlaceholders(files.text(source)), Map.of());
         printed.problems().forEach(warnings);
         Document body = new Cleaner(ALLOWED).clean(printed.body());
         body.outputSettings().prettyPrint(false);

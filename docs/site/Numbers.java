@@ -25,20 +25,9 @@ import java.util.stream.Stream;
  *   <li>{@code {answer-batch-interval}}: the constant {@code BATCH_INTERVAL} in that file. Durations are in ms.
  *   <li>{@code {bound}}: the lower bound on server messages per operation.
  *   <li>{@code {3d-answer-servers}}: any of these for another stage. This form works on every page.
- *   <li>Any attribute that is defined by a file in {@code docs/measured} which the page includes.
  * </ul>
- *
- * <p>The site reads the values from the scores and the code. A forge cannot, so {@link #written} also copies them into
- * the page's header.
  */
 public final class Numbers {
-    private static final String BEGIN = "// numbers: written by ./jbang book --measure; do not edit\n";
-    private static final String END = "// end of the numbers\n";
-    private static final Pattern WRITTEN =
-            Pattern.compile("^// numbers: .*?^// end of the numbers\\R", Pattern.MULTILINE | Pattern.DOTALL);
-
-    private static final Pattern DEFINITION = Pattern.compile("^:([\\w-]+):", Pattern.MULTILINE);
-    private static final Pattern ASSIGNMENT = Pattern.compile("^:([\\w-]+): (.+)$", Pattern.MULTILINE);
     private static final Pattern REFERENCE = Pattern.compile("\\{([\\w-]+)}");
     private static final Pattern WITH_STAGE = Pattern.compile("(\\d[a-z]?)-(.+)");
 
@@ -50,14 +39,6 @@ public final class Numbers {
     private record Reference(String attribute, String stage, String name) {}
 
     private Numbers() {}
-
-    /** Returns the files that can quote numbers, relative to the repository: the book's pages and the README. */
-    public static List<Path> pages(Path root) {
-        Stream<Path> book = Course.written(root).stream().map(Course.Entry::source);
-        return Stream.concat(book, Stream.of(Path.of("README.adoc")))
-                .filter(page -> Files.exists(root.resolve(page)))
-                .toList();
-    }
 
     /**
      * Returns the values of the numbers that a page refers to, by attribute name.
@@ -74,24 +55,6 @@ public final class Numbers {
             String value = byStage.get(reference.stage).get(reference.name);
             if (value != null) {
                 numbers.put(reference.attribute, value);
-            }
-        }
-        numbers.putAll(ofIncludedFiles(root, page));
-        return numbers;
-    }
-
-    /** Returns the attributes that the page refers to and that the measurements it includes define. */
-    private static Map<String, String> ofIncludedFiles(Path root, Path page) throws IOException {
-        String text = Files.readString(root.resolve(page));
-        var numbers = new HashMap<String, String>();
-        for (Path included : Orphans.referencedBy(root, page)) {
-            Path file = root.resolve(included);
-            if (included.startsWith(Measurement.FOLDER) && file.toString().endsWith(".adoc") && Files.exists(file)) {
-                ASSIGNMENT
-                        .matcher(Files.readString(file))
-                        .results()
-                        .filter(attribute -> text.contains("{" + attribute.group(1) + "}"))
-                        .forEach(attribute -> numbers.put(attribute.group(1), attribute.group(2)));
             }
         }
         return numbers;
@@ -183,29 +146,10 @@ public final class Numbers {
         return identifier.replaceAll("_|(?<=\\p{Lower})(?=\\p{Upper})", "-").toLowerCase(Locale.ROOT);
     }
 
-    /**
-     * Returns the attributes to pass to Asciidoctor. They override the copies in the header. A copy whose source is
-     * gone maps to null, which unsets it, so the page reports a missing attribute instead of showing a stale value.
-     */
-    static Map<String, String> attributes(Path root, Path page) throws IOException {
-        var attributes = new TreeMap<String, String>();
-        Matcher written = WRITTEN.matcher(Files.readString(root.resolve(page)));
-        if (written.find()) {
-            DEFINITION.matcher(written.group()).results().forEach(name -> attributes.put(name.group(1), null));
-        }
-        attributes.putAll(of(root, page));
-        return attributes;
-    }
-
-    /** Returns the page's text with these numbers below its title, replacing the ones that were there. */
-    public static String written(String page, Map<String, String> numbers) {
-        String text = WRITTEN.matcher(page).replaceFirst("");
-        if (numbers.isEmpty()) {
-            return text;
-        }
-        var header = new StringBuilder(BEGIN);
-        numbers.forEach((name, value) -> header.append(":%s: %s\n".formatted(name, value)));
-        int afterTitle = text.indexOf('\n') + 1;
-        return text.substring(0, afterTitle) + header + END + text.substring(afterTitle);
+    /** Returns the lines of a page's header that define its numbers. */
+    static String definitions(Path root, Path page) throws IOException {
+        var lines = new StringBuilder();
+        of(root, page).forEach((name, value) -> lines.append(":%s: %s\n".formatted(name, value)));
+        return lines.toString();
     }
 }

@@ -13,7 +13,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Draws the tables and pictures that need no run: those made from stored scores, and the lattice of models. */
+/** Draws the pictures that need no run: those made from stored scores, and the lattice of models. */
 public final class Pictures {
     private static final Path DOCS = Path.of("docs");
     private static final Path STYLE = DOCS.resolve("theme/pictures.css");
@@ -58,14 +58,9 @@ public final class Pictures {
             return Map.of();
         }
         String stage = page.name();
-        StageScores compared = StageScores.read(root, stage)
-                .orElseThrow(() -> new BrokenBook(
-                        List.of("stage " + stage + " has no scores yet: run ./jbang book --measure " + stage)))
-                .only(StageScores.comparedIn(text));
+        StageScores compared = StageScores.compared(root, stage, text);
         var plot = new Plot(stage, compared.scores());
-        String table = new FigureTable(root, compared, text).adoc();
         Map<String, Supplier<String>> bySuffix = Map.of(
-                ".adoc", () -> table,
                 ".svg", plot::front,
                 "-durations.svg", plot::durations,
                 "-messages.svg", plot::messages,

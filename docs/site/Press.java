@@ -2,7 +2,6 @@ package site;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.ServiceConfigurationError;
+import java.util.function.IntUnaryOperator;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import java.util.regex.Pattern;
@@ -40,13 +40,11 @@ public final class Press implements AutoCloseable {
 
     private final Asciidoctor asciidoctor = start();
     private final List<LogRecord> records = new ArrayList<>();
-    private final SourceIncludes sources = new SourceIncludes();
 
     /** @throws BrokenBook where the clone is in a folder that JRuby does not find its own files in */
     public Press() {
         Logger.getLogger("asciidoctor").setLevel(Level.OFF); // it is told of as a problem of the book
         asciidoctor.registerLogHandler(records::add);
-        asciidoctor.javaExtensionRegistry().includeProcessor(sources);
     }
 
     private static Asciidoctor start() {
@@ -77,25 +75,27 @@ public final class Press implements AutoCloseable {
 
     Sheet print(Path root, Path source, Map<String, String> moreAttributes) throws IOException {
         records.clear();
-        sources.begin(root);
-        var file = root.resolve(source);
-        requireText(source, file);
+        Page page = Page.read(root, source);
+        Page filled = Parts.forPress(page);
         var attributes = attributes();
         attributes.setAttribute("attribute-missing", "warn");
         moreAttributes.forEach(attributes::setAttribute);
-        Numbers.attributes(root, source).forEach(attributes::setAttribute);
+        Numbers.of(root, source).forEach(attributes::setAttribute);
         repositoryAddress(root).ifPresent(address -> attributes.setAttribute("repository", address));
         // Only the unsafe mode sets pictures into the page.
-        var document = asciidoctor.loadFile(file.toFile(), options(SafeMode.UNSAFE, attributes));
-        var sheet = convert(root, source, document);
-        return new Sheet(sheet.title(), sheet.body(), sheet.problems(), material(root, source, file));
+        Options options = options(SafeMode.UNSAFE, attributes);
+        options.setBaseDir(root.resolve(source).toAbsolutePath().getParent().toString());
+        var sheet =
+                convert(root, source, asciidoctor.load(filled.text(), options), line -> page.lineBefore(filled, line));
+        return new Sheet(sheet.title(), sheet.body(), sheet.problems(), material(page));
     }
 
     /** Prints a text that may read no file: each include becomes a link. */
-    Sheet printConfined(Path root, Path source, String text) {
+    public Sheet printConfined(Path root, Path source, String text, Map<String, String> moreAttributes) {
         records.clear();
-        sources.beginWithoutIncludes();
-        return convert(root, source, asciidoctor.load(text, options(SafeMode.SECURE, attributes())));
+        var attributes = attributes();
+        moreAttributes.forEach(attributes::setAttribute);
+        return convert(root, source, asciidoctor.load(text, options(SafeMode.SECURE, attributes)), line -> line);
     }
 
     private static Attributes attributes() {
@@ -117,15 +117,15 @@ public final class Press implements AutoCloseable {
                 .build();
     }
 
-    private Sheet convert(Path root, Path source, org.asciidoctor.ast.Document document) {
+    private Sheet convert(Path root, Path source, org.asciidoctor.ast.Document document, IntUnaryOperator lineInFile) {
         var file = root.resolve(source);
         var body = Jsoup.parseBodyFragment(document.convert());
         body.outputSettings().prettyPrint(false);
         name(body.select("div.imageblock"), document.findBy(Map.of("context", ":image")));
         var problems = new ArrayList<String>();
         for (var record : records)
-            if (record.getSeverity().compareTo(Severity.WARN) >= 0) problems.add(problem(root, source, record));
-        problems.addAll(sources.problems());
+            if (record.getSeverity().compareTo(Severity.WARN) >= 0)
+                problems.add(problem(root, source, record, lineInFile));
         for (var picture : body.select("svg[width], img[width]"))
             if (!picture.attr("width").matches("[\\d.]+(%|px)?"))
                 problems.add(source + ":" + lineWith(picture.attr("width"), file)
@@ -141,16 +141,6 @@ public final class Press implements AutoCloseable {
         return ORIGIN.matcher(text).results().map(url -> url.group(1)).findFirst();
     }
 
-    private static void requireText(Path source, Path file) throws IOException {
-        try {
-            Files.readString(file);
-        } catch (CharacterCodingException e) {
-            int line = lineWith(StandardCharsets.UTF_8.newDecoder().replacement(), file);
-            throw new BrokenBook(
-                    List.of(source + ":" + line + ": this line is not valid UTF-8: save the file as UTF-8"));
-        }
-    }
-
     /** Gives the pictures that are set into the page the words that describe them, which Asciidoctor leaves out. */
     private static void name(List<Element> pictures, List<StructuralNode> images) {
         for (int i = 0; i < pictures.size(); i++) {
@@ -159,12 +149,11 @@ public final class Press implements AutoCloseable {
         }
     }
 
-    private List<Path> material(Path root, Path source, Path file) throws IOException {
-        var material = new ArrayList<>(List.of(source));
-        material.addAll(Numbers.sources(root, source));
-        material.addAll(images(source, Files.readString(file)));
-        for (var target : sources.targets())
-            material.add(source.resolveSibling(target).normalize());
+    private static List<Path> material(Page page) throws IOException {
+        var material = new ArrayList<>(List.of(page.source()));
+        material.addAll(Numbers.sources(page.root(), page.source()));
+        material.addAll(Orphans.referencedBy(page.root(), page.source()));
+        material.addAll(Parts.files(page));
         return material;
     }
 
@@ -176,7 +165,7 @@ public final class Press implements AutoCloseable {
                 .toList();
     }
 
-    private static String problem(Path root, Path source, LogRecord record) {
+    private static String problem(Path root, Path source, LogRecord record, IntUnaryOperator lineInFile) {
         var cursor = record.getCursor();
         var missing = MISSING.matcher(record.getMessage());
         if (cursor == null && missing.matches()) {
@@ -188,7 +177,7 @@ public final class Press implements AutoCloseable {
                 cursor == null || cursor.getPath() == null || cursor.getPath().startsWith("<")
                         ? source
                         : source.resolveSibling(cursor.getPath()).normalize();
-        return path + ":" + line + ": " + record.getMessage();
+        return path + ":" + (path.equals(source) ? lineInFile.applyAsInt(line) : line) + ": " + record.getMessage();
     }
 
     /** The first, from 1 on; 1 where there is none. */

@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 /**
  * A command in the header of a page that produces something the page shows. For example, {@code :replay-clock: ./jbang
  * check ...} produces the diagram of a failure. The beginning of the attribute's name selects the kind of recipe.
+ * A table or a transcript is a {@link Result}, which the page shows in a part named {@code output of {replay-clock}}.
  *
  * @param page the name of the page, such as {@code 3d}
  * @param name the name of the attribute, such as {@code replay-clock}
@@ -23,15 +24,18 @@ public record Recipe(String page, String name, Kind kind, String command) {
 
     /** What a recipe produces. */
     public enum Kind {
-        /** Whatever file the command writes itself, from real processes. The result depends on the machine. */
+        /** Like {@link #TABLE}, from real processes. The result depends on the machine. */
         REAL("measure-real"),
-        /** Whatever file the command writes itself, from simulated runs. */
+        /**
+         * AsciiDoc from simulated runs. The command writes it to the file that its last word names, or else, for
+         * {@code :measure-NAME:}, to {@code docs/measured/stages/PAGE-NAME.adoc}.
+         */
         TABLE("measure"),
         /** A plot and a table of the command's runs; see {@link RunPictures}. */
         PLOT("growth", "losses", "offsets", "over-time", "reads", "waits"),
         /** The explanation, the diagram and the report of a failing run, in {@code docs/measured/failures}. */
         FAILURE("replay"),
-        /** The command's output: {@code :output-NAME:} writes {@code docs/measured/NAME.txt}. */
+        /** A transcript of the command, for {@code :output-NAME:}. */
         OUTPUT("output-");
 
         private final List<String> prefixes;
@@ -70,14 +74,17 @@ public record Recipe(String page, String name, Kind kind, String command) {
         return words().subList(1, words().size());
     }
 
-    /** Returns the file with this extension that a plot, failure or output is kept in, relative to the repository. */
+    /** Returns the file with this extension that the result is written to, relative to the repository. */
     public Path file(String extension) {
         return switch (kind) {
             case PLOT -> Measurement.STAGES.resolve(page + "-" + name + extension);
             case FAILURE ->
                 Measurement.FAILURES.resolve(arguments().getFirst().replaceAll(".*/|\\.java$", "") + extension);
             case OUTPUT -> Measurement.FOLDER.resolve(name.substring("output-".length()) + extension);
-            case REAL, TABLE -> throw new IllegalStateException(command + " names its own file");
+            case REAL, TABLE ->
+                command.endsWith(extension)
+                        ? Path.of(words().getLast())
+                        : Measurement.STAGES.resolve(name.replaceFirst("measure", page) + extension);
         };
     }
 }

@@ -127,7 +127,8 @@ public final class Site implements Publication {
         var made = sheets.get(source);
         if (made != null && stamps(made.thing.material()).equals(made.stamps)) return made.thing;
         var begun = FileTime.from(Instant.now().minus(TICK));
-        var sheet = press.print(root, source, downloads.isEmpty() ? Map.of() : Map.of("downloads", ""));
+        var sheet = press.print(
+                root, source, downloads.isEmpty() ? Map.of("site", "") : Map.of("site", "", "downloads", ""));
         Listings.dress(sheet.body());
         var stamps = stamps(sheet.material());
         boolean isOfNow =

@@ -16,13 +16,16 @@ import tools.jackson.databind.json.JsonMapper;
  * The scores of a stage, as {@code score --keep} stored them. All of a chapter's numbers, its table and the plots of
  * that table come from here.
  *
+ * @param arguments the options of the measured run
  * @param bound the lower bound on server messages per operation; 0 if none is known
  * @param scores the stage's own solution first
  */
-public record StageScores(String stage, int seeds, double bound, List<Score> scores) {
+public record StageScores(String stage, String arguments, int seeds, double bound, List<Score> scores) {
+    static final Path FOLDER = Measurement.FOLDER.resolve("score");
+
     /** Returns the file that holds a stage's scores, relative to the repository. */
     static Path file(String stage) {
-        return Measurement.FOLDER.resolve("score").resolve(stage + ".json");
+        return FOLDER.resolve(stage + ".json");
     }
 
     /**
@@ -47,6 +50,7 @@ public record StageScores(String stage, int seeds, double bound, List<Score> sco
         }
         return Optional.of(new StageScores(
                 stage,
+                document.at("/stages/0/arguments").asString(""),
                 document.path("seeds").asInt(0),
                 rows.at("/0/bound_per_op").asDouble(0),
                 rows.valueStream().map(Score::of).toList()));
@@ -55,6 +59,18 @@ public record StageScores(String stage, int seeds, double bound, List<Score> sco
     private static BrokenBook unreadable(Path file, String stage, String reason) {
         return new BrokenBook(List.of(file + ":1: cannot read these scores (" + reason
                 + "). Run ./jbang book --measure " + stage + " to write them again."));
+    }
+
+    /**
+     * Returns the scores of the designs that a chapter compares.
+     *
+     * @throws BrokenBook if one of them has not been measured
+     */
+    static StageScores compared(Path root, String stage, String chapter) throws IOException {
+        return read(root, stage)
+                .orElseThrow(() -> new BrokenBook(
+                        List.of("stage " + stage + " has no scores yet: run ./jbang book --measure " + stage)))
+                .only(comparedIn(chapter));
     }
 
     /** Returns the names of the variants that a chapter lists in its {@code :compare:} attribute. */
@@ -77,7 +93,7 @@ public record StageScores(String stage, int seeds, double bound, List<Score> sco
      *
      * @throws BrokenBook if one of them has no score
      */
-    StageScores only(List<String> variants) {
+    private StageScores only(List<String> variants) {
         var chosen = new ArrayList<>(List.of(scores.getFirst()));
         for (String variant : variants) {
             chosen.add(scores.stream()
@@ -87,6 +103,6 @@ public record StageScores(String stage, int seeds, double bound, List<Score> sco
                             + variant + ", which has no score. Check the name, or run ./jbang book --measure " + stage
                             + "."))));
         }
-        return new StageScores(stage, seeds, bound, chosen);
+        return new StageScores(stage, arguments, seeds, bound, chosen);
     }
 }

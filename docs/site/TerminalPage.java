@@ -118,7 +118,7 @@ public final class TerminalPage {
     private void code(Element pre, String indent) {
         begin();
         var text = pre.wholeText();
-        if (text.startsWith(SourceIncludes.ORIGIN)) {
+        if (text.startsWith(Excerpt.ORIGIN)) {
             var words = text.lines().findFirst().orElseThrow().substring(1).split(" ");
             lines.add(indent + "  " + styled(SOFT, words[0] + ":" + words[1]));
             text = text.substring(text.indexOf('\n') + 1);

@@ -17,12 +17,14 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import testing.PagePart;
 import workshop.exercise.AnomalyCatalog;
 import workshop.exercise.AnomalyCatalog.Entry;
 
 /** The catalogue lists exactly the judge's anomalies, and what is generated from it is current. */
 class AnomalyCatalogTest {
     private static final boolean REWRITES = System.getenv("WRITE_ANOMALIES") != null;
+    private static final String REMEDY = "edit " + AnomalyCatalog.FILE + ", and run " + Generated.COMMAND;
     private static final AnomalyCatalog CATALOG = AnomalyCatalog.read(Path.of(""));
     private static final Generated GENERATED = new Generated(CATALOG);
 
@@ -57,7 +59,8 @@ class AnomalyCatalogTest {
 
     @Test
     void theReferenceIsCurrent() throws IOException {
-        assertCurrent(Path.of("docs/measured/anomalies.adoc"), GENERATED.reference());
+        new PagePart(Path.of("docs/commands.adoc"), "../challenges/exercises/anomalies.toml")
+                .assertOrRewrite(GENERATED.reference(), REWRITES, REMEDY);
     }
 
     @Test
@@ -109,8 +112,7 @@ class AnomalyCatalogTest {
         if (REWRITES) {
             Files.writeString(file, expected);
         } else {
-            assertEquals(
-                    expected, Files.readString(file), "edit " + AnomalyCatalog.FILE + ", and run " + Generated.COMMAND);
+            assertEquals(expected, Files.readString(file), REMEDY);
         }
     }
 

@@ -24,7 +24,7 @@ record Generated(AnomalyCatalog catalog) {
                                 entry.name(),
                                 entry.rule().or(entry::meaning).orElse("").replace("|", "\\|")))
                 .collect(joining());
-        return HEADER + """
+        return """
             [cols="<2,<5",options="header"]
             |===
             |Anomaly |The rule that it breaks, or its meaning

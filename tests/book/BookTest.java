@@ -22,7 +22,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import site.BrokenBook;
 import site.Course;
-import site.Numbers;
+import site.Page;
+import site.Parts;
 import site.Site;
 import site.SiteFolder;
 import site.TerminalPage;
@@ -50,12 +51,6 @@ class BookTest extends WithPress {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-        include::1.java[tag=c] | challenges/1.adoc:3: tag "c" is missing or not closed in challenges/1.java
-        include::1.java[tag=b] | challenges/1.adoc:3: tag "b" is missing or not closed in challenges/1.java
-        include::8.java[] | challenges/1.adoc:3: file not found: challenges/8.java
-        include::1.java[tags=a] | challenges/1.adoc:3: include a whole file or one tag=; not supported: {tags=a}
-        include::1.java[lines=1..2] | challenges/1.adoc:3: include a whole file or one tag=; not supported: {lines=1..2}
-        include::1.java[a] | challenges/1.adoc:3: include a whole file or one tag=; not supported: {1=a}
         See link:nowhere.txt[]. | challenges/1.adoc:3: broken link to nowhere.txt
         See xref:8.adoc[]. | challenges/1.adoc:3: broken link to 8.html
         See link:1.java#L6[]. | challenges/1.adoc:3: broken link to 1.java#L6
@@ -76,8 +71,21 @@ class BookTest extends WithPress {
     }
 
     @Test
+    void aMistakeBelowAGeneratedPartHasItsLineInTheFile() throws IOException {
+        Path root = SmallBook.in(folder, "// book:begin 1.java\n// book:end\n\ninclude::lost.adoc[]");
+        List<String> problems = press.print(root, Path.of("challenges/1.adoc")).problems();
+        assertContains(problems.getFirst(), "challenges/1.adoc:6: include file not found");
+    }
+
+    @Test
+    void aPageOfOnesOwnCanStillIncludeCode() throws IOException {
+        Path root = SmallBook.in(folder, "[source,java]\n----\ninclude::1.java[tag=a]\n----");
+        assertContains(page(new Site(root, press)), "<span class=\"keyword\">int</span> a;");
+    }
+
+    @Test
     void codeComesFromItsFileWithALinkToItsLines() throws IOException {
-        var root = SmallBook.in(folder, "[source,java]\n----\ninclude::1.java[tag=a]\n----");
+        var root = SmallBook.in(folder, "// book:begin 1.java#a\n// book:end");
         var page = page(new Site(root, press));
         assertContains(
                 page,
@@ -196,10 +204,8 @@ class BookTest extends WithPress {
             . One
             . Two
 
-            [source,java]
-            ----
-            include::1.java[tag=a]
-            ----
+            // book:begin 1.java#a
+            // book:end
 
             .Words
             [caption="",cols="<1,>1"]
@@ -286,7 +292,11 @@ class BookTest extends WithPress {
         var root = SmallBook.in(folder, "");
         var answer = root.resolve("challenges/1.java");
         var chapter = "= 1: Echo\n\nEach {answer-period} ms.\n";
-        Files.writeString(root.resolve("challenges/1.adoc"), Numbers.written(chapter, Map.of("answer-period", "350")));
+        Files.writeString(answer, "    long period = 350;\n");
+        Files.writeString(root.resolve("challenges/1.adoc"), chapter);
+        Page page = Parts.refreshed(Page.read(root, Path.of("challenges/1.adoc")));
+        assertContains(page.text(), ":answer-period: 350\n");
+        Files.writeString(root.resolve(page.source()), page.text());
         var site = new Site(root, press);
         Files.writeString(answer, "    Duration period = Duration.ofSeconds(2); // a comment\n");
         assertTrue(page(site).contains("Each 2000 ms."), page(site));

@@ -3,6 +3,7 @@ package book;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static testing.Texts.assertContains;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -12,13 +13,14 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import site.Course;
+import site.Page;
 import site.StageScores;
 
 /** Every chapter has the same structure, so a reader who knows one can find their way around the others. */
 class ChaptersTest {
     private static final List<String> SECTIONS =
             List.of("The task", "A first attempt", "The idea", "The code", "Trade-offs", "Going further");
-    private static final Pattern NEEDS_THE_BOOK = Pattern.compile("\\{[a-z\\d][\\w-]*}|^(include|image)::");
+    private static final Pattern NEEDS_THE_BOOK = Pattern.compile("\\{[a-z\\d][\\w-]*}|^(include|image)::|^// book:");
     private static final Pattern FOLDED_ANSWER =
             Pattern.compile("\n\\+\n\\.Answer\n\\[%collapsible]\n====\n\\S.*\n====\n", Pattern.DOTALL);
     private static final int MAX_ROWS = 8;
@@ -85,13 +87,26 @@ class ChaptersTest {
     @MethodSource("chapters")
     void showsItsTableWithALinkToTheFullScores(Course.Entry chapter) throws IOException {
         String text = Files.readString(chapter.source());
-        String file = "docs/measured/stages/" + chapter.name() + ".adoc";
-        assertTrue(text.contains("include::../" + file + "[]"), "include " + file);
-        String table = Files.readString(Path.of(file));
+        String table = part(chapter, "../docs/measured/score/" + chapter.name() + ".json");
         assertTrue(table.contains("scores.adoc#stage-" + chapter.name() + "["), table);
-        long rows = table.lines().filter(line -> line.endsWith(".java`")).count();
+        long rows = table.lines().filter(line -> line.contains(".java[])")).count();
         assertEquals(1 + StageScores.comparedIn(text).size(), rows, "run ./jbang book --redraw");
         assertFalse(table.contains("|pass ("), "a design with a known bug must be called wrong: " + table);
+    }
+
+    private static String part(Course.Entry chapter, String source) throws IOException {
+        return Page.read(Path.of(""), chapter.source())
+                .marked()
+                .part(source)
+                .orElseThrow(() -> new AssertionError("add the part // book:begin " + source))
+                .content();
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("chaptersWithQuestions")
+    void linksToItsSolutionAndOnwards(Course.Entry chapter) throws IOException {
+        assertContains(part(chapter, "chapter links"), "link:" + chapter.name() + ".java[");
+        assertContains(part(chapter, "next chapter"), "Next: xref:");
     }
 
     @ParameterizedTest(name = "{0}")

@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -48,9 +47,12 @@ class KnobTest {
 
     /** Returns the cells of the table without their markup, headings first. */
     private static List<List<String>> rows(Knob knob) throws IOException {
-        return Files.readAllLines(knob.table()).stream()
+        return knob.result()
+                .shown(ROOT)
+                .orElseThrow()
+                .lines()
                 .filter(line -> line.matches("\\|\\w.*"))
-                .map(line -> List.of(line.substring(1).replaceAll("[*_]", "").split(" \\|")))
+                .map(line -> List.of(line.substring(1).replaceAll("[*_]", "").split(" +\\|")))
                 .toList();
     }
 
@@ -69,7 +71,7 @@ class KnobTest {
                 declared,
                 rows(knob).stream().skip(1).map(row -> row.subList(0, 2)).toList(),
                 refresh(knob));
-        String table = Files.readString(knob.table());
+        String table = knob.result().shown(ROOT).orElseThrow();
         assertTrue(table.contains("with " + String.join(" ", knob.options()) + "\n"), refresh(knob));
         Knob.Design solution = knob.designs().getFirst();
         int solutionMillis =

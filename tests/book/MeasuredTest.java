@@ -25,6 +25,7 @@ import site.Checks;
 import site.Course;
 import site.Orphans;
 import site.Recipe;
+import site.Result;
 import site.RunPicture;
 import site.RunPictures;
 import site.SpaceTime;
@@ -78,6 +79,22 @@ class MeasuredTest {
         return "run ./jbang book --measure " + recipe.page();
     }
 
+    private static void assertShown(Recipe recipe, String output) throws IOException {
+        Result result = Result.of(ROOT, recipe);
+        assertEquals(result.asShown(ROOT, output), result.shown(ROOT).orElseThrow(), refresh(recipe));
+    }
+
+    @Test
+    void theOptionReferenceIsCurrent() throws IOException {
+        Path generated = folder.resolve("options.adoc");
+        Check.run("generate-reference", "--adoc", generated.toString()).passes();
+        Recipe recipe = recipes(Recipe.Kind.TABLE)
+                .filter(table -> table.page().equals("commands"))
+                .findFirst()
+                .orElseThrow();
+        assertShown(recipe, Files.readString(generated));
+    }
+
     /** Failures are kept under the node's name, so two different commands for one node would overwrite each other. */
     @Test
     void eachFailureHasOneCommand() throws IOException {
@@ -114,12 +131,9 @@ class MeasuredTest {
     void aFailureHappensAgain(Recipe recipe) throws IOException {
         String output = Check.run(recipe.words()).out();
         assertContains(output, ": " + recipe.command());
-        if (Files.exists(recipe.file(".txt"))) { // a page may show only the diagram
+        if (Result.of(ROOT, recipe).shown(ROOT).isPresent()) { // a page may show only the diagram
             int begin = output.lastIndexOf('\n', output.indexOf("  ✗ ")) + 1;
-            assertEquals(
-                    Files.readString(recipe.file(".txt")),
-                    output.substring(begin).stripTrailing() + "\n",
-                    refresh(recipe));
+            assertShown(recipe, output.substring(begin));
         }
     }
 
@@ -133,7 +147,7 @@ class MeasuredTest {
     void anOutputIsPrintedAgain(Recipe recipe) throws IOException {
         Path again = folder.resolve("again.txt");
         Check.run(recipe.words(), "--text", again.toString());
-        assertEquals(Files.readString(recipe.file(".txt")), Files.readString(again), refresh(recipe));
+        assertShown(recipe, Files.readString(again));
     }
 
     static Stream<Recipe> realRuns() throws IOException {
@@ -144,10 +158,10 @@ class MeasuredTest {
     @ParameterizedTest(name = "{0}")
     @MethodSource("realRuns")
     void aRealRunWasMadeWithTheCommandInThePage(Recipe recipe) throws IOException {
-        Path table = Path.of(recipe.words().getLast());
+        String table = Result.of(ROOT, recipe).shown(ROOT).orElseThrow();
         assertEquals(
                 "// " + recipe.command(),
-                Files.readAllLines(table).getFirst(),
+                table.lines().findFirst().orElseThrow(),
                 "run ./jbang book --real " + recipe.page());
     }
 
@@ -172,11 +186,8 @@ class MeasuredTest {
     void aPlotIsDrawnAgain(Recipe recipe) throws IOException {
         RunPicture again = new RunPictures(IN_THIS_JVM).picture(recipe);
         assertEquals(storedPicture(recipe).strip(), again.svg().strip(), refresh(recipe));
-        if (Files.exists(recipe.file(".adoc"))) { // a page may show only the plot
-            assertEquals(
-                    Files.readString(recipe.file(".adoc")),
-                    "// " + recipe.command() + "\n" + again.table(),
-                    refresh(recipe));
+        if (Result.of(ROOT, recipe).shown(ROOT).isPresent()) { // a page may show only the plot
+            assertShown(recipe, "// " + recipe.command() + "\n" + again.table());
         }
     }
 }

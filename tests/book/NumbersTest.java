@@ -5,12 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 import site.Numbers;
 
 /** The numbers in a page come from the scores and from the code. */
@@ -73,25 +70,5 @@ class NumbersTest {
         Path index = Path.of("docs", "index.adoc");
         Files.writeString(root.resolve(index), "= The course\n\n{1-answer-servers} {answer-servers} {9z-bound}\n");
         assertEquals(Map.of("1-answer-servers", "1.23"), Numbers.of(root, index));
-    }
-
-    @Test
-    void anIncludedMeasurementDefinesNumbers() throws IOException {
-        Path root = bookWith("{speed} {other}\n\ninclude::../docs/measured/shown.adoc[]");
-        Files.writeString(root.resolve("docs/measured/shown.adoc"), ":speed: 1,200\n:unused: 3\n");
-        Files.writeString(root.resolve("docs/measured/hidden.adoc"), ":other: 4\n");
-        assertEquals(Map.of("speed", "1,200"), Numbers.of(root, CHAPTER));
-    }
-
-    static List<Path> pages() {
-        return Numbers.pages(Path.of(""));
-    }
-
-    /** A forge reads the numbers from there. */
-    @ParameterizedTest(name = "{0}")
-    @MethodSource("pages")
-    void aPageHasItsCurrentNumbersInItsHeader(Path page) throws IOException {
-        String text = Files.readString(page);
-        assertEquals(Numbers.written(text, Numbers.of(Path.of(""), page)), text, "run ./jbang book --redraw");
     }
 }

@@ -2,7 +2,6 @@ package tasks;
 
 import static java.util.stream.Collectors.joining;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static testing.Texts.assertContains;
 
 import bench.check.Target;
 import bench.run.Stage;
@@ -10,14 +9,14 @@ import bench.steps.StepRule;
 import bench.task.Rule;
 import bench.task.Task;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import testing.PagePart;
 
-/** Each chapter shows exactly the rules that decide its verdict. They are copied, because GitHub ignores includes. */
+/** Each chapter shows exactly the rules that decide its verdict. */
 class TaskTextTest {
     private static final boolean REWRITES = System.getenv("WRITE_TASKS") != null;
 
@@ -30,7 +29,7 @@ class TaskTextTest {
     void theChapterListsItsRules(String stage) throws IOException {
         String link = stage.equals("1") ? "" : "\nThe xref:1.adoc#common-rules[rules of every stage] apply too.\n";
         Task task = Task.of(stage).orElseThrow();
-        assertRegion(stage, "rules", task.networkNote() + Rule.listOf(task.ownRules()) + link);
+        assertRegion(stage, "rules in shared/bench/task", task.networkNote() + Rule.listOf(task.ownRules()) + link);
     }
 
     @ParameterizedTest
@@ -50,30 +49,18 @@ class TaskTextTest {
     @ParameterizedTest
     @MethodSource("stagesWithStepRules")
     void theChapterListsItsStepRulesApart(String stage) throws IOException {
-        assertRegion(stage, "step-rules", stepRules(stage));
+        assertRegion(stage, "step-rules in shared/bench/steps", stepRules(stage));
     }
 
     @Test
     void chapter1ListsTheCommonRules() throws IOException {
-        assertRegion("1", "common-rules", Rule.listOf(Task.COMMON_RULES));
+        assertRegion("1", "common-rules in shared/bench/task", Rule.listOf(Task.COMMON_RULES));
     }
 
-    private static void assertRegion(String stage, String tag, String expected) throws IOException {
-        Path file = Path.of("challenges", stage + ".adoc");
-        String chapter = Files.readString(file);
-        String opening = "// tag::" + tag + "[]\n";
-        String closing = "// end::" + tag + "[]";
-        assertContains(chapter, opening, closing);
-        int start = chapter.indexOf(opening) + opening.length();
-        int end = chapter.indexOf(closing);
-        if (REWRITES) {
-            Files.writeString(file, chapter.substring(0, start) + expected + chapter.substring(end));
-        } else {
-            assertEquals(
-                    expected,
-                    chapter.substring(start, end),
-                    "edit shared/bench/task, and run WRITE_TASKS=1 ./jbang test TaskTextTest");
-        }
+    private static void assertRegion(String stage, String source, String expected) throws IOException {
+        new PagePart(Path.of("challenges", stage + ".adoc"), source)
+                .assertOrRewrite(
+                        expected, REWRITES, "edit the " + source + ", and run WRITE_TASKS=1 ./jbang test TaskTextTest");
     }
 
     private static String stepRules(String stage) {

@@ -91,8 +91,8 @@ public final class Arguments {
             names = "--faults",
             paramLabel = "FAULTS",
             split = ",",
-            description = "More faults to inject: `all` for every fault that the stage must survive, which leaves out"
-                    + " power-loss, or a comma-separated list from ${COMPLETION-CANDIDATES}. These partitions are"
+            description = "More faults to inject: `all` for every fault that the stage must survive, with power-loss"
+                    + " only from 8c on, or a comma-separated list from ${COMPLETION-CANDIDATES}. These partitions are"
                     + " shorter than those of --nemesis, and replace them. Processes cannot have slow or clock."
                     + " Stage 7 has its own list: kill, pause, kill-all, partition, reset, slow-disk, wipe,"
                     + " damage.",

@@ -75,16 +75,16 @@ public record Report(List<Caught> caught, List<Cleared> cleared) {
                 .sorted(Comparator.comparing(Caught::checker)
                         .thenComparing(Caught::anomaly)
                         .thenComparing(Caught::file))
-                .forEach(each -> text.append("\n|")
+                .forEach(each -> text.append("|")
                         .append(each.checker)
-                        .append("\n|")
+                        .append(" |")
                         .append(each.anomaly)
                         .append(each.severity.equals("warns") ? " (warning)" : "")
-                        .append("\n|")
+                        .append(" |")
                         .append(link(each.file))
-                        .append("\n|")
+                        .append(" |")
                         .append(each.seed)
-                        .append("\n|")
+                        .append(" |")
                         .append(literal(each.text))
                         .append('\n'));
         return text.append("|===\n").toString();
@@ -92,7 +92,7 @@ public record Report(List<Caught> caught, List<Cleared> cleared) {
 
     /** The link names the folder because some variants have the same file name as a gallery node. */
     private static String link(String file) {
-        return "link:/tests/gallery/nodes/" + file + "[" + file + "]";
+        return "link:../tests/gallery/nodes/" + file + "[" + file + "]";
     }
 
     /** Returns a table cell that shows the sentence as it is, even if it contains AsciiDoc markup. */

@@ -4,29 +4,21 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import bench.support.ExitCodes;
+import bench.support.MarkedText;
 import bench.support.UserError;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.util.List;
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
-import java.util.zip.CRC32;
 import tools.score.Markup;
 import workshop.TextFiles;
 
 /**
- * The part of a learner's page that lies between two markers. The end marker holds a checksum of the part, so only text
- * that we wrote is ever replaced. The page is handled as bytes, so that the rest stays as it is in any encoding.
+ * The one {@linkplain MarkedText generated part} of a learner's page. The page is handled as bytes, so that the rest
+ * stays as it is in any encoding.
  */
 record GeneratedPart(Path file, Markup markup) {
     private static final int MAX_BYTES = 16 << 20;
-
-    /** The line may begin with the three bytes of a byte order mark. */
-    private static final Pattern BEGIN = Pattern.compile("(?md)^(?:\\xEF\\xBB\\xBF)?(?://|<!--) score:begin\\b.*\\n");
-
-    private static final Pattern END = Pattern.compile("(?md)^(?://|<!--) score:end\\b( \\p{XDigit}{8}\\b)?");
 
     /**
      * Replaces the part. A page that has none gets it at its end.
@@ -41,12 +33,14 @@ record GeneratedPart(Path file, Markup markup) {
             boolean isNew = Files.notExists(file, LinkOption.NOFOLLOW_LINKS);
             String page = isNew ? "" : read();
             String part = asBytes("\n" + content + "\n");
-            String updated = isNew ? asBytes(before) + marked(part) + asBytes(after) : updated(page, part);
+            String updated = updated(isNew ? asBytes(before) + emptyPart() + asBytes(after) : page, part);
             if (updated.equals(page)) {
                 return false;
             }
             TextFiles.replace(file, updated.getBytes(ISO_8859_1));
             return true;
+        } catch (MarkedText.Damage damage) {
+            throw refusal(damage.line(), damage.getMessage());
         } catch (IOException e) {
             throw new UserError(
                     file + " is unchanged, because it cannot be written: " + UserError.reason(e), ExitCodes.IO_ERROR);
@@ -64,63 +58,28 @@ record GeneratedPart(Path file, Markup markup) {
         return page;
     }
 
-    private String updated(String page, String part) {
-        String lineEnd = page.contains("\r\n") ? "\r\n" : "\n";
-        List<MatchResult> begins = BEGIN.matcher(page).results().toList();
-        List<MatchResult> ends = END.matcher(page).results().toList();
-        if (begins.isEmpty() && ends.isEmpty()) {
+    private String updated(String page, String content) throws MarkedText.Damage {
+        var marked = new MarkedText(page, "score", ISO_8859_1);
+        if (marked.parts().isEmpty()) {
             String gap = page.endsWith("\n") ? "\n" : "\n\n";
-            return page + (gap + marked(part)).replace("\n", lineEnd);
+            return updated(page + (gap + emptyPart()).replace("\n", MarkedText.lineEnding(page)), content);
         }
-        if (begins.size() != 1
-                || ends.size() != 1
-                || ends.getFirst().start() < begins.getFirst().end()) {
+        if (marked.parts().size() > 1) {
             throw refusal(
-                    page,
-                    begins.isEmpty() ? ends.getFirst() : begins.getFirst(),
-                    "it needs one line with score:begin, followed by one with score:end. Repair the markers, or delete"
-                            + " them and the old measurements.");
+                    marked.parts().get(1).beginLine(),
+                    "it has a second generated part. Delete that part and its markers.");
         }
-        MatchResult begin = begins.getFirst();
-        MatchResult end = ends.getFirst();
-        String old = page.substring(begin.end(), end.start());
-        if (!old.isBlank() && !(" " + checksum(old)).equals(end.group(1))) {
-            throw refusal(
-                    page,
-                    begin,
-                    "its generated part was edited. Move your text out of that part, and delete the other lines"
-                            + " between score:begin and score:end.");
-        }
-        return page.substring(0, begin.end())
-                + part.replace("\n", lineEnd)
-                + endMarker(part)
-                + page.substring(end.end());
+        return marked.filled(_ -> content);
     }
 
-    private UserError refusal(String page, MatchResult marker, String problem) {
-        long line = 1 + page.substring(0, marker.start()).lines().count();
+    private UserError refusal(int line, String problem) {
         return UserError.ofInput(file + ":" + line + ": this page is unchanged, because " + problem);
     }
 
-    private String marked(String part) {
-        String close = markup == Markup.MARKDOWN ? " -->\n" : "\n";
-        return commentStart() + " score:begin Generated by score. Write your text above or below this part." + close
-                + part + endMarker(part) + close;
-    }
-
-    private String endMarker(String part) {
-        return commentStart() + " score:end " + checksum(part);
-    }
-
-    private String commentStart() {
-        return markup == Markup.MARKDOWN ? "<!--" : "//";
-    }
-
-    /** Editors and Git change line endings and trailing spaces, so white space does not count. */
-    private static String checksum(String part) {
-        var crc = new CRC32();
-        crc.update(part.replaceAll("\\s", "").getBytes(ISO_8859_1));
-        return "%08x".formatted(crc.getValue());
+    private String emptyPart() {
+        String comment = markup == Markup.MARKDOWN ? "<!-- %s -->\n" : "// %s\n";
+        return comment.formatted("score:begin Generated by score. Write your text above or below this part.")
+                + comment.formatted("score:end");
     }
 
     /** Returns a string with one character for each byte of the text in UTF-8. */

@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import site.Result;
 
 /** What {@code score} says of rows, and where the rows come from. */
 final class ScoreTest {
@@ -37,9 +38,10 @@ final class ScoreTest {
                 scores.toJson().replaceFirst("\n", "\n  \"command\" : \"" + command + "\",\n"),
                 Files.readString(KEPT.resolve("1.json")),
                 refresh);
+        Result table = Result.ofScores("1");
         assertEquals(
-                "// " + command + "\n" + scores.body(Markup.ASCIIDOC),
-                Files.readString(KEPT.resolve("1.adoc")),
+                table.asShown(Path.of(""), "// " + command + "\n" + scores.body(Markup.ASCIIDOC)),
+                table.shown(Path.of("")).orElseThrow(),
                 refresh);
     }
 }

@@ -1,0 +1,82 @@
+package site;
+
+import static java.util.stream.Collectors.joining;
+
+import bench.support.MarkedText.Part;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+/**
+ * A part of a page that shows a file. With {@code #NAME} after the path, it shows only the lines between the comments
+ * {@code tag::NAME[]} and {@code end::NAME[]}. AsciiDoc is copied as it is, and any other file becomes a listing.
+ */
+record Excerpt(Page page, Part part) {
+    /** Begins a line with a listing's path, first line and last line. No source has this character. */
+    static final String ORIGIN = "\u241e";
+
+    static boolean isNamedBy(Part part) {
+        return part.source().matches("[\\w./ -]+\\.\\w+(#[\\w-]+)?");
+    }
+
+    /** Returns the file, relative to the repository. */
+    Path file() {
+        return page.source().resolveSibling(path()).normalize();
+    }
+
+    private String path() {
+        return part.source().split("#")[0];
+    }
+
+    /** @throws BrokenBook if the file or its tag is missing */
+    String adoc(boolean withOrigin) throws IOException {
+        if (!Files.isRegularFile(page.root().resolve(file()))) {
+            throw page.problem(part.beginLine(), "file not found: " + file());
+        }
+        String text = Page.read(page.root(), file()).text().replaceFirst("^\uFEFF", "");
+        List<String> lines = text.lines().toList();
+        int begin = 0;
+        int end = lines.size();
+        if (part.source().contains("#")) {
+            String tag = part.source().split("#")[1];
+            List<String> stripped = lines.stream().map(String::strip).toList();
+            begin = stripped.indexOf("// tag::" + tag + "[]") + 1;
+            end = stripped.indexOf("// end::" + tag + "[]");
+            if (begin == 0 || end < begin) {
+                throw page.problem(part.beginLine(), "tag \"" + tag + "\" is missing or not closed in " + file());
+            }
+        }
+        String shown = atLeftMargin(lines.subList(begin, end));
+        if (path().endsWith(".adoc")) {
+            return shown;
+        }
+        if (withOrigin) {
+            return listing(language(), ORIGIN + file() + " " + (begin + 1) + " " + end + "\n" + shown);
+        }
+        return caption() + listing(language(), shown);
+    }
+
+    static String listing(String language, String lines) {
+        return "[source," + language + "]\n----\n" + lines + "----\n";
+    }
+
+    private static String atLeftMargin(List<String> lines) {
+        String code = lines.stream()
+                .filter(line -> !line.strip().matches("// (tag|end)::[\\w-]+\\[]"))
+                .collect(joining("\n"));
+        return code.stripTrailing().stripIndent() + "\n";
+    }
+
+    private String language() {
+        String extension = path().substring(path().lastIndexOf('.') + 1);
+        return extension.equals("py") ? "python" : extension;
+    }
+
+    /** A chapter links to its own solution at the top. */
+    private String caption() {
+        boolean isSolution =
+                Course.answerOf(page.source()).filter(file()::equals).isPresent();
+        return isSolution ? "" : ".link:%s[%s]\n".formatted(path().replace(" ", "%20"), file().getFileName());
+    }
+}

@@ -1,0 +1,106 @@
+package site;
+
+import bench.support.MarkedText.Part;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+
+/**
+ * Fills the generated parts of a page. The text after {@code // book:begin} names a part's source:
+ *
+ * <ul>
+ *   <li>{@code 5c.java#append}, or a path alone: an {@link Excerpt} of a file.
+ *   <li>{@code ../docs/measured/score/5c.json}: the chapter's {@link FigureTable}.
+ *   <li>{@code output of {replay}}: the {@link Result} of a command in the page's header.
+ *   <li>{@code numbers}: the {@link Numbers} that the page quotes. This part is added when the page needs it.
+ *   <li>{@code chapter links}, {@code next chapter} and {@code stages}: the {@link Navigation}.
+ * </ul>
+ */
+public final class Parts {
+    private static final String NUMBERS = "numbers";
+
+    private final Page page;
+
+    /** The site and {@code read} name a listing's lines, and need no links between files. */
+    private final boolean isForPress;
+
+    private Parts(Page page, boolean isForPress) {
+        this.page = page;
+        this.isForPress = isForPress;
+    }
+
+    /**
+     * Returns the page as it should stand in the repository. This runs no simulation.
+     *
+     * @throws BrokenBook if a part is damaged or its source is missing
+     */
+    public static Page refreshed(Page page) throws IOException {
+        boolean lacksNumbers = page.marked().part(NUMBERS).isEmpty()
+                && !Numbers.of(page.root(), page.source()).isEmpty();
+        return new Parts(lacksNumbers ? page.withHeaderPart(NUMBERS) : page, false).filled();
+    }
+
+    /** Returns the page for the site or the terminal, with current code even if the file has not been refreshed. */
+    static Page forPress(Page page) throws IOException {
+        return new Parts(page, true).filled();
+    }
+
+    /** Returns the files that a page's parts show, relative to the repository. */
+    static List<Path> files(Page page) {
+        return page.marked().parts().stream()
+                .filter(Excerpt::isNamedBy)
+                .map(part -> new Excerpt(page, part).file())
+                .toList();
+    }
+
+    private Page filled() throws IOException {
+        var contents = new HashMap<String, String>();
+        for (Part part : page.marked().parts()) {
+            contents.put(part.source(), content(part));
+        }
+        return page.with(contents);
+    }
+
+    private String content(Part part) throws IOException {
+        return switch (part.source()) {
+            case NUMBERS -> Numbers.definitions(page.root(), page.source());
+            case "stages" -> new Navigation(page.root()).index();
+            case "chapter links" -> isForPress ? "" : new Navigation(page.root()).links(chapter(part), page.text());
+            case "next chapter" -> isForPress ? "" : new Navigation(page.root()).next(chapter(part));
+            default -> Excerpt.isNamedBy(part) ? ofFile(part) : measured(part);
+        };
+    }
+
+    private String ofFile(Part part) throws IOException {
+        var excerpt = new Excerpt(page, part);
+        if (excerpt.file().startsWith(StageScores.FOLDER)) {
+            StageScores compared =
+                    StageScores.compared(page.root(), chapter(part).name(), page.text());
+            return new FigureTable(page.root(), compared, page.text()).adoc(isForPress);
+        }
+        return excerpt.adoc(isForPress);
+    }
+
+    /** A result is stored nowhere else, so it stays as it is. */
+    private String measured(Part part) throws IOException {
+        Result result = Result.of(page.root(), page.source()).stream()
+                .filter(candidate -> candidate.source().equals(part.source()))
+                .findFirst()
+                .orElseThrow(() -> page.problem(
+                        part.beginLine(),
+                        "unknown source \"" + part.source() + "\": name a file, as in 5c.java#append, or a command of"
+                                + " the page's header, as in output of {replay}"));
+        if (part.content().isBlank()) {
+            throw page.problem(part.beginLine(), "this part needs a measurement: run " + result.refresh());
+        }
+        return part.content();
+    }
+
+    private Course.Entry chapter(Part part) {
+        return Course.written(page.root()).stream()
+                .filter(entry -> entry.isChapter() && entry.source().equals(page.source()))
+                .findFirst()
+                .orElseThrow(() -> page.problem(part.beginLine(), "only a chapter can have this part: delete it"));
+    }
+}
