@@ -7,6 +7,7 @@ import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.BoundingBox;
 import java.io.ByteArrayOutputStream;
+import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -16,6 +17,7 @@ import java.util.List;
 import java.util.zip.GZIPOutputStream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Tests the puzzles. Building the book has played some games in the simulator, and the page must show the same. */
 record PuzzleTests(Visitor visitor, Exhibition exhibition, Path root) {
@@ -53,9 +55,7 @@ record PuzzleTests(Visitor visitor, Exhibition exhibition, Path root) {
             String story) {}
 
     void run(boolean isFullRun) {
-        JsonNode recorded = JsonMapper.shared()
-                .readTree(root.resolve("build/scenarios.json"))
-                .findPath("puzzles");
+        JsonNode recorded = storedPuzzles();
         try (BrowserContext context = visitor.context(PHONE_WIDTH)) {
             Page page = context.newPage();
             page.setViewportSize(PHONE_WIDTH, PHONE_HEIGHT);
@@ -71,6 +71,18 @@ record PuzzleTests(Visitor visitor, Exhibition exhibition, Path root) {
                         _ -> replay(page, name, recorded.get(name), games));
             }
         }
+    }
+
+    /** Returns the recordings of the puzzles, by name. */
+    private JsonNode storedPuzzles() {
+        ObjectNode puzzles = JsonMapper.shared().createObjectNode();
+        for (File file :
+                root.resolve("docs/measured/recordings/puzzles").toFile().listFiles()) {
+            puzzles.set(
+                    file.getName().replace(".json", ""),
+                    JsonMapper.shared().readTree(file).get("data"));
+        }
+        return puzzles;
     }
 
     private static void inspect(JsonNode recorded) throws Visitor.Wrong {

@@ -18,9 +18,10 @@ import java.util.stream.Stream;
  * chapter's first attempt, add a paragraph with the role {@code [.puzzle]} that links to the file, inside
  * {@code ifdef::site[]}. A page can have one. Nodes that only a puzzle uses go into {@code docs/puzzles/nodes}.
  *
- * <p>{@code ./jbang book} runs each design through every position, and fails if a wrong design cannot be broken or the
- * solution can. The clock stands still and the seed is fixed, so positions in which each node has had the same inputs
- * are merged. A design may have 5,000 positions: hold few types of message, and {@linkplain #prepare prepare} the start.
+ * <p>When a puzzle or one of its nodes has changed, {@code ./jbang book} runs each design through every position, and
+ * fails if a wrong design cannot be broken or the solution can. {@code book --measure CHAPTER} stores the result.
+ * The clock stands still and the seed is fixed, so positions in which each node has had the same inputs are merged.
+ * A design may have 5,000 positions: hold few types of message, and {@linkplain #prepare prepare} the start.
  */
 public abstract class Puzzle extends Setup {
     final String stage;

@@ -76,6 +76,11 @@ public final class Puzzles {
 
     private Puzzles() {}
 
+    /** Returns the files of a puzzle's designs, relative to the repository. */
+    public static List<String> nodeFiles(Puzzle puzzle) {
+        return puzzle.designs.stream().map(design -> design.file).toList();
+    }
+
     /** @throws IllegalStateException if a wrong design cannot be broken, or the solution can */
     public static Explored explore(Path root, Puzzle puzzle) {
         try {

@@ -25,7 +25,7 @@ import sim.Cluster;
  * </ol>
  *
  * <p>{@code ./jbang book} records a scenario again when its source or its nodes have changed, and fails if a value
- * differs from the expected one.
+ * differs from the expected one. {@code book --measure CHAPTER} stores the recording.
  */
 public interface Scenario {
     /**

@@ -9,21 +9,18 @@
 
 package scenarios;
 
-import bench.run.Limits;
-import bench.run.Stage;
+import bench.source.SourceProblem;
 import bench.support.ExitCodes;
 import bench.support.Repository;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
-import puzzles.Puzzles;
+import java.util.concurrent.atomic.AtomicInteger;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Writes all that the site needs from the simulator into one JSON file. Building the book runs this script. */
+/** Writes {@link Recordings} into one JSON file, for {@code book}. Progress goes to stderr, and problems to stdout. */
 public final class Scenarios {
     public static final List<Scenario> ALL = List.of(
             new OneHop(),
@@ -46,50 +43,32 @@ public final class Scenarios {
             new MovingShard(),
             new CrashedCoordinator());
 
-    /** Scenarios and puzzles are listed by class name, and the limits of official runs by stage. */
-    private record Output(
-            Map<String, Recording> scenarios, Map<String, Puzzles.Explored> puzzles, Map<String, Limits> limits) {}
-
     private Scenarios() {}
 
     public static void main(String[] arguments) throws IOException {
-        if (arguments.length != 1 || arguments[0].startsWith("-")) {
-            System.err.println("Usage: ./jbang run docs/scenarios/Scenarios.java OUTPUT.json");
+        List<String> names =
+                arguments.length > 1 ? List.of(arguments).subList(1, arguments.length) : Recordings.names();
+        if (arguments.length == 0
+                || arguments[0].startsWith("-")
+                || !Recordings.names().containsAll(names)) {
+            System.err.println("Usage: ./jbang run docs/scenarios/Scenarios.java OUTPUT.json [puzzles/LoseAValue ...]");
             System.exit(ExitCodes.USAGE);
         }
-        var recordings = new TreeMap<String, Recording>();
-        for (Scenario scenario : ALL) {
+        var recordings = new Recordings(Repository.root().toAbsolutePath().normalize());
+        var recorded = new ConcurrentSkipListMap<String, Recordings.Recorded<?>>();
+        var started = new AtomicInteger();
+        names.parallelStream().forEach(name -> {
+            System.err.println("recording " + name + " (" + started.incrementAndGet() + " of " + names.size() + ")");
             try {
-                Recording recording = new Recorder(Repository.root(), scenario).record(1);
-                recordings.put(scenario.getClass().getSimpleName(), recording);
-            } catch (BrokenScenario e) {
-                System.err.println(e.getMessage());
-            }
-        }
-        if (recordings.size() < ALL.size()) {
-            System.err.println("Undo the change to the node, or update its scenario in docs/scenarios.");
-            System.exit(ExitCodes.FAIL);
-        }
-        var limits = new TreeMap<String, Limits>();
-        Stage.ALL.forEach(
-                stage -> limits.put(stage.id(), stage.runs().getFirst().limits()));
-        var output = new Output(recordings, exploreOrExit(), limits);
-        Files.writeString(Path.of(arguments[0]), JsonMapper.shared().writeValueAsString(output));
-    }
-
-    private static Map<String, Puzzles.Explored> exploreOrExit() {
-        var explored = new ConcurrentSkipListMap<String, Puzzles.Explored>();
-        Puzzles.ALL.parallelStream().forEach(puzzle -> {
-            try {
-                explored.put(puzzle.name(), Puzzles.explore(Repository.root(), puzzle));
-            } catch (IllegalStateException e) {
-                System.err.println(e.getMessage());
+                recorded.put(name, recordings.record(name));
+            } catch (BrokenScenario | SourceProblem | IllegalStateException e) {
+                System.out.println(e.getMessage());
             }
         });
-        if (explored.size() < Puzzles.ALL.size()) {
-            System.err.println("Undo the change to the node, or update its puzzle.");
+        if (!recorded.keySet().containsAll(names)) {
+            System.out.println("Undo the change to the node, or update its scenario or puzzle.");
             System.exit(ExitCodes.FAIL);
         }
-        return explored;
+        Files.writeString(Path.of(arguments[0]), JsonMapper.shared().writeValueAsString(recorded));
     }
 }

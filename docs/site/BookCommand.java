@@ -134,6 +134,9 @@ final class BookCommand implements Callable<Integer> {
     private void build(Path root, Path top) throws IOException, InterruptedException {
         var folder = out != null ? out : top.resolve(notebook ? "target/notebook" : "build/book");
         var output = SiteFolder.at(folder);
+        if (Terminal.isThere()) {
+            tell("rendering the pages");
+        }
         try (var press = new Press()) {
             output.replaceBy(publication(root, top, press, output.downloads()).build());
         }

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import workshop.TextFiles;
 
 /**
  * A part of a page that shows a file. With {@code #NAME} after the path, it shows only the lines between the comments
@@ -34,7 +35,7 @@ record Excerpt(Page page, Part part) {
         if (!Files.isRegularFile(page.root().resolve(file()))) {
             throw page.problem(part.beginLine(), "file not found: " + file());
         }
-        String text = Page.read(page.root(), file()).text().replaceFirst("^\uFEFF", "");
+        String text = TextFiles.normalized(Page.read(page.root(), file()).text());
         List<String> lines = text.lines().toList();
         int begin = 0;
         int end = lines.size();

@@ -68,6 +68,9 @@ public final class Measurement {
         Files.createDirectories(root.resolve(FAILURES));
         var simulated = new ArrayList<Job>();
         var real = new ArrayList<Job>();
+        if (scope.compareTo(Scope.SIMULATED) >= 0) {
+            simulated.add(recording(pages));
+        }
         for (Course.Entry page : pages) {
             if (page.isSimulated() && scope.compareTo(Scope.SIMULATED) >= 0) {
                 simulated.add(() -> score(page));
@@ -137,6 +140,13 @@ public final class Measurement {
         }
         return List.of(
                 failure + ", at " + Stream.of(failure.getStackTrace()).limit(3).toList());
+    }
+
+    /** The front page lists all levels, so measuring it records everything again. */
+    private Job recording(List<Course.Entry> pages) {
+        var recordings = new ScenarioRecordings(root);
+        boolean hasFrontPage = pages.stream().anyMatch(page -> page.name().equals("index"));
+        return hasFrontPage ? recordings::storeAll : recordings::storeStale;
     }
 
     private void score(Course.Entry chapter) throws IOException {

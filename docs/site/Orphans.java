@@ -18,7 +18,7 @@ public final class Orphans {
 
     /** Returns the orphans, relative to the repository. */
     public static List<Path> in(Path root) throws IOException {
-        var used = new HashSet<Path>();
+        var used = new HashSet<>(new ScenarioRecordings(root).storedFiles());
         for (Course.Entry page : Course.written(root)) {
             used.add(page.source());
             used.addAll(referencedBy(root, page.source()));

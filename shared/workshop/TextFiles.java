@@ -52,7 +52,7 @@ public final class TextFiles {
     }
 
     /** Removes a byte order mark, and converts line endings to LF. */
-    static String normalized(String text) {
+    public static String normalized(String text) {
         var withoutMark = text.startsWith(BYTE_ORDER_MARK) ? text.substring(1) : text;
         return withoutMark.replace("\r\n", "\n").replace('\r', '\n');
     }

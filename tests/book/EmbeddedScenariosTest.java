@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.Writer;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,6 +19,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import site.BrokenBook;
+import site.Course;
+import site.Measurement;
 import site.Site;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -31,7 +35,7 @@ class EmbeddedScenariosTest extends WithPress {
     @BeforeEach
     void createBook() throws IOException {
         SmallBook.in(root, PARAGRAPH);
-        for (String folder : List.of("docs/puzzles", "docs/scenarios", "tests/gallery", "tests/raft/nodes", VIEW)) {
+        for (String folder : List.of("docs/scenarios", VIEW)) {
             Files.createDirectories(root.resolve(folder));
         }
         try (DirectoryStream<Path> files = Files.newDirectoryStream(ROOT.resolve(VIEW))) {
@@ -51,7 +55,13 @@ class EmbeddedScenariosTest extends WithPress {
     }
 
     private void willRecord(String scenario, String text) throws IOException {
-        useRecorder("echo '{\"scenarios\": {\"%s\": \"%s\"}}' > \"$3\"".formatted(scenario, text));
+        String node = JsonMapper.shared().writeValueAsString(Files.readString(root.resolve("challenges/1.java")));
+        Files.writeString(root.resolve("output.json"), """
+            {"index": {"inputs": {}, "data": {"names": ["scenarios/%1$s", "scenarios/Unchanged"]}},
+             "scenarios/Unchanged": {"inputs": {}, "data": ""},
+             "scenarios/%1$s": {"inputs": {"challenges/1.java": %2$s}, "data": "%3$s"}}
+            """.formatted(scenario, node, text));
+        useRecorder("cp output.json \"$3\"; shift 3; echo \"$@\" > requested.txt");
     }
 
     private String embedded() throws IOException {
@@ -64,19 +74,30 @@ class EmbeddedScenariosTest extends WithPress {
     }
 
     @Test
-    void recordsAgainOnlyIfASourceChangesOrTheCacheIsDamaged() throws IOException {
+    void recordsAgainOnlyWhatHasChangedOrIsDamaged() throws Exception {
+        SmallBook.addScores(root);
         willRecord("Echo", "first");
-        assertEquals("first", embedded());
+        List<Course.Entry> frontPage = Course.written(root).subList(0, 1);
+        new Measurement(root, new PrintWriter(Writer.nullWriter())).run(frontPage, Measurement.Scope.SIMULATED);
+        Path storedFile = root.resolve("docs/measured/recordings/scenarios/Echo.json");
+        String stored = Files.readString(storedFile);
 
-        willRecord("Echo", "second");
+        useRecorder("exit 1");
+        Path node = root.resolve("challenges/1.java");
+        Files.writeString(node, "\uFEFF" + Files.readString(node).replace("\n", "\r\n"));
         Files.writeString(root.resolve("challenges/1.adoc"), "= Reworded\n\n" + PARAGRAPH);
+        Files.writeString(root.resolve("shared/Other.java"), "int changed;");
         assertEquals("first", embedded());
 
-        Files.writeString(root.resolve("challenges/1.java"), "int changed;");
+        Files.writeString(node, "int changed;");
+        willRecord("Echo", "second");
         assertEquals("second", embedded());
+        assertEquals("scenarios/Echo\n", Files.readString(root.resolve("requested.txt")));
+        assertEquals(stored, Files.readString(storedFile));
 
         willRecord("Echo", "third");
-        Files.writeString(root.resolve("build/scenarios.json"), "{\"ver");
+        assertEquals("second", embedded());
+        Files.writeString(root.resolve("build/recordings/scenarios/Echo.json"), "{\"ver");
         assertEquals("third", embedded());
     }
 
@@ -88,7 +109,7 @@ class EmbeddedScenariosTest extends WithPress {
 
     @Test
     void aBrokenScenarioBreaksTheBook() throws IOException {
-        useRecorder("echo 'Echo.java:7: false caption' >&2; exit 1");
+        useRecorder("echo 'Echo.java:7: false caption'; exit 1");
         List<String> problems = assertThrows(BrokenBook.class, this::embedded).problems();
         assertEquals("Echo.java:7: false caption", problems.getLast().strip());
     }

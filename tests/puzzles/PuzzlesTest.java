@@ -14,7 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import testing.FullRun;
 
-/** Building the book explores the puzzles, and test-book compares their pages with the simulator. */
+/** RecordingsTest explores the puzzles, and test-book compares their pages with the simulator. */
 class PuzzlesTest {
     private static final Path ROOT = Path.of("");
     private static final String WRONG = "challenges/exercises/3c-broadcast.java";
