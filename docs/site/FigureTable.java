@@ -61,7 +61,7 @@ final class FigureTable {
 
     /** @param isForPress whether a cell may take two lines, because nobody reads this text raw */
     String adoc(boolean isForPress) throws IOException {
-        boolean hasOfficialRun = chapter.contains("$ maelstrom test");
+        boolean hasOfficialRun = chapter.contains("https://fly.io/dist-sys/" + compared.stage());
         String run = hasOfficialRun ? "the official run" : "`+" + compared.arguments() + "+`";
         var table =
                 new StringBuilder(".Figures are from %s, simulated with %d seeds.".formatted(run, compared.seeds()));
