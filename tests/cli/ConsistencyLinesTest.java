@@ -20,6 +20,12 @@ final class ConsistencyLinesTest {
     }
 
     @Test
+    void aModelThatTheStageAlreadyRequiresIsNamedOnce() {
+        var check = Check.shortly("6c", "--rate", "100", "--consistency-models", "read-committed");
+        assertEquals(List.of("    consistency: read-committed holds"), linesBelowTheVerdict(check));
+    }
+
+    @Test
     void verboseAddsTheOtherModels() {
         var lines = linesBelowTheVerdict(Check.shortly("6c", "--rate", "100", "--verbose"));
         assertTrue(lines.contains("    consistency: read-committed holds"), lines::toString);

@@ -13,6 +13,11 @@ import java.util.stream.Collectors;
  * @param isVerbose whether {@code --verbose} was given
  */
 public record Details(List<String> requestedModels, boolean isVerbose) {
+    /** The command line adds its models to the stage's, so a model can be requested twice. */
+    public Details {
+        requestedModels = requestedModels.stream().distinct().toList();
+    }
+
     /**
      * A model is said to hold only if the run passed: any other run may have ended before it could violate the model.
      *
