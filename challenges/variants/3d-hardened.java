@@ -31,7 +31,8 @@ import java.time.Duration;
  *   <li><b>Restarts.</b> A restarted node gets all values back.
  * </ul>
  *
- * <p>Every value is on its way to a second node before its client gets the reply, so a single crash loses nothing.
+ * <p>Every value is on its way to a second node before its client gets the reply, so a single crash loses nothing
+ * if that message arrives.
  *
  * <p>Limits, in addition to those of {@link StarNode}:
  *

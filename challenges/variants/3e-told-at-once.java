@@ -20,9 +20,10 @@ import java.time.Duration;
 
 /**
  * 3d-hardened.java with the batch interval that 3e allows. In 3e-hardened.java a value waits on its leaf for a batch,
- * and a crash during that time loses it. Here it goes to a second node at once, so a single crash loses nothing. That
- * costs one message per value, or half a message per operation, before any other leaf has it. No solution that replies
- * at once and survives a crash can pay less.
+ * and a crash during that time loses it. Here it goes to a second node at once, so it survives a single crash if that
+ * message arrives. If a partition drops the message and the leaf then crashes, the value is still lost.
+ *
+ * <p>That costs one message per value, or half a message per operation, before any other leaf has it.
  */
 final class ToldAtOnceNode extends EagerLeavesNode {
     ToldAtOnceNode() {
