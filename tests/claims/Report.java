@@ -1,0 +1,38 @@
+package claims;
+
+import bench.report.CheckSummary;
+import cli.Check;
+
+/** What a check printed, and its figures. */
+record Report(Check check, CheckSummary summary) {
+    Report passes() {
+        check.passes();
+        return this;
+    }
+
+    Report failsWith(String... parts) {
+        check.failsWith(parts);
+        return this;
+    }
+
+    Report warnsOf(String anomaly) {
+        check.passesWith("warning: " + anomaly);
+        return this;
+    }
+
+    double serverMessagesPerOperation() {
+        return summary.msgsPerOp().servers();
+    }
+
+    double serverMessages() {
+        return serverMessagesPerOperation() * summary.ops();
+    }
+
+    double maxLatencyMillis() {
+        return summary.stableLatencyMs().max();
+    }
+
+    double worstLagMillis() {
+        return summary.worstLagMs();
+    }
+}

@@ -1,0 +1,176 @@
+package claims;
+
+import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofSeconds;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static testing.Texts.assertContains;
+
+import node.Json;
+import node.Node;
+import node.Request;
+import node.RpcError;
+import sim.Cluster;
+import tools.jackson.databind.JsonNode;
+
+/** Stages 6 and 9c. */
+final class TransactionClaimsTest extends Experiments {
+    private static final String SAVES_FIRST = "tests/gallery/nodes/6a-saves-first.java";
+
+    record Txn(JsonNode txn) implements Request<TxnOk> {
+        static Txn of(String steps) {
+            return new Txn(Json.MAPPER.readTree("[" + steps.replace("'", "\"") + "]"));
+        }
+    }
+
+    record TxnOk(JsonNode txn) {}
+
+    private static JsonNode run(Cluster<Node> cluster, String node, String steps) {
+        return cluster.client(node).call(Txn.of(steps), ofSeconds(30)).txn();
+    }
+
+    private static String read(Cluster<Node> cluster, String node, int key) {
+        return run(cluster, node, "['r', " + key + ", null]").get(0).get(2).toString();
+    }
+
+    @Claim(page = "challenges/6a.adoc", says = "still passes the official run")
+    void readUncommittedAllowsLostUpdates() {
+        check(SAVES_FIRST, "--seed 1").passes();
+    }
+
+    @Claim(page = "challenges/6a.adoc", says = "No transaction can overwrite an update that it has not seen")
+    void updatingBeforeTheWaitLosesNoUpdate() throws Exception {
+        var node = copyOf(SAVES_FIRST)
+                .replacing("store.putAll(writes);", "")
+                .replacing("sleep(", "store.putAll(writes); sleep(");
+        check(node, "--consistency-models strict-serializable --time-limit 5 --rate 200 --seeds 2")
+                .passes();
+    }
+
+    @Claim(page = "challenges/6b.adoc", says = "This node passes the official run")
+    void writingInPlaceOnlyGetsAWarning() {
+        check("challenges/variants/6b-in-place.java", "--time-limit 5 --nemesis-interval 1 --seed 1")
+                .warnsOf("diverged");
+    }
+
+    @Claim(page = "challenges/6b.adoc", says = "The judge warns of `diverged`")
+    void replicasDivergeUnlessNamesBreakTies() throws Exception {
+        var node = copyOf("challenges/6b.java").replacing("origin.compareTo(other.origin) > 0", "false");
+        check(node, "--time-limit 2 --nemesis-interval 1 --seeds 3").warnsOf("diverged");
+    }
+
+    @Claim(page = "challenges/6b.adoc", says = "key 1 ends with T2's value and key 2 with T1's")
+    void aTimestampPerWriteAllowsADirtyWrite() throws Exception {
+        var cluster = start(
+                2,
+                copyOf("challenges/6b.java")
+                        .replacing("clock++;", "")
+                        .replacing("var write = new Write(", "clock++; var write = new Write("));
+        run(cluster, "n0", "['w', 1, 10], ['w', 2, 10]");
+        run(cluster, "n1", "['w', 2, 20], ['w', 1, 20]");
+        cluster.runFor(ofSeconds(1));
+        assertEquals("20", read(cluster, "n0", 1));
+        assertEquals("10", read(cluster, "n0", 2));
+    }
+
+    @Claim(page = "challenges/6b.adoc", says = "until a batch from the peer moves the restarted node's clock forward")
+    void aRestartedClockLosesItsWrites() {
+        var cluster = start(2, "6b");
+        for (int value = 1; value <= 5; value++) {
+            run(cluster, "n0", "['w', 1, " + value + "]");
+        }
+        cluster.runFor(ofSeconds(1));
+        cluster.crash("n1");
+        cluster.restart("n1");
+        run(cluster, "n1", "['w', 1, 20]");
+        cluster.runFor(ofSeconds(1));
+        assertEquals("5", read(cluster, "n0", 1));
+        run(cluster, "n0", "['w', 2, 1]");
+        cluster.runFor(ofSeconds(1));
+        run(cluster, "n1", "['w', 1, 30]");
+        cluster.runFor(ofSeconds(1));
+        assertEquals("30", read(cluster, "n0", 1));
+    }
+
+    @Claim(page = "challenges/6c.adoc", says = "It even installs whole batches at once, so it has no fractured reads")
+    void wholeBatchesAreReadAtomic() {
+        check("6b", "--consistency-models read-atomic --nemesis partition --rate 200 --seeds 3")
+                .passes();
+    }
+
+    @Claim(page = "challenges/6c.adoc", says = "It also warns of `internal`")
+    void nullReadsAreVacuousAndWrong() {
+        Report report = check("challenges/variants/6c-null-reads.java", "--time-limit 5 --nemesis-interval 1 --seed 1");
+        assertEquals("vacuous", report.summary().verdict());
+        assertContains(report.check().out(), "warning: internal");
+    }
+
+    @Claim(page = "challenges/6c.adoc", says = "Both of this chapter's guarantees")
+    void limitedBatchesBreakBothGuaranteesButConverge() throws Exception {
+        var node = copyOf("challenges/6c.java")
+                .replacing("List.copyOf(outbox.values())", "outbox.values().stream().limit(100).toList()")
+                .replacing("outbox.clear();", "batch.writes().forEach(write -> outbox.remove(write.key()));");
+        var cluster = start(2, node);
+        for (int key = 1; key <= 99; key++) {
+            cluster.client("n0").send(Txn.of("['w', " + key + ", 1]"));
+        }
+        cluster.runFor(ofMillis(50));
+        run(cluster, "n0", "['w', 100, 7], ['w', 101, 7]");
+        run(cluster, "n0", "['r', 101, null], ['w', 1, 8]");
+        cluster.runFor(ofMillis(100));
+        assertEquals("7", read(cluster, "n1", 100), "one half of the transaction");
+        assertEquals("8", read(cluster, "n1", 1), "the effect");
+        assertEquals("null", read(cluster, "n1", 101), "the other half, and the cause");
+        cluster.runFor(ofSeconds(1));
+        assertEquals("7", read(cluster, "n1", 101));
+    }
+
+    @Claim(page = "challenges/6c.adoc", says = "It can miss its own write")
+    void aClientThatChangesNodesMissesItsWrite() {
+        var cluster = start(2, "6c");
+        run(cluster, "n0", "['w', 1, 7]");
+        assertEquals("null", read(cluster, "n1", 1));
+    }
+
+    @Claim(page = "challenges/6c.adoc", says = "read the same value of a key, and both write that key")
+    void cursorStabilityFindsALostUpdate() {
+        check("6c", "--consistency-models cursor-stability --rate 200 --seed 1").failsWith("lost-update");
+    }
+
+    @Claim(page = "docs/time-and-clocks.adoc", says = "the copies converge however wrong the clocks are")
+    void comparingEveryWriteConverges() throws Exception {
+        var node = copyOf("challenges/6b.java").replacing("clock++;", "clock = now().toEpochMilli();");
+        Report report =
+                check(node, "--nemesis= --rate 5 --faults clock --seeds 5").warnsOf("forgotten-write");
+        report.check().omits("diverged");
+    }
+
+    @Claim(page = "challenges/9c.adoc", says = "Shard 1 keeps the key locked until it applies the part")
+    void aKeyStaysLockedUntilItsPartIsApplied() {
+        var cluster = start(9, "9c");
+        cluster.runFor(ofSeconds(2));
+        cluster.network().delay(message -> message.type().equals("decide"), ofMillis(200));
+        run(cluster, "n6", "['append', 0, 7], ['append', 1, 7]");
+        assertEquals("[7]", read(cluster, "n6", 1));
+    }
+
+    @Claim(page = "challenges/9c.adoc", says = "they must keep the locks until the group returns")
+    void aLostPrimaryBlocksPreparedKeys() {
+        var cluster = start(9, "9c");
+        cluster.runFor(ofSeconds(2));
+        cluster.network()
+                .drop(message ->
+                        message.type().equals("decide") && message.src().equals("n6"));
+        cluster.client("n6").send(Txn.of("['append', 0, 7], ['append', 1, 7]"));
+        cluster.runFor(ofMillis(200));
+        cluster.crash("n0");
+        cluster.crash("n1");
+        cluster.runFor(ofSeconds(20));
+        assertContains(
+                assertThrows(RpcError.class, () -> read(cluster, "n7", 1)).getMessage(), "is locked");
+        assertEquals("null", read(cluster, "n7", 7), "another key of the same shard");
+        cluster.restart("n0");
+        cluster.runFor(ofSeconds(20));
+        assertEquals("null", read(cluster, "n7", 1));
+    }
+}
