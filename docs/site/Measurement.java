@@ -91,6 +91,7 @@ public final class Measurement {
         var problems = new ArrayList<>(runAll(simulated, Math.min(cores, MAX_PARALLEL_COMMANDS)));
         problems.addAll(runAll(real, 1)); // real processes need the machine to themselves
         problems.addAll(redraw());
+        new ScenarioRecordings(root).reminder().ifPresent(out::println);
         if (!problems.isEmpty()) {
             throw new BrokenBook(problems.stream().distinct().toList());
         }

@@ -70,6 +70,17 @@ public record ScenarioRecordings(Path root) {
                 .toList();
     }
 
+    /** Returns advice for a contributor if a source of a stored recording has changed. */
+    Optional<String> reminder() throws IOException {
+        for (Path file : storedFiles()) {
+            if (Files.exists(root.resolve(file))
+                    && RecordingFile.readCurrent(root, file).isEmpty()) {
+                return Optional.of(file + " is stale. Before you commit, run ./jbang book --measure index");
+            }
+        }
+        return Optional.empty();
+    }
+
     private static Path file(Path folder, String name) {
         return folder.resolve(name + ".json");
     }

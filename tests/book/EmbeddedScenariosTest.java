@@ -5,9 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static testing.Texts.assertContains;
 
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.io.Writer;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -94,6 +96,9 @@ class EmbeddedScenariosTest extends WithPress {
         assertEquals("second", embedded());
         assertEquals("scenarios/Echo\n", Files.readString(root.resolve("requested.txt")));
         assertEquals(stored, Files.readString(storedFile));
+        var redrawn = new StringWriter();
+        new Measurement(root, new PrintWriter(redrawn)).run(frontPage, Measurement.Scope.NOTHING);
+        assertContains(redrawn.toString(), "Echo.json is stale", "./jbang book --measure index");
 
         willRecord("Echo", "third");
         assertEquals("second", embedded());

@@ -85,8 +85,8 @@ public final class MarkedText {
                 && !checksum(content).equals(end.group("checksum").strip())) {
             throw damage(
                     begin,
-                    "its generated part was edited. Move your text out of that part, and delete the other lines"
-                            + " between %1$s:begin and %1$s:end.");
+                    "its generated part was edited. Undo the edit, or move your text out of that part and delete the"
+                            + " other lines between %1$s:begin and %1$s:end.");
         }
         return new Span(new Part(begin.group("source").strip(), content, lineOf(begin), lineOf(end)), begin, end);
     }
