@@ -12,15 +12,18 @@ identify_script() {
   script_id=${name%.java}.${sum%% *}
 }
 
-# Sets $launch to the entry for the current sources, JDK and launcher.
+# Sets $launch to the entry for the current sources, JDK and launcher, and $source_sums to the list of those sources.
 locate() {
+  source_sums=$(checksum_sources)
   sum=$({
-    checksum_sources
+    printf '%s\n' "$source_sums"
     cksum "$root/jbang" "$root"/.jbang/* "$java_home/release"
     # When the judge compiles a node, it uses this kernel, whichever one the file names.
     [ -z "$is_node" ] || cksum "$root"/shared/node/*.java "$root"/shared/kv/*.java 2>/dev/null
   } | LC_ALL=C sort | cksum) # sorted, because not every file system lists files in a stable order
   launch=$builds/$script_id.${sum%% *}
+  # A build of all tests also serves a test that is run by name.
+  [ -z "$test_name" ] || is_intact "$launch" || launch=$launch.$test_name
 }
 
 # Prints the manifest of the entry in folder $1. Class archives are large, so only their sizes are compared.
@@ -52,6 +55,11 @@ ensure_built() {
   if is_intact "$launch"; then
     return
   fi
+  build_parts
+  build_with_lock
+}
+
+build_with_lock() {
   lock=$root/build/locks/$script_id
   mkdir -p "$lock" 2>/dev/null || require_writable
   earlier_failure=$(head -n 1 "$lock/failure" 2>/dev/null)
@@ -94,7 +102,7 @@ build() {
   if [ -e "$launch" ]; then
     say "building $script again, because its cached build is damaged"
     rm -rf "$launch"
-  elif [ -z "$is_archive" ] && [ "$source" = "$root/shared/bench/Bench.java" ] && ! has_earlier_build; then
+  elif [ "$script" = config/parts/Core.java ] && ! has_earlier_build; then
     say "building the judge. This happens once, and takes about a minute."
   else
     say "building $script"
@@ -141,11 +149,11 @@ try_jbang() {
 build_with_jbang() {
   remove_sidecars
   fresh=''
-  until try_jbang $fresh; do
+  until try_jbang_with_parts $fresh; do
     remove_login_pages "$work/log" || explain_failure
     fresh=--fresh # JBang remembers which libraries it has resolved, and a missing POM leaves that list incomplete.
   done
-  eval "keep $words" || fail "cannot write to $builds. Is the disk full?"
+  is_part || eval "keep $words" || fail "cannot write to $builds. Is the disk full?"
 }
 
 # Keeps any build that is running, and the two before $launch, which another launcher may be about to start.
@@ -185,7 +193,7 @@ keep() {
   shift
   while [ $# -gt 0 ]; do
     case $1 in
-      --dry-run) ;;
+      --dry-run | -Dpart.*) ;;
       -classpath)
         quote "$1"
         shift
@@ -204,6 +212,7 @@ keep_jars() {
   set -f
   for jar in $1; do
     case $jar in
+      "$work"/*.part.jar) class_path=$launch/${jar##*/}:$class_path ;;
       "$work"/*) own_jar=${jar##*/} ;;
       *)
         number=$((number + 1))

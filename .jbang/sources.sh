@@ -12,8 +12,10 @@ read_script() {
     *) source=./$1 ;;
   esac
   source=$(cd -P "${source%/*}/" 2>/dev/null && printf '%s' "${PWD%/}")/${source##*/}
-  directives=$newline$(LC_ALL=C sed -n -e "1s/^$byte_order_mark//" -e '/^\/\/[A-Z]/p' "$source" 2>/dev/null)
+  directives=$newline$(LC_ALL=C sed -n -e "1s/^$byte_order_mark//" -e '/^\/\/[A-Z]/!d' \
+    -e 's|[[:blank:]]//[[:blank:]].*||' -e 's/[[:blank:]][[:blank:]]*/ /' -e p "$source" 2>/dev/null)
   case $directives in
+    *'${part.'*) is_node='' ;; # see parts.sh
     *"$newline//SOURCES "*shared/node/*) is_node=yes ;;
     *) is_node='' ;;
   esac
@@ -59,11 +61,11 @@ checksum_sources() (
     cksum "$@"
     files=''
     # With /dev/null as a second file, grep always prints PATH:LINE.
-    for match in $(grep -E "^($byte_order_mark)?//(SOURCES|FILES|DEPS) " /dev/null "$@"); do
+    for match in $(grep -E "^($byte_order_mark)?//(SOURCES|FILES|DEPS)[$blanks]" /dev/null "$@"); do
       case $match in
         *":$byte_order_mark//"*) match=${match%%":$byte_order_mark//"*}://${match#*":$byte_order_mark//"} ;;
       esac
-      follow_directive "${match%%://[SFD]*}" "${match#*://[SFD]* }"
+      follow_directive "${match%%://[SFD]*}" "${match#*://[SFD]*S}"
     done
     set -- $files
   done
@@ -73,10 +75,11 @@ checksum_sources() (
 # before, so sources may refer to each other.
 follow_directive() {
   cd -P "${1%/*}/" || return
-  IFS=$separators
-  set -- $2
-  IFS=$newline
-  for pattern; do
+  split_words "${2%%[$blanks]//[$blanks]*}"
+  for pattern in $words; do
+    case $pattern in
+      *'${part.'*':java}') pattern=${pattern%'${part.'*}java ;; # see parts.sh
+    esac
     pattern=${pattern#*=} # //FILES target=source
     case $pattern in
       *:*) continue ;; # a URL or Maven coordinates
@@ -93,13 +96,29 @@ follow_directive() {
 
 # What JBang accepts between two patterns, and the carriage return of a CRLF line ending.
 separators=$(printf ' ,;\t\r')
+blanks=$(printf ' \t')
+
+# Sets $words to the words of $1, one per line. Quotes keep a word together, as in bench.source.ScriptHeader.
+split_words() {
+  case $1 in
+    *[\"\']*)
+      words=$(printf '%s\n' "$1" | grep -oE "[^$separators\"'][^$separators]*|\"[^\"]*\"|'[^']*'" |
+        sed "s/^[\"']\\(.*\\).\$/\\1/") ;;
+    *)
+      IFS=$separators
+      set -- $1
+      IFS=$newline
+      words="$*" ;;
+  esac
+}
 
 # Adds to $files the matches of glob pattern $2 in folder $1. Ignores hidden files, such as an editor's swap files.
 add_matches() {
   case $2 in
     *'**'*)
       start=$1${2%%'**'*}
-      files=$files$newline$(find -L "${start%/*}/" -type f -name "${2##*/}" ! -name '.*')
+      case $2 in *'**/'*) depth=2 ;; *) depth=1 ;; esac # for JBang, **/ stands for at least one folder
+      files=$files$newline$(find -L "${start%/*}/" -mindepth "$depth" -type f -name "${2##*/}" ! -name '.*')
       return ;;
   esac
   set +f
@@ -116,7 +135,8 @@ add_matches() {
 # wildcards would compile. Removes such files beside the sources, if they begin with AppleDouble's magic number.
 remove_sidecars() {
   magic=$(printf '\000\005\026\007' | cksum)
-  removed=$(checksum_sources | sed -e 's/^[0-9]* [0-9]* //' -e 's|/[^/]*$||' | sort -u | while IFS= read -r folder; do
+  folders=$(printf '%s\n' "$source_sums" | sed -e 's/^[0-9]* [0-9]* //' -e 's|/[^/]*$||' | sort -u)
+  removed=$(printf '%s\n' "$folders" | while IFS= read -r folder; do
     for sidecar in "$folder"/._*.java; do
       if [ -f "$sidecar" ] && [ "$(head -c 4 "$sidecar" | cksum)" = "$magic" ]; then
         rm -f "$sidecar" && printf '%s\n' "$sidecar"

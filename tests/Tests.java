@@ -1,45 +1,32 @@
 ///usr/bin/env jbang "$0" "$@" ; exit $?
 //JAVA 25+
-//DEPS org.junit.jupiter:junit-jupiter:6.1.3
-//DEPS org.junit.platform:junit-platform-launcher:6.1.3
 //DEPS org.junit.platform:junit-platform-commons:6.1.3
 //DEPS net.jqwik:jqwik:1.9.3
 //DEPS com.tngtech.archunit:archunit:1.5.0
-//DEPS org.slf4j:slf4j-nop:2.0.18
-//DEPS org.apache.kafka:kafka-clients:4.4.0
-//DEPS info.picocli:picocli:4.7.7
-//DEPS tools.jackson.core:jackson-databind:3.3.0
-//DEPS tools.jackson.dataformat:jackson-dataformat-toml:3.3.0
-//DEPS org.apache.ratis:ratis-server:3.3.0
-//DEPS org.apache.ratis:ratis-grpc:3.3.0
-//DEPS org.apache.ratis:ratis-metrics-default:3.3.0
-//DEPS io.scalecube:scalecube-cluster:2.7.10
-//DEPS io.projectreactor:reactor-core:3.9.0
-//DEPS io.javalin:javalin:7.3.0
-//DEPS io.micrometer:micrometer-registry-prometheus:1.18.0
-//DEPS org.slf4j:slf4j-simple:2.0.18
-//DEPS org.asciidoctor:asciidoctorj:3.0.1
-//DEPS org.webjars.npm:lunr:2.3.9
-//DEPS org.jsoup:jsoup:1.24.1
-//DEPS org.jetbrains.lets-plot:lets-plot-kotlin-jvm:4.5.0
 //RUNTIME_OPTIONS -XX:-UseG1GC -XX:-UseSerialGC -XX:-UseShenandoahGC -XX:-UseZGC -XX:+UseParallelGC -Xmn512m
+//RUNTIME_OPTIONS -XX:+UseCompactObjectHeaders -XX:GCHeapFreeLimit=10
 // The quick tests end before the optimising compiler repays its work. The long ones turn it on again:
 //RUNTIME_OPTIONS -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m
 // Every node brings new classes to compile. Less inlining makes that cheaper:
-//RUNTIME_OPTIONS -XX:FreqInlineSize=100 -XX:InlineSmallCode=1000
+//RUNTIME_OPTIONS -XX:FreqInlineSize=70 -XX:InlineSmallCode=1000 -XX:MaxInlineLevel=7
 //RUNTIME_OPTIONS -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Xlog:pagesize=off
 //RUNTIME_OPTIONS --enable-native-access=ALL-UNNAMED
 //RUNTIME_OPTIONS --sun-misc-unsafe-memory-access=allow
+//RUNTIME_OPTIONS -ea -Djruby.compile.mode=OFF
+// The formatter uses the compiler's internals:
+//RUNTIME_OPTIONS --add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED
+//RUNTIME_OPTIONS --add-exports=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED
+//RUNTIME_OPTIONS --add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED
+//RUNTIME_OPTIONS --add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED
+//RUNTIME_OPTIONS --add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED
+//RUNTIME_OPTIONS --add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED
 // Checkstyle brings a second SLF4J provider. Choose the silent one:
 //RUNTIME_OPTIONS -Dslf4j.provider=org.slf4j.nop.NOPServiceProvider -Dslf4j.internal.verbosity=WARN
 // The names of nodes, which only the judge compiles, do not begin with a capital:
-//SOURCES */*.java
-//SOURCES */*/[A-Z]*.java
-//SOURCES bench/*/*/[A-Z]*.java
-//SOURCES ../shared/**/*.java
-//SOURCES ../docs/site/*.java
-//SOURCES ../docs/scenarios/*.java
-//SOURCES ../docs/puzzles/*.java
+//SOURCES */*.${part.Tests:java}
+//SOURCES */*/[A-Z]*.${part.Tests:java}
+//SOURCES bench/*/*/[A-Z]*.${part.Tests:java}
+//SOURCES ../config/parts/Programs.java
 //MAIN Tests
 
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClasspathRoots;

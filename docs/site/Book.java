@@ -3,35 +3,15 @@
 //DEPS org.asciidoctor:asciidoctorj:3.0.1
 //DEPS org.webjars.npm:lunr:2.3.9
 //DEPS org.jsoup:jsoup:1.24.1
-//DEPS tools.jackson.core:jackson-databind:3.3.0
 //DEPS org.jetbrains.lets-plot:lets-plot-kotlin-jvm:4.5.0
-//DEPS org.webjars.npm:uplot:1.6.30
 //DEPS org.slf4j:slf4j-nop:2.0.18
-//DEPS info.picocli:picocli:4.7.7
 // Asciidoctor is JRuby, which ends before more JIT pays, or its own:
 //RUNTIME_OPTIONS -XX:TieredStopAtLevel=1
 //RUNTIME_OPTIONS -Djruby.compile.mode=OFF
 //RUNTIME_OPTIONS --enable-native-access=ALL-UNNAMED
 //RUNTIME_OPTIONS --sun-misc-unsafe-memory-access=allow
 //SOURCES *.java
-//SOURCES ../../shared/bench/explain/graph/Bodies.java
-//SOURCES ../../shared/bench/process/Children.java
-//SOURCES ../../shared/bench/process/Launcher.java
-//SOURCES ../../shared/bench/report/html/ReportPage.java
-//SOURCES ../../shared/bench/support/Browser.java
-//SOURCES ../../shared/bench/support/Colour.java
-//SOURCES ../../shared/bench/support/Folders.java
-//SOURCES ../../shared/bench/support/Location.java
-//SOURCES ../../shared/bench/support/LoopbackServer.java
-//SOURCES ../../shared/bench/support/MarkedText.java
-//SOURCES ../../shared/bench/support/Stdout.java
-//SOURCES ../../shared/bench/support/TextTable.java
-//SOURCES ../../shared/bench/support/WordWrap.java
-//SOURCES ../../shared/tools/score/Constant.java
-//SOURCES ../../shared/tools/score/ConstantFinder.java
-//SOURCES ../../shared/tools/score/TunedNode.java
-//SOURCES ../../shared/workshop/TextFiles.java
-//SOURCES ../../shared/workshop/WorkspaceSearch.java
+//SOURCES ../../config/parts/Core.java
 //MAIN site.Book
 
 package site;

@@ -1,30 +1,7 @@
 ///usr/bin/env jbang "$0" "$@" ; exit $?
 //JAVA 25+
-//DEPS tools.jackson.core:jackson-databind:3.3.0
-//DEPS tools.jackson.dataformat:jackson-dataformat-toml:3.3.0
-//DEPS info.picocli:picocli:4.7.7
-//DEPS me.tongfei:progressbar:0.10.2
-//DEPS org.jline:jline-terminal:4.6.0
-//DEPS org.jline:jline-terminal-ffm:4.6.0
-//DEPS org.apache.commons:commons-compress:1.28.0
-//DEPS org.webjars.npm:uplot:1.6.30
-//SOURCES ../node/*.java
-//SOURCES ../kv/*.java
-//SOURCES ../sim/*.java
-//SOURCES ../sim/*/*.java
-//SOURCES **/*.java
+//SOURCES ../../config/parts/Core.java
 //SOURCES ../cli/*.java
-//SOURCES ../play/*.java
-//SOURCES ../brokercheck/*.java
-//SOURCES ../workshop/*.java
-//SOURCES ../workshop/*/*.java
-//SOURCES ../tools/dist/*.java
-//SOURCES ../tools/gallery/*.java
-//SOURCES ../tools/measure/*.java
-//SOURCES ../tools/measure/*/*.java
-//SOURCES ../tools/notebook/*.java
-//SOURCES ../tools/score/*.java
-//SOURCES ../tools/soak/*.java
 // The work as a whole is to end soon, and no pause is too long. Java takes one collector only, and the user's variables may
 // have named another:
 //RUNTIME_OPTIONS -XX:-UseG1GC -XX:-UseSerialGC -XX:-UseShenandoahGC -XX:-UseZGC -XX:+UseParallelGC

@@ -4,7 +4,8 @@
 //DEPS org.junit.platform:junit-platform-launcher:6.1.3
 //SOURCES *.java
 // A test sees exactly the library that `install` gives to Maven:
-//SOURCES ../tools/install/Install.java
+//SOURCES ../junit/*.java
+//SOURCES ../../config/parts/Core.java
 //RUNTIME_OPTIONS -ea
 //MAIN testnode.TestNode
 

@@ -54,7 +54,7 @@ class PomTest {
     /** Maps each {@code group:artifact:version} to one file that names it. */
     private static Map<String, Path> scriptDependencies() throws IOException {
         var dependencies = new TreeMap<String, Path>();
-        for (var folder : List.of("challenges", "docs", "shared", "tests")) {
+        for (var folder : List.of("challenges", "config", "docs", "shared", "tests")) {
             for (var file : javaFiles(Path.of(folder))) {
                 for (var line : Files.readAllLines(file)) {
                     if (line.startsWith(DEPS) && !line.endsWith(".jar")) {

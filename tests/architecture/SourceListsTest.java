@@ -6,6 +6,7 @@ import bench.source.NodeSource;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.PathMatcher;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -29,6 +30,28 @@ class SourceListsTest {
                 .filter(file -> file.startsWith(folder))
                 .toList();
         assertEquals(javaFiles(folder), named, "the //SOURCES lines of challenges/7.java");
+    }
+
+    /** Otherwise the architecture tests would not see a new package. */
+    @Test
+    void everySharedSourceIsInOnePart() throws Exception {
+        var patterns = new ArrayList<PathMatcher>();
+        for (Path part : javaFiles(Path.of("config/parts"))) {
+            String extension = "${part." + part.getFileName().toString().replace(".java", ":java}");
+            for (String pattern : NodeSource.read(part).directives("SOURCES")) {
+                if (pattern.startsWith("../../")) {
+                    String glob = pattern.replace("../../", "glob:").replace(extension, "java");
+                    patterns.add(part.getFileSystem().getPathMatcher(glob));
+                }
+            }
+        }
+        List<Path> others = javaFiles(Path.of("shared")).stream()
+                .filter(file -> patterns.stream()
+                                .filter(pattern -> pattern.matches(file))
+                                .count()
+                        != 1)
+                .toList();
+        assertEquals(List.of(Path.of("shared/bench/Bench.java")), others, "the //SOURCES lines in config/parts");
     }
 
     /** Returns the file and those that it names, directly or indirectly, in sorted order. */

@@ -35,7 +35,7 @@ final class FakeJdk {
             [ $# -eq 0 ] || printf '<%s>\\n' "$@" ;;
           ' -Dbench.root='*)
             shift
-            jar=$(sed -n '2s/^"\\(.*\\)"$/\\1/p' "${1#@}" | sed -e 's/\\\\\\(.\\)/\\1/g' -e 's/:[^:]*$//')
+            jar=$(sed -n '2s/^"\\(.*\\)"$/\\1/p' "${1#@}" | sed -e 's/\\\\\\(.\\)/\\1/g' -e 's/:.*//')
             cat "$jar"
             shift
             [ $# -eq 0 ] || printf '<%s>\\n' "$@"

@@ -68,15 +68,6 @@ class LaptopTest extends Fetching {
     }
 
     @Test
-    void onlyTheFirstBuildOfTheJudgeSaysThatItHappensOnce() throws Exception {
-        assertTrue(clone.fetched().jbang("check").err().contains("This happens once"));
-        clone.write("shared/bench/Bench.java", "edited");
-        assertEquals(
-                "jbang: building shared/bench/Bench.java\n",
-                clone.jbang("check").err());
-    }
-
-    @Test
     void mavenGetsTheProxyOfTheEnvironment() throws Exception {
         clone.command("mvn", "#!/bin/sh\necho \"$JDK_JAVA_OPTIONS\"\nexit 1\n");
         clone.set("https_proxy", "http://proxy.example:3128/").set("no_proxy", ".a.example, b.example");

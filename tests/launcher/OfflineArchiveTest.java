@@ -133,7 +133,7 @@ class OfflineArchiveTest {
     @Test
     void everyLibraryHasItsLicence() throws IOException {
         List<String> libraries = Clone.names(course.resolve("lib")).stream()
-                .filter(name -> name.endsWith(".jar") && !name.equals("judge.jar"))
+                .filter(name -> name.endsWith(".jar") && !name.equals("judge.jar") && !name.equals("Core.part.jar"))
                 .toList();
         assertFalse(libraries.isEmpty());
         for (String library : libraries) {

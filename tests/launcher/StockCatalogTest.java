@@ -33,6 +33,7 @@ class StockCatalogTest {
             clone.write(file, Files.readString(Clone.repository().resolve(file)));
         }
         clone.write("shared/bench/Bench.java", """
+            //DEPS ../../.jbang/location.jar
             //SOURCES support/Location.java
             package cli;
             public class Bench {

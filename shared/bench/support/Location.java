@@ -1,5 +1,3 @@
-//DEPS ../../../.jbang/location.jar
-
 package bench.support;
 
 import java.net.URI;
@@ -13,7 +11,7 @@ import java.util.stream.Stream;
  * Finds the top folder of the repository that the running script came from.
  *
  * <p>Our launcher passes that folder as a system property. A stock JBang tells a script nothing about its sources, and
- * runs it from a cache. However, it puts a local jar on the class path without copying it. So the directive above names
+ * runs it from a cache. However, it puts a local jar on the class path without copying it. So the part Core names
  * a jar that holds only a marker, and the marker's URL leads back to the repository.
  */
 public final class Location {

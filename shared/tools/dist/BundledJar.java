@@ -18,13 +18,14 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 
 /**
- * A jar that goes into the archive: the running judge, or one of its libraries.
+ * A jar that goes into the archive: the running judge, or one of its parts or libraries.
  *
  * @param file where the jar is now
  * @param name its name in the archive, without {@code .jar}
  */
 record BundledJar(Path file, String name) {
     private static final String JUDGE = "judge";
+    private static final String PART_SUFFIX = ".part";
     private static final String NOTICES_FOLDER = "config/licenses";
     private static final Pattern NOTICE = Pattern.compile("(?i)(META-INF/)?[^/]*(LICENSE|NOTICE)[^/.]*(\\.txt|\\.md)?");
 
@@ -57,7 +58,7 @@ record BundledJar(Path file, String name) {
      * @throws UserError if a library has none
      */
     Map<String, byte[]> notices(Path root) throws IOException {
-        if (name.equals(JUDGE)) {
+        if (name.equals(JUDGE) || name.endsWith(PART_SUFFIX)) {
             return Map.of();
         }
         Map<String, byte[]> notices = noticesInJar();

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import node.Node;
 
 /**
  * What the jars of an artifact hold, by entry name.
@@ -27,7 +28,10 @@ record Contents(SortedMap<String, byte[]> binaries, SortedMap<String, byte[]> so
             Map<String, byte[]> jar = name.endsWith(".java") ? contents.sources : contents.binaries;
             jar.put(name, bytes);
         });
-        ownClassPathEntry(folders).forEach((name, bytes) -> {
+        // The launcher keeps the part Core in a jar of its own.
+        var classes = new TreeMap<>(classPathEntryOf(Node.class, folders));
+        classes.putAll(classPathEntryOf(Contents.class, folders));
+        classes.forEach((name, bytes) -> {
             if (name.endsWith(".class") && contents.sources.containsKey(sourceOf(name, bytes))) {
                 contents.binaries.put(name, bytes);
             }
@@ -35,12 +39,8 @@ record Contents(SortedMap<String, byte[]> binaries, SortedMap<String, byte[]> so
         return contents;
     }
 
-    private static Map<String, byte[]> ownClassPathEntry(List<String> folders) throws IOException {
-        String url = Contents.class
-                .getProtectionDomain()
-                .getCodeSource()
-                .getLocation()
-                .toString();
+    private static Map<String, byte[]> classPathEntryOf(Class<?> type, List<String> folders) throws IOException {
+        String url = type.getProtectionDomain().getCodeSource().getLocation().toString();
         Path entry = Path.of(URI.create(url));
         if (Files.isDirectory(entry)) {
             return readAll(entry, folders);
@@ -64,6 +64,9 @@ record Contents(SortedMap<String, byte[]> binaries, SortedMap<String, byte[]> so
     private static Map<String, byte[]> readAll(Path root, List<String> folders) throws IOException {
         var files = new TreeMap<String, byte[]>();
         for (String folder : folders) {
+            if (Files.notExists(root.resolve(folder))) {
+                continue;
+            }
             try (Stream<Path> paths = Files.walk(root.resolve(folder))) {
                 for (Path path : paths.filter(Files::isRegularFile).toList()) {
                     if (!path.getFileName().toString().startsWith(".")) {

@@ -1,40 +1,9 @@
 ///usr/bin/env jbang "$0" "$@" ; exit $?
 //JAVA 25+
-//DEPS tools.jackson.core:jackson-databind:3.3.0
-//DEPS info.picocli:picocli:4.7.7
-//DEPS org.webjars.npm:uplot:1.6.30
 //DEPS org.junit.jupiter:junit-jupiter-api:6.1.3
-// Only the compiler needs this one, because a test shows no progress bar:
-//DEPS me.tongfei:progressbar:0.10.2
 //SOURCES *.java
 //SOURCES ../../junit/*.java
-//SOURCES ../../node/*.java
-//SOURCES ../../kv/*.java
-//SOURCES ../../bench/check/*.java
-//SOURCES ../../bench/checker/*.java
-//SOURCES ../../bench/checker/**/*.java
-//SOURCES ../../bench/edn/*.java
-//SOURCES ../../bench/explain/*.java
-//SOURCES ../../bench/explain/**/*.java
-//SOURCES ../../bench/history/*.java
-//SOURCES ../../bench/process/*.java
-//SOURCES ../../bench/regression/*.java
-//SOURCES ../../bench/report/*.java
-//SOURCES ../../bench/report/**/*.java
-//SOURCES ../../bench/run/*.java
-//SOURCES ../../bench/search/*.java
-//SOURCES ../../bench/shrink/*.java
-//SOURCES ../../bench/slice/*.java
-//SOURCES ../../bench/source/*.java
-//SOURCES ../../bench/store/*.java
-//SOURCES ../../bench/support/*.java
-//SOURCES ../../bench/steps/*.java
-//SOURCES ../../bench/task/*.java
-//SOURCES ../../bench/audit/*.java
-//SOURCES ../../bench/backend/*.java
-//SOURCES ../../bench/workload/*.java
-//SOURCES ../../sim/*.java
-//SOURCES ../../sim/*/*.java
+//SOURCES ../../../config/parts/Core.java
 //MAIN tools.install.Install
 
 package tools.install;
@@ -45,16 +14,19 @@ import bench.support.ExitCodes;
 import bench.support.Repository;
 import bench.support.UserError;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** The {@code install} verb. It packs the classes that it runs from, so the sources above decide what is installed. */
+/** The {@code install} verb. It packs the classes that it runs from. */
 @Command(
         name = "install",
         description = {
@@ -65,6 +37,9 @@ import picocli.CommandLine.Spec;
         exitCodeOnInvalidInput = ExitCodes.USAGE,
         usageHelpAutoWidth = true)
 public final class Install implements Callable<Integer> {
+    /** The packages of the judge that only the verbs use. */
+    private static final Set<String> NOT_INSTALLED = Set.of("bench/debug", "bench/launch", "bench/maelstrom");
+
     @Option(
             names = "--repository",
             paramLabel = "DIR",
@@ -125,27 +100,31 @@ public final class Install implements Callable<Integer> {
 
     private static List<Artifact> artifacts(Path shared) throws IOException, SourceProblem {
         NodeSource script = NodeSource.read(shared.resolve("tools/install/Install.java"));
+        NodeSource core = NodeSource.read(shared.resolveSibling("config/parts/Core.java"));
         var kernel = new Artifact(
                 ours("kernel"),
                 "The base class of a node, and clients for Maelstrom's services",
-                List.of(library(script, "jackson-databind")),
+                List.of(library(core, "jackson-databind")),
                 Contents.of(shared, List.of("node", "kv")));
-        List<String> simulatorFolders = script.directives("SOURCES").stream()
-                .filter(pattern -> pattern.startsWith("../../"))
-                .map(pattern -> pattern.substring("../../".length(), pattern.indexOf("/*")))
-                .filter(name -> !name.equals("node") && !name.equals("kv"))
-                .distinct()
-                .toList();
         var simulator = new Artifact(
                 ours("simulator"),
                 "A deterministic simulator for testing distributed systems with JUnit",
                 List.of(
                         kernel.coordinates(),
                         library(script, "junit-jupiter-api"),
-                        library(script, "picocli"),
-                        library(script, "uplot")),
-                Contents.of(shared, simulatorFolders));
+                        library(core, "picocli"),
+                        library(core, "uplot")),
+                Contents.of(shared, simulatorFolders(shared)));
         return List.of(kernel, simulator);
+    }
+
+    private static List<String> simulatorFolders(Path shared) throws IOException {
+        try (Stream<Path> entries = Files.list(shared.resolve("bench"))) {
+            Stream<String> judge = entries.filter(entry -> Files.exists(entry.resolve("package-info.java")))
+                    .map(entry -> "bench/" + entry.getFileName())
+                    .filter(name -> !NOT_INSTALLED.contains(name));
+            return Stream.concat(Stream.of("junit", "sim"), judge).toList();
+        }
     }
 
     private static Coordinates ours(String name) {

@@ -1,0 +1,26 @@
+//JAVA 25+
+//DEPS tools.jackson.core:jackson-databind:3.3.0
+//DEPS tools.jackson.dataformat:jackson-dataformat-toml:3.3.0
+//DEPS info.picocli:picocli:4.7.7
+//DEPS me.tongfei:progressbar:0.10.2
+//DEPS org.jline:jline-terminal:4.6.0
+//DEPS org.jline:jline-terminal-ffm:4.6.0
+//DEPS org.apache.commons:commons-compress:1.28.0
+//DEPS org.webjars.npm:uplot:1.6.30
+//DEPS ../../.jbang/location.jar
+//SOURCES ../../shared/node/*.${part.Core:java}
+//SOURCES ../../shared/kv/*.${part.Core:java}
+//SOURCES ../../shared/sim/**.${part.Core:java}
+//SOURCES ../../shared/bench/**/*.${part.Core:java}
+//SOURCES ../../shared/play/*.${part.Core:java}
+//SOURCES ../../shared/brokercheck/*.${part.Core:java}
+//SOURCES ../../shared/workshop/**.${part.Core:java}
+//SOURCES ../../shared/tools/dist/*.${part.Core:java}
+//SOURCES ../../shared/tools/gallery/*.${part.Core:java}
+//SOURCES ../../shared/tools/measure/**.${part.Core:java}
+//SOURCES ../../shared/tools/notebook/*.${part.Core:java}
+//SOURCES ../../shared/tools/score/*.${part.Core:java}
+//SOURCES ../../shared/tools/soak/*.${part.Core:java}
+
+// The kernel, the simulator, the judge and its clients: everything below the command line.
+// .jbang/parts.sh explains this file.
