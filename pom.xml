@@ -1,6 +1,7 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <!--
-    This file lets an IDE import the project, and `mvn test-compile` compile it. To run anything, use ./jbang.
+    This file lets an IDE import the project, and `mvn test` run the tests of `./jbang test`.
+    To run anything else, use ./jbang.
 
     The nodes (challenges/, and the nodes/ folders of the tests) are not part of this build: each is a JBang script,
     and many of them declare classes with the same name.
@@ -18,8 +19,8 @@
     <properties>
         <maven.compiler.release>25</maven.compiler.release>
         <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
-        <!-- The tests need the setup in tests/Tests.java. Run them with ./jbang test. -->
-        <skipTests>true</skipTests>
+        <!-- The tags that ./jbang test leaves out. -->
+        <excludedGroups>long,fixture</excludedGroups>
     </properties>
 
     <!-- PomTest checks that these match the //DEPS lines of the scripts. -->
@@ -56,7 +57,14 @@
             <version>4.6.0</version>
         </dependency>
 
-        <!-- The broker's membership, HTTP server, metrics and log -->
+        <!-- The broker's log. It comes first, or Maven would take ScaleCube's older slf4j-api. -->
+        <dependency>
+            <groupId>org.slf4j</groupId>
+            <artifactId>slf4j-simple</artifactId>
+            <version>2.0.18</version>
+        </dependency>
+
+        <!-- The broker's membership, HTTP server and metrics -->
         <dependency>
             <groupId>io.scalecube</groupId>
             <artifactId>scalecube-cluster</artifactId>
@@ -76,11 +84,6 @@
             <groupId>io.micrometer</groupId>
             <artifactId>micrometer-registry-prometheus</artifactId>
             <version>1.18.0</version>
-        </dependency>
-        <dependency>
-            <groupId>org.slf4j</groupId>
-            <artifactId>slf4j-simple</artifactId>
-            <version>2.0.18</version>
         </dependency>
 
         <!-- The broker's replication -->
@@ -224,6 +227,11 @@
         <directory>${project.basedir}/build/maven</directory>
         <sourceDirectory>shared</sourceDirectory>
         <testSourceDirectory>tests</testSourceDirectory>
+        <testResources>
+            <testResource>
+                <directory>tests/resources</directory>
+            </testResource>
+        </testResources>
 
         <plugins>
             <plugin>
@@ -277,6 +285,57 @@
                     </testExcludes>
                 </configuration>
             </plugin>
+            <plugin>
+                <artifactId>maven-surefire-plugin</artifactId>
+                <version>3.5.4</version>
+                <configuration>
+                    <!-- PomTest checks that these match the //RUNTIME_OPTIONS lines of tests/Tests.java. -->
+                    <argLine>
+                        -XX:-UseG1GC -XX:-UseSerialGC -XX:-UseShenandoahGC -XX:-UseZGC -XX:+UseParallelGC -Xmn512m
+                        -XX:+UseCompactObjectHeaders -XX:GCHeapFreeLimit=10
+                        -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m
+                        -XX:FreqInlineSize=70 -XX:InlineSmallCode=1000 -XX:MaxInlineLevel=7
+                        -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Xlog:pagesize=off
+                        --enable-native-access=ALL-UNNAMED
+                        --sun-misc-unsafe-memory-access=allow
+                        -ea -Djruby.compile.mode=OFF
+                        --add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED
+                        --add-exports=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED
+                        --add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED
+                        --add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED
+                        --add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED
+                        --add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED
+                        -Dslf4j.provider=org.slf4j.nop.NOPServiceProvider -Dslf4j.internal.verbosity=WARN
+                    </argLine>
+                </configuration>
+            </plugin>
         </plugins>
     </build>
+
+    <profiles>
+        <!-- Like ./jbang test NAME, -Dtest=NAME includes the long tests and whole matrices. -->
+        <profile>
+            <id>named-test</id>
+            <activation>
+                <property>
+                    <name>test</name>
+                </property>
+            </activation>
+            <properties>
+                <excludedGroups>fixture</excludedGroups>
+            </properties>
+            <build>
+                <plugins>
+                    <plugin>
+                        <artifactId>maven-surefire-plugin</artifactId>
+                        <configuration>
+                            <environmentVariables>
+                                <FULL_RUN>1</FULL_RUN>
+                            </environmentVariables>
+                        </configuration>
+                    </plugin>
+                </plugins>
+            </build>
+        </profile>
+    </profiles>
 </project>

@@ -26,11 +26,12 @@
 //SOURCES */*.${part.Tests:java}
 //SOURCES */*/[A-Z]*.${part.Tests:java}
 //SOURCES bench/*/*/[A-Z]*.${part.Tests:java}
+//SOURCES testing/TestSetup.java
 //SOURCES ../config/parts/Programs.java
+//FILES resources/**
 //MAIN Tests
 
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClasspathRoots;
-import static org.junit.platform.launcher.LauncherConstants.CRITICAL_DISCOVERY_ISSUE_SEVERITY_PROPERTY_NAME;
 
 import java.io.IOException;
 import java.net.URISyntaxException;
@@ -46,9 +47,6 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
-import java.util.concurrent.locks.LockSupport;
-import java.util.logging.Level;
-import java.util.logging.Logger;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -72,19 +70,20 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
-import sim.runtime.NodeOutput;
 import testing.ClassArchive;
 import testing.ForkedTests;
 import testing.ForkedTests.Counts;
 import testing.FullRun;
 import testing.Matrix;
 import testing.RealTime;
+import testing.TestSetup;
 
 /**
  * Runs the tests: every package in {@code tests}. A test has the top folder of the repository as its working directory.
  *
  * <p>Test classes run in parallel, except those that need the JVM for themselves and say {@code @Isolated}. Slow tests
  * say {@code @Tag("long")}, and have a verb of their own. Those that say {@link RealTime} run meanwhile in another JVM.
+ * What Maven and an IDE need too is in {@code resources/junit-platform.properties} and {@link TestSetup}.
  */
 @Command(name = "test", description = "Runs the tests.")
 public final class Tests implements Callable<Integer> {
@@ -94,33 +93,6 @@ public final class Tests implements Callable<Integer> {
 
     /** Marks tests that only another test runs, because they fail on purpose. */
     private static final TestTag FIXTURE = TestTag.create("fixture");
-
-    private static final Duration LONGEST_TEST = Duration.ofMinutes(10);
-
-    /** A jqwik property prints only when it fails, leaves no file behind, and always tries the same: each states its seed. */
-    private static final Map<String, String> SETTINGS = Map.of(
-            CRITICAL_DISCOVERY_ISSUE_SEVERITY_PROPERTY_NAME,
-            "WARNING", // a test that JUnit would pass over is an error
-            "junit.jupiter.execution.parallel.enabled",
-            "true",
-            "junit.jupiter.execution.parallel.mode.default",
-            "same_thread",
-            "junit.jupiter.execution.parallel.mode.classes.default",
-            "concurrent",
-            "junit.jupiter.testclass.order.default",
-            "org.junit.jupiter.api.ClassOrderer$OrderAnnotation", // long ones first: the last test has a core to itself
-            "junit.jupiter.execution.parallel.config.executor-service",
-            "worker_thread_pool",
-            "junit.jupiter.execution.parallel.config.strategy",
-            "fixed",
-            "jqwik.database",
-            "",
-            "jqwik.reporting.onlyfailures",
-            "true",
-            "jqwik.seeds.whenfixed",
-            "ALLOW");
-
-    private static final Logger JQWIK_LOG = Logger.getLogger("net.jqwik");
 
     /** The tests that share a JVM. That of the quick ones forks the others. */
     private enum Group {
@@ -148,13 +120,12 @@ public final class Tests implements Callable<Integer> {
                     && method.getJavaClass().isAnnotationPresent(Isolated.class);
         }
 
-        /** Returns how many classes run at a time. In every group, some wait for processes. */
-        int parallelism() {
-            int cores = Runtime.getRuntime().availableProcessors();
+        /** Returns what differs from {@code junit-platform.properties}: real-time tests leave each other more room. */
+        Map<String, String> settings() {
             return switch (this) {
-                case QUICK, LONG -> cores * 3 / 2;
-                case REAL_TIME -> cores;
-                case ALONE -> 1;
+                case QUICK, LONG -> Map.of();
+                case REAL_TIME -> Map.of("junit.jupiter.execution.parallel.config.dynamic.factor", "1");
+                case ALONE -> Map.of("junit.jupiter.execution.parallel.enabled", "false");
             };
         }
     }
@@ -187,8 +158,6 @@ public final class Tests implements Callable<Integer> {
     private CommandLine.Model.CommandSpec spec;
 
     public static void main(String[] arguments) {
-        JQWIK_LOG.setLevel(Level.WARNING); // it would tell each time that its database is off
-        System.setOut(NodeOutput.stdoutOver(System.out)); // as under the bench; once, since all tests share it
         var commandLine = new CommandLine(new Tests());
         commandLine.getCommandSpec().exitCodeOnInvalidInput(USAGE);
         System.exit(commandLine.execute(arguments));
@@ -208,7 +177,6 @@ public final class Tests implements Callable<Integer> {
             if (groupsAskedFor.isEmpty())
                 throw usageError((runsLong ? "No long test has '" : "No test has '") + pattern
                         + "' in the name of its class or method.");
-            Thread.ofPlatform().daemon().name("deadline").start(report::watch);
             boolean forksAllLongTests = runsLong && pattern.isEmpty() && group == Group.QUICK;
             if (forksAllLongTests) {
                 ClassArchive.create();
@@ -242,10 +210,7 @@ public final class Tests implements Callable<Integer> {
         return LauncherDiscoveryRequestBuilder.request()
                 .selectors(selectClasspathRoots(Set.of(classes)))
                 .filters((PostDiscoveryFilter) test -> FilterResult.includedIf(runsHere(test)))
-                .configurationParameters(SETTINGS)
-                .configurationParameter(
-                        "junit.jupiter.execution.parallel.config.fixed.parallelism",
-                        String.valueOf(group.parallelism()))
+                .configurationParameters(group.settings())
                 .build();
     }
 
@@ -280,12 +245,9 @@ public final class Tests implements Callable<Integer> {
         };
     }
 
-    /** Tells of failures at once, of the rest at the end, and ends the run when a test does not end. */
+    /** Prints failures at once, and the counts at the end. */
     private final class Report implements TestExecutionListener {
-        private record Begun(Thread thread, long atNanos) {}
-
         private static final int SLOWEST_SHOWN = 10;
-        private static final int FRAMES_SHOWN = 20;
         private static final int TERMINAL_COLUMNS = 80;
         private static final int TESTS_A_LINE = 500;
         private static final List<String> NOT_OURS = List.of(
@@ -300,7 +262,7 @@ public final class Tests implements Callable<Integer> {
 
         private final boolean onTerminal =
                 System.console() != null && System.console().isTerminal();
-        private final Map<TestIdentifier, Begun> running = new ConcurrentHashMap<>();
+        private final Map<TestIdentifier, Long> startNanos = new ConcurrentHashMap<>();
         private final Map<String, Duration> timeByClass = new HashMap<>();
         private TestPlan plan;
         private int passed;
@@ -316,7 +278,7 @@ public final class Tests implements Callable<Integer> {
 
         @Override
         public void executionStarted(TestIdentifier test) {
-            if (test.isTest()) running.put(test, new Begun(Thread.currentThread(), System.nanoTime()));
+            if (test.isTest()) startNanos.put(test, System.nanoTime());
         }
 
         @Override
@@ -332,9 +294,9 @@ public final class Tests implements Callable<Integer> {
 
         @Override
         public synchronized void executionFinished(TestIdentifier test, TestExecutionResult result) {
-            var begun = running.remove(test);
+            var begun = startNanos.remove(test);
             if (begun != null && test.getSource().orElse(null) instanceof MethodSource method) {
-                Duration took = Duration.ofNanos(System.nanoTime() - begun.atNanos);
+                Duration took = Duration.ofNanos(System.nanoTime() - begun);
                 timeByClass.merge(method.getClassName(), took, Duration::plus);
             }
             switch (result.getStatus()) {
@@ -395,29 +357,6 @@ public final class Tests implements Callable<Integer> {
 
         private synchronized void print(String line) {
             System.out.println(onTerminal ? "\r\033[K" + line : line);
-        }
-
-        /** Looks once a second whether a test has run for too long. It cannot be ended by itself, so everything is. */
-        void watch() {
-            while (true) {
-                LockSupport.parkNanos(Duration.ofSeconds(1).toNanos());
-                running.forEach((test, begun) -> {
-                    if (System.nanoTime() - begun.atNanos > LONGEST_TEST.toNanos()) giveUp(test, begun.thread);
-                });
-            }
-        }
-
-        private synchronized void giveUp(TestIdentifier test, Thread thread) {
-            failed++;
-            print("FAILED " + name(test) + "\n    timed out after " + LONGEST_TEST.toSeconds() + " s, here:");
-            Stream.of(thread.getStackTrace())
-                    .takeWhile(frame -> !frame.getClassName().startsWith("jdk.internal.reflect."))
-                    .limit(FRAMES_SHOWN)
-                    .forEach(frame -> print("    at " + frame));
-            print("The remaining tests were not run.");
-            finish();
-            ProcessHandle.current().descendants().forEach(ProcessHandle::destroyForcibly);
-            Runtime.getRuntime().halt(FAILED);
         }
 
         synchronized void add(Counts counts) {

@@ -11,6 +11,12 @@ import testing.CommandResult;
 
 /** Runs {@code test-node} in this JVM. It sets system properties, so a test that uses it must be isolated. */
 public final class TestNodeRun {
+    /** Overrides our own {@code junit-platform.properties}, which the real verb does not see. */
+    private static final Map<String, String> JUNIT_DEFAULTS = Map.of(
+            "junit.platform.discovery.issue.severity.critical", "ERROR",
+            "junit.jupiter.execution.parallel.enabled", "false",
+            "junit.jupiter.execution.parallel.config.executor-service", "fork_join_pool");
+
     private TestNodeRun() {}
 
     public static CommandResult of(Path file, String... options) {
@@ -24,6 +30,7 @@ public final class TestNodeRun {
         var output = new StringWriter();
         var before = (Properties) System.getProperties().clone();
         try {
+            JUNIT_DEFAULTS.forEach(System::setProperty);
             properties.forEach(System::setProperty);
             int exit = TestNode.commandLine()
                     .setOut(new PrintWriter(output, true))
