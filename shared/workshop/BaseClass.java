@@ -1,6 +1,7 @@
 package workshop;
 
 import bench.source.NodeSource;
+import bench.source.ScriptHeader;
 import bench.source.SourceProblem;
 import java.io.IOException;
 import java.util.Optional;
@@ -39,10 +40,10 @@ record BaseClass(Exercise earlier, NodeSource subclass) {
     /** Makes the subclass extend {@code ownClass} of the earlier exercise. Changes nothing else in its file. */
     void replaceWith(String ownClass) throws IOException {
         String text = extendsClause().matcher(subclass.text()).replaceFirst("extends " + ownClass);
+        String given = ExerciseSource.sourcePath(NodeSource.GIVEN_FOLDER, name());
+        String own = ExerciseSource.sourcePath("src", ExerciseSource.className(earlier));
         TextFiles.writeExecutable(
                 subclass.file(),
-                text.replace(
-                        ExerciseSource.sourcesLine(NodeSource.GIVEN_FOLDER, name()),
-                        ExerciseSource.sourcesLine("src", ExerciseSource.className(earlier))));
+                new ScriptHeader(text).replaceWords("SOURCES", path -> path.equals(given) ? own : path));
     }
 }

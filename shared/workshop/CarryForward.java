@@ -1,6 +1,7 @@
 package workshop;
 
 import bench.source.NodeSource;
+import bench.source.ScriptHeader;
 import bench.support.UserError;
 import java.io.IOException;
 import java.util.HashMap;
@@ -33,7 +34,8 @@ public final class CarryForward {
 
     /** Whether the exercise's starter extends given code, and so stays when code is carried forward. */
     public static boolean hasBaseClass(Exercise exercise) {
-        return ExerciseSource.starter(exercise).contains("//SOURCES ../" + NodeSource.GIVEN_FOLDER + "/");
+        return new ScriptHeader(ExerciseSource.starter(exercise))
+                .sources().stream().anyMatch(path -> path.startsWith("../" + NodeSource.GIVEN_FOLDER + "/"));
     }
 
     /**
@@ -126,11 +128,12 @@ public final class CarryForward {
 
     /** Adds the starter's {@code //SOURCES} lines that the code lacks, such as the one for the key-value stores. */
     private static String withDirectivesOf(String starter, String code) {
-        List<String> present = code.lines().map(String::strip).toList();
-        var missing = starter.lines()
-                .filter(line -> line.startsWith("//SOURCES ") && !present.contains(line))
-                .map(line -> line + "\n")
-                .collect(Collectors.joining());
+        List<String> present = new ScriptHeader(code).sources();
+        var missing = new ScriptHeader(starter)
+                .sources().stream()
+                        .filter(path -> !present.contains(path))
+                        .map(path -> "//SOURCES " + path + "\n")
+                        .collect(Collectors.joining());
         int lastDirective = Math.max(0, code.lastIndexOf("\n//SOURCES ") + 1);
         int insertAt = code.startsWith("//", lastDirective) ? code.indexOf('\n', lastDirective) + 1 : 0;
         return code.substring(0, insertAt) + missing + code.substring(insertAt);

@@ -1,24 +1,22 @@
 package workshop;
 
 import bench.source.NodeSource;
+import bench.source.ScriptHeader;
 import bench.support.UserError;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.regex.MatchResult;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import workshop.exercise.Catalog;
 import workshop.exercise.Exercise;
 
 /** An exercise's starter and solution, adapted from the course's files so that they run in a workspace. */
 public final class ExerciseSource {
-    private static final Pattern MAIN = Pattern.compile("^(//MAIN[ \\t]+(?:\\S+\\.)?)([^\\s.]+)", Pattern.MULTILINE);
     private static final Pattern PATH_TO_ROOT = Pattern.compile("(?:\\.\\./)+(?=jbang\"|shared/(?:node|kv)/)");
     private static final Pattern BOOK_TAG = Pattern.compile("^[ \\t]*// (?:tag|end)::.*\\n", Pattern.MULTILINE);
-    private static final Pattern PART = Pattern.compile("^//SOURCES (?!.*shared/(?:node|kv)/)(.+)$", Pattern.MULTILINE);
+    private static final Pattern KERNEL = Pattern.compile(".*shared/(?:node|kv)/.*");
 
     private ExerciseSource() {}
 
@@ -46,16 +44,17 @@ public final class ExerciseSource {
 
     /** Returns the class in the {@code //MAIN} directive, without its package. */
     static Optional<String> mainClass(String source) {
-        var directive = MAIN.matcher(source);
-        return directive.find() ? Optional.of(directive.group(2)) : Optional.empty();
+        return new ScriptHeader(source)
+                .words("MAIN").stream().findFirst().map(name -> name.substring(name.lastIndexOf('.') + 1));
     }
 
     /** Renames types, in the code and in the {@code //MAIN} directive. */
     static String renamed(JavaText source, Map<String, String> newNames) {
         var code = source.renamed(newNames);
-        return MAIN.matcher(code).replaceAll(directive -> {
-            var name = newNames.getOrDefault(directive.group(2), directive.group(2));
-            return Matcher.quoteReplacement(directive.group(1) + name);
+        return new ScriptHeader(code).replaceWords("MAIN", qualified -> {
+            int nameStart = qualified.lastIndexOf('.') + 1;
+            String name = qualified.substring(nameStart);
+            return qualified.substring(0, nameStart) + newNames.getOrDefault(name, name);
         });
     }
 
@@ -70,8 +69,11 @@ public final class ExerciseSource {
     }
 
     private static void addParts(Path file, Map<Path, String> given) {
-        for (MatchResult directive : PART.matcher(read(file)).results().toList()) {
-            Path part = file.resolveSibling(directive.group(1));
+        for (String path : new ScriptHeader(read(file)).sources()) {
+            if (KERNEL.matcher(path).matches()) {
+                continue;
+            }
+            Path part = file.resolveSibling(path);
             Path inWorkspace = Path.of(NodeSource.GIVEN_FOLDER, givenClass(part) + ".java");
             if (!given.containsKey(inWorkspace)) {
                 given.put(inWorkspace, forWorkspace(part));
@@ -85,9 +87,9 @@ public final class ExerciseSource {
         return mainClass(read(file)).orElse(file.getFileName().toString().replace(".java", ""));
     }
 
-    /** Returns the directive that includes a class. It works from both folders, which are at the same depth. */
-    static String sourcesLine(String folder, String className) {
-        return "//SOURCES ../" + folder + "/" + className + ".java";
+    /** Returns the path of a class for {@code //SOURCES}. It works from both folders, which are at the same depth. */
+    static String sourcePath(String folder, String className) {
+        return "../" + folder + "/" + className + ".java";
     }
 
     private static String adapted(Path file, Exercise exercise) {
@@ -99,9 +101,12 @@ public final class ExerciseSource {
         // Workspaces use wildcards. A pass has the Fingerprint of the given code, so another header would void it.
         source = source.replace("/package-info.java", "/*.java");
         source = BOOK_TAG.matcher(source).replaceAll("");
-        return PART.matcher(source)
-                .replaceAll(
-                        part -> sourcesLine(NodeSource.GIVEN_FOLDER, givenClass(file.resolveSibling(part.group(1)))));
+        return new ScriptHeader(source)
+                .replaceWords(
+                        "SOURCES",
+                        path -> KERNEL.matcher(path).matches()
+                                ? path
+                                : sourcePath(NodeSource.GIVEN_FOLDER, givenClass(file.resolveSibling(path))));
     }
 
     private static String read(Path file) {

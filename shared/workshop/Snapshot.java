@@ -1,6 +1,7 @@
 package workshop;
 
 import bench.source.NodeSource;
+import bench.source.ScriptHeader;
 import bench.source.SourceProblem;
 import bench.support.Folders;
 import bench.support.UserError;
@@ -27,7 +28,6 @@ public final class Snapshot {
     /** A name needs no quotes in a shell, and has no comma, which separates the files of a comparison. */
     private static final Pattern NAME = Pattern.compile("[\\p{L}\\d]([\\p{L}\\d._-]*[\\p{L}\\d])?");
 
-    private static final Pattern SOURCES = Pattern.compile("(?m)^//SOURCES (.*)$");
     private static final Pattern LAUNCHER = Pattern.compile("\\A(///.*\"\\$0\"\\)/)([./]*jbang)(?=\")");
 
     private final Workspace workspace;
@@ -74,8 +74,10 @@ public final class Snapshot {
 
     private static List<String> withoutPaths(List<NodeSource> sources) {
         return sources.stream()
-                .map(source ->
-                        SOURCES.matcher(TextFiles.normalized(source.text())).replaceAll(""))
+                .map(source -> TextFiles.normalized(source.text())
+                        .lines()
+                        .filter(line -> !ScriptHeader.isSourcesLine(line))
+                        .collect(Collectors.joining("\n")))
                 .map(text -> LAUNCHER.matcher(text).replaceFirst("").stripTrailing())
                 .toList();
     }
@@ -148,12 +150,8 @@ public final class Snapshot {
 
     /** Rewrites the paths in a file's header. The kernel and the launcher are not copied, so they stay where they are. */
     private static String relocated(String text, Path original, Map<Path, Path> copies) {
-        String withSources = SOURCES.matcher(text).replaceAll(directive -> {
-            String paths = Stream.of(directive.group(1).strip().split("\\s+"))
-                    .map(path -> relocatedPath(path, original, copies))
-                    .collect(Collectors.joining(" "));
-            return Matcher.quoteReplacement("//SOURCES " + paths);
-        });
+        String withSources =
+                new ScriptHeader(text).replaceWords("SOURCES", path -> relocatedPath(path, original, copies));
         return LAUNCHER.matcher(withSources)
                 .replaceFirst(line ->
                         Matcher.quoteReplacement(line.group(1) + relocatedPath(line.group(2), original, copies)));

@@ -3,6 +3,7 @@ package architecture;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import bench.source.ScriptHeader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,8 +19,6 @@ import org.junit.jupiter.api.Test;
 
 /** JBang runs the code and IDEs read {@code pom.xml}, so both must name the same libraries in the same versions. */
 class PomTest {
-    private static final String DEPS = "//DEPS ";
-
     @Test
     void thePomAndTheDepsLinesAgree() throws IOException {
         var inPom = pomDependencies();
@@ -33,6 +32,14 @@ class PomTest {
         var onlyInPom = new TreeSet<>(inPom);
         onlyInPom.removeAll(inScripts.keySet());
         assertEquals(Set.of(), onlyInPom, "no //DEPS line names these dependencies of pom.xml");
+    }
+
+    @Test
+    void mavenGivesTheTestsTheSameJvmOptions() throws IOException {
+        var pom = Jsoup.parse(Files.readString(Path.of("pom.xml")), Parser.xmlParser());
+        assertEquals(
+                new ScriptHeader(Files.readString(Path.of("tests/Tests.java"))).runtimeOptions(),
+                List.of(pom.expectFirst("argLine").text().split(" ")));
     }
 
     /** Returns each dependency as {@code group:artifact:version}. */
@@ -56,9 +63,9 @@ class PomTest {
         var dependencies = new TreeMap<String, Path>();
         for (var folder : List.of("challenges", "config", "docs", "shared", "tests")) {
             for (var file : javaFiles(Path.of(folder))) {
-                for (var line : Files.readAllLines(file)) {
-                    if (line.startsWith(DEPS) && !line.endsWith(".jar")) {
-                        dependencies.putIfAbsent(line.substring(DEPS.length()).strip(), file);
+                for (String library : new ScriptHeader(Files.readString(file)).words("DEPS")) {
+                    if (!library.endsWith(".jar")) {
+                        dependencies.putIfAbsent(library, file);
                     }
                 }
             }

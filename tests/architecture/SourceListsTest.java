@@ -2,7 +2,7 @@ package architecture;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import bench.source.NodeSource;
+import bench.source.ScriptHeader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,7 +38,7 @@ class SourceListsTest {
         var patterns = new ArrayList<PathMatcher>();
         for (Path part : javaFiles(Path.of("config/parts"))) {
             String extension = "${part." + part.getFileName().toString().replace(".java", ":java}");
-            for (String pattern : NodeSource.read(part).directives("SOURCES")) {
+            for (String pattern : new ScriptHeader(Files.readString(part)).sources()) {
                 if (pattern.startsWith("../../")) {
                     String glob = pattern.replace("../../", "glob:").replace(extension, "java");
                     patterns.add(part.getFileSystem().getPathMatcher(glob));
@@ -57,10 +57,8 @@ class SourceListsTest {
     /** Returns the file and those that it names, directly or indirectly, in sorted order. */
     private static List<Path> sourcesFrom(Path file) throws Exception {
         var sources = new ArrayList<>(List.of(file));
-        for (String line : NodeSource.read(file).directives("SOURCES")) {
-            for (String name : line.split(" ")) {
-                sources.addAll(sourcesFrom(file.resolveSibling(name).normalize()));
-            }
+        for (String name : new ScriptHeader(Files.readString(file)).sources()) {
+            sources.addAll(sourcesFrom(file.resolveSibling(name).normalize()));
         }
         return sources.stream().sorted().toList();
     }

@@ -3,6 +3,7 @@ package testing;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
+import bench.source.ScriptHeader;
 import cli.Check;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -24,7 +25,6 @@ import workshop.exercise.Catalog;
 public record EditedSolution(Path main, Map<Path, String> texts) {
     private static final Catalog CATALOG = Catalog.read(Path.of(""));
     private static final Map<Path, String> GIVEN = ExerciseSource.given(CATALOG);
-    private static final Pattern GIVEN_PART = Pattern.compile("//SOURCES \\.\\./(given/.+)");
 
     public static EditedSolution of(String stage) {
         Path main = Path.of("src", "Stage" + stage + ".java");
@@ -35,11 +35,11 @@ public record EditedSolution(Path main, Map<Path, String> texts) {
 
     private static void addWithParts(Path file, String text, Map<Path, String> texts) {
         texts.put(file, text);
-        GIVEN_PART
-                .matcher(text)
-                .results()
-                .map(part -> Path.of(part.group(1)))
-                .forEach(part -> addWithParts(part, GIVEN.get(part), texts));
+        new ScriptHeader(text)
+                .sources().stream()
+                        .filter(path -> path.startsWith("../given/"))
+                        .map(path -> file.resolveSibling(path).normalize())
+                        .forEach(part -> addWithParts(part, GIVEN.get(part), texts));
     }
 
     /** Replaces a text that occurs once. */

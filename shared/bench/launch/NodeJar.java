@@ -3,6 +3,7 @@ package bench.launch;
 import bench.process.Children;
 import bench.source.Compilation;
 import bench.source.NodeSource;
+import bench.source.ScriptHeader;
 import bench.source.SourceProblem;
 import java.io.File;
 import java.io.IOException;
@@ -48,10 +49,7 @@ public final class NodeJar {
 
     /** Returns the JVM options that the {@code //RUNTIME_OPTIONS} lines of a script ask for. */
     public static List<String> runtimeOptions(NodeSource source) {
-        return source.directives("RUNTIME_OPTIONS").stream()
-                .flatMap(line -> Stream.of(line.split("\\s+")))
-                .filter(option -> !option.isEmpty())
-                .toList();
+        return new ScriptHeader(source.text()).runtimeOptions();
     }
 
     private static void write(Map<String, byte[]> classes, Path jar) throws IOException {

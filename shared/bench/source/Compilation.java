@@ -88,13 +88,12 @@ public final class Compilation {
     }
 
     private static void checkDependencies(NodeSource source) throws SourceProblem {
-        for (var dependencies : source.directives("DEPS"))
-            for (var dependency : dependencies.split("[\\s,]+"))
-                if (!dependency.startsWith("tools.jackson.core:jackson-databind:"))
-                    throw new SourceProblem(source.file() + " needs " + dependency
-                            + ", but a simulated node can use only the JDK, shared/node, shared/kv and"
-                            + " Jackson. Remove the //DEPS line, or export a program with JBang and judge it"
-                            + " with: check --bin PROGRAM");
+        for (var dependency : source.header().words("DEPS"))
+            if (!dependency.startsWith("tools.jackson.core:jackson-databind:"))
+                throw new SourceProblem(source.file() + " needs " + dependency
+                        + ", but a simulated node can use only the JDK, shared/node, shared/kv and"
+                        + " Jackson. Remove the //DEPS line, or export a program with JBang and judge it"
+                        + " with: check --bin PROGRAM");
     }
 
     /**

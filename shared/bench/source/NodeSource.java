@@ -101,10 +101,11 @@ public record NodeSource(Path file, String text, Optional<CompiledNode> compiled
 
     /** What follows {@code //NAME} at the beginning of lines, one entry a line. */
     public List<String> directives(String name) {
-        return text.lines()
-                .filter(line -> line.startsWith("//" + name + " "))
-                .map(line -> line.substring(name.length() + 3).trim())
-                .toList();
+        return header().values(name);
+    }
+
+    ScriptHeader header() {
+        return new ScriptHeader(text);
     }
 
     /** The other sources that this one names, and those that they name in turn, apart from the kernel and the stores' clients. */
@@ -143,21 +144,19 @@ public record NodeSource(Path file, String text, Optional<CompiledNode> compiled
 
     private void addWithCompanions(Map<Path, NodeSource> found) throws SourceProblem {
         if (found.putIfAbsent(file.toAbsolutePath().normalize(), this) != null) return; // two may name each other
-        var lines = text.lines().toList();
-        for (int i = 0; i < lines.size(); i++) {
-            if (!lines.get(i).startsWith("//SOURCES ")) continue;
-            for (var pattern :
-                    lines.get(i).substring("//SOURCES ".length()).trim().split("\\s+"))
-                if (!pattern.matches(".*(^|/)shared/(node|kv)/.*"))
-                    companion(pattern, i + 1).addWithCompanions(found);
+        for (String pattern : header().sources()) {
+            if (!pattern.matches(".*(^|/)shared/(node|kv)/.*")) {
+                companion(pattern).addWithCompanions(found);
+            }
         }
     }
 
-    private NodeSource companion(String pattern, int line) throws SourceProblem {
+    private NodeSource companion(String pattern) throws SourceProblem {
         try {
             return read(sibling(pattern));
         } catch (SourceProblem e) {
-            throw new SourceProblem(file + ":" + line + ": //SOURCES " + pattern + ": " + e.getMessage());
+            throw new SourceProblem(
+                    file + ":" + header().lineOf(pattern) + ": //SOURCES " + pattern + ": " + e.getMessage());
         }
     }
 

@@ -79,8 +79,7 @@ final class StockJBang {
 
     /** Whether {@code source} names all files of {@code part}, since each of them needs others. */
     private static boolean names(NodeSource source, String part) {
-        return source.directives("SOURCES").stream()
-                .flatMap(patterns -> Stream.of(patterns.split("\\s+")))
+        return source.header().sources().stream()
                 .filter(pattern -> pattern.matches("(.*/)?shared/" + part + "/(\\*+|package-info)\\.java"))
                 .anyMatch(pattern -> isReachable(source, pattern));
     }
@@ -95,14 +94,14 @@ final class StockJBang {
 
     /** A node that names the kernel by its address needs the other part from the same place. */
     private static Optional<String> missingAddress(NodeSource source, String part) {
-        return source.directives("SOURCES").stream()
-                .filter(line -> NodeSource.isAddress(line) && line.endsWith("/node/package-info.java"))
+        return source.header().sources().stream()
+                .filter(path -> NodeSource.isAddress(path) && path.endsWith("/node/package-info.java"))
                 .findFirst()
                 .map(kernel -> source.file() + " needs the line //SOURCES "
                         + kernel.replace("/node/package-info", "/" + part + "/package-info"));
     }
 
-    /** JBang splits a directive at spaces, commas and semicolons, so it cannot name a path that has one. */
+    /** JBang splits a directive at spaces, commas and semicolons, and its older releases allow no quotes. */
     static String missingSources(Path file, Path folder) {
         String path = way(file, folder);
         if (path.matches(".*[\\s,;].*")) {

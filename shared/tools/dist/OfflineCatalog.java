@@ -1,6 +1,7 @@
 package tools.dist;
 
 import bench.source.NodeSource;
+import bench.source.ScriptHeader;
 import bench.source.SourceProblem;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -53,8 +54,9 @@ record OfflineCatalog(String text, List<String> omitted, Set<String> omittedScri
         try {
             NodeSource source = NodeSource.read(script);
             source.companions();
-            return source.directives("SOURCES").stream().anyMatch(line -> line.contains("shared/node/"))
-                    && source.directives("DEPS").stream().allMatch(line -> line.contains(":jackson-databind:"));
+            var header = new ScriptHeader(source.text());
+            return header.sources().stream().anyMatch(path -> path.contains("shared/node/"))
+                    && header.words("DEPS").stream().allMatch(library -> library.contains(":jackson-databind:"));
         } catch (SourceProblem e) {
             return false;
         }

@@ -9,6 +9,7 @@
 package tools.install;
 
 import bench.source.NodeSource;
+import bench.source.ScriptHeader;
 import bench.source.SourceProblem;
 import bench.support.ExitCodes;
 import bench.support.Repository;
@@ -132,10 +133,12 @@ public final class Install implements Callable<Integer> {
     }
 
     private static Coordinates library(NodeSource script, String name) {
-        return script.directives("DEPS").stream()
-                .map(Coordinates::parse)
-                .filter(library -> library.name().equals(name))
-                .findFirst()
-                .orElseThrow();
+        return new ScriptHeader(script.text())
+                .words("DEPS").stream()
+                        .filter(library -> !library.endsWith(".jar"))
+                        .map(Coordinates::parse)
+                        .filter(library -> library.name().equals(name))
+                        .findFirst()
+                        .orElseThrow();
     }
 }

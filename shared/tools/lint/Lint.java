@@ -28,6 +28,7 @@
 //RUNTIME_OPTIONS -XX:TieredStopAtLevel=1
 //RUNTIME_OPTIONS -XX:-UseG1GC -XX:-UseSerialGC -XX:-UseShenandoahGC -XX:-UseZGC -XX:+UseParallelGC
 //SOURCES *.java
+//SOURCES ../../bench/source/ScriptHeader.java
 //SOURCES ../../bench/support/Folders.java
 //MAIN tools.lint.Lint
 

@@ -1,11 +1,11 @@
 package tools.lint;
 
+import bench.source.ScriptHeader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -17,11 +17,10 @@ import java.util.Set;
  * @param sources the file itself, and every file that its {@code //SOURCES} lines name, directly or indirectly
  */
 record Script(Set<Path> sources) {
-    private static final String SOURCES = "//SOURCES ";
-
     /** Tells a file that can be run from a part, which may compile only together with a script that uses it. */
     static boolean isRunnable(Path file) throws IOException {
-        return lines(file).stream().anyMatch(line -> line.startsWith("//MAIN ") || line.startsWith("///usr/bin/env"));
+        ScriptHeader header = header(file);
+        return !header.values("MAIN").isEmpty() || header.text().startsWith("///usr/bin/env");
     }
 
     static Script of(Path file) throws IOException {
@@ -42,23 +41,15 @@ record Script(Set<Path> sources) {
      * Leaves out missing files too, so that the compiler reports the line that needs them.
      */
     private static List<Path> namedSources(Path file) throws IOException {
-        var named = new ArrayList<Path>();
-        for (var line : lines(file)) {
-            if (line.startsWith(SOURCES)) {
-                for (var name : line.substring(SOURCES.length()).strip().split("\\s+")) {
-                    if (!name.contains("*") && !name.endsWith("/package-info.java")) {
-                        named.add(file.resolveSibling(name).normalize());
-                    }
-                }
-            }
-        }
-        return named.stream().filter(Files::isRegularFile).toList();
+        return header(file).sources().stream()
+                .filter(name -> !name.contains("*") && !name.endsWith("/package-info.java"))
+                .map(name -> file.resolveSibling(name).normalize())
+                .filter(Files::isRegularFile)
+                .toList();
     }
 
     /** Tolerates bytes that are not UTF-8, so that the compiler can report them with their line. */
-    private static List<String> lines(Path file) throws IOException {
-        return new String(Files.readAllBytes(file), StandardCharsets.UTF_8)
-                .lines()
-                .toList();
+    private static ScriptHeader header(Path file) throws IOException {
+        return new ScriptHeader(new String(Files.readAllBytes(file), StandardCharsets.UTF_8));
     }
 }

@@ -1,5 +1,6 @@
 package tools.score;
 
+import bench.source.ScriptHeader;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Files;
@@ -9,18 +10,15 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Copies a node's sources with one {@link Constant} changed. {@code score --sweep} and the chapters' knobs measure such
- * copies, so neither edits the original. The site builder compiles this class too, and has only the JDK for it.
+ * copies, so neither edits the original.
  */
 public final class TunedNode {
-    private static final Pattern SOURCES = Pattern.compile("(?<=^//SOURCES ).+", Pattern.MULTILINE);
     private static final Pattern KERNEL = Pattern.compile("(?:.*/)?(shared/(?:node|kv)/.*)");
     private static final Pattern SHEBANG = Pattern.compile("\\A///usr/bin/env.*");
 
@@ -42,17 +40,11 @@ public final class TunedNode {
         String text = Files.readString(file).replaceFirst("\\A\uFEFF", "");
         sources.put(file, text);
         ConstantFinder.in(file, text).forEach(constant -> constants.putIfAbsent(constant.name(), constant));
-        for (MatchResult directive : SOURCES.matcher(text).results().toList()) {
-            for (String reference : references(directive).toList()) {
-                if (!KERNEL.matcher(reference).matches()) {
-                    read(file.resolveSibling(reference).normalize());
-                }
+        for (String reference : new ScriptHeader(text).sources()) {
+            if (!KERNEL.matcher(reference).matches()) {
+                read(file.resolveSibling(reference).normalize());
             }
         }
-    }
-
-    private static Stream<String> references(MatchResult directive) {
-        return Stream.of(directive.group().strip().split("\\s+"));
     }
 
     /** Of two constants with one name, the first counts. The node's own file comes first, as its methods override. */
@@ -86,10 +78,8 @@ public final class TunedNode {
         }
         var written = new ArrayList<Path>();
         for (Path file : sources.keySet()) {
-            String text = SOURCES.matcher(text(file, constant, constant.expression(value)))
-                    .replaceAll(directive -> Matcher.quoteReplacement(references(directive)
-                            .map(reference -> relocated(file, reference, copies))
-                            .collect(Collectors.joining(" "))));
+            String text = new ScriptHeader(text(file, constant, constant.expression(value)))
+                    .replaceWords("SOURCES", reference -> relocated(file, reference, copies));
             Path copy = folder.resolve(copies.get(file));
             Files.createDirectories(copy.getParent());
             Files.writeString(copy, SHEBANG.matcher(text).replaceFirst("// A copy with one constant changed."));
