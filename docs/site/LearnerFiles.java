@@ -1,5 +1,6 @@
 package site;
 
+import bench.source.ScriptHeader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -8,7 +9,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /**
@@ -20,8 +20,6 @@ final class LearnerFiles {
 
     /** The name of a version is the learner's choice, so it does not count. */
     private static final Pattern FROM_COURSE = Pattern.compile("(versions/[^/]+/[^/]+/)?+(.*/)?(given|challenges)/.*");
-
-    private static final Pattern SOURCES = Pattern.compile("(?m)^//SOURCES (.*)$");
 
     private final Path workspace;
     private final Path course;
@@ -57,12 +55,10 @@ final class LearnerFiles {
         var found = new ArrayList<>(List.of(node));
         for (int next = 0; next < found.size(); next++) {
             Path file = found.get(next);
-            for (MatchResult directive : SOURCES.matcher(text(file)).results().toList()) {
-                for (String path : directive.group(1).strip().split("\\s+")) {
-                    find(file, path)
-                            .filter(helper -> isJava(helper) && !found.contains(helper))
-                            .ifPresent(found::add);
-                }
+            for (String path : new ScriptHeader(text(file)).sources()) {
+                find(file, path)
+                        .filter(helper -> isJava(helper) && !found.contains(helper))
+                        .ifPresent(found::add);
             }
         }
         return found;

@@ -3,6 +3,7 @@ package tools.notebook;
 import bench.report.Excerpt;
 import bench.run.Stage;
 import bench.source.NodeSource;
+import bench.source.ScriptHeader;
 import bench.source.SourceProblem;
 import bench.support.ExitCodes;
 import bench.support.Repository;
@@ -203,7 +204,7 @@ public final class Notebook {
         NodeSource source = NodeSource.read(file);
         String code = Stream.concat(Stream.of(source), source.companions().stream())
                 .flatMap(each -> each.text().stripTrailing().lines())
-                .filter(line -> !line.startsWith("//SOURCES ") && !line.startsWith("///usr/"))
+                .filter(line -> !ScriptHeader.isSourcesLine(line) && !line.startsWith("///usr/"))
                 .collect(Collectors.joining("\n"));
         return Fingerprint.of(new NodeSource(file, code + "\n" + Json.MAPPER.writeValueAsString(reference.cost())));
     }
