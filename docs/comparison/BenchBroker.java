@@ -1,6 +1,7 @@
 ///usr/bin/env jbang "$0" "$@" ; exit $?
 //JAVA 25+
 // These two come first, so that their versions of jackson-annotations and slf4j-api win over Kafka's older ones:
+//DEPS tools.jackson.core:jackson-databind:3.3.0
 //DEPS org.slf4j:slf4j-simple:2.0.18
 //DEPS org.apache.kafka:kafka_2.13:4.4.0
 //SOURCES ApacheKafka.java

@@ -3,7 +3,7 @@
 //DEPS org.junit.jupiter:junit-jupiter:6.1.3
 //DEPS org.junit.platform:junit-platform-launcher:6.1.3
 //SOURCES *.java
-// A test sees exactly the library that `install` gives to Maven:
+// A test sees the library that `install` gives to Maven, and the rest of Core:
 //SOURCES ../junit/*.java
 //SOURCES ../../config/parts/Core.java
 //RUNTIME_OPTIONS -ea
