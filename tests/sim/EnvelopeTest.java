@@ -18,6 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import sim.engine.Envelope;
+import sim.engine.WireSize;
 import sim.runtime.NodeEnded;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
@@ -74,6 +75,14 @@ class EnvelopeTest {
     @MethodSource("values")
     void arrivesAsItWouldBeRead(Object value) {
         assertEquals(written(message(value)), Envelope.seal(message(value)).message());
+    }
+
+    @ParameterizedTest
+    @MethodSource("values")
+    void isCountedAsLongAsItsLine(Object value) {
+        Message message = Envelope.seal(message(value)).message();
+
+        assertEquals(message.toBytes().length + "\n".length(), WireSize.of(message));
     }
 
     @ParameterizedTest

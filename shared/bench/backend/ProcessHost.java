@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicLong;
@@ -178,7 +179,8 @@ final class ProcessHost implements Endpoint {
                     && !isInteger(message, "in_reply_to"))
                 return () -> end(
                         "replied to a client, but in_reply_to " + instead(message, "in_reply_to") + ": " + shown(line));
-            return () -> send(envelope);
+            int bytes = line.length + "\n".length();
+            return () -> send(envelope, bytes);
         } catch (IllegalArgumentException e) {
             return () -> end("printed a line to stdout that is not a message (" + e.getMessage() + "): " + shown(line)
                     + "; print logs to stderr instead");
@@ -202,7 +204,7 @@ final class ProcessHost implements Endpoint {
         return "is " + kind + " instead of an integer";
     }
 
-    private void send(Envelope envelope) {
+    private void send(Envelope envelope, int bytes) {
         if (isKilled) {
             return;
         }
@@ -220,7 +222,7 @@ final class ProcessHost implements Endpoint {
             return;
         }
         try {
-            engine.send(envelope);
+            engine.send(envelope, OptionalInt.of(bytes));
         } catch (NodeEnded e) {
             end(e.getMessage());
         }

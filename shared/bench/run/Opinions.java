@@ -106,7 +106,7 @@ public final class Opinions {
                 traffic.servers(),
                 traffic.busiest(run.engine().nodeIds()),
                 counts.waitedNanos(),
-                traffic.serversByType());
+                new ServerMessages(traffic));
     }
 
     private Opinion opinion() {

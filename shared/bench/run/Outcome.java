@@ -69,6 +69,11 @@ public record Outcome(
                 long waitedNanos) {
             this(invocations, oks, allMessages, serverMessages, busiestNodeMessages, waitedNanos, Map.of());
         }
+
+        /** Returns the total size of the server messages as lines of JSON, or 0 if the judge did not carry them. */
+        public long serverBytes() {
+            return serverMessagesByType instanceof ServerMessages counted ? counted.bytes() : 0;
+        }
     }
 
     public Verdict verdict() {

@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalDouble;
+import java.util.OptionalInt;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -199,7 +200,12 @@ public final class Engine {
      * @throws NodeEnded if the sender floods the network
      */
     public void send(Envelope envelope) {
-        network.send(envelope);
+        send(envelope, OptionalInt.empty());
+    }
+
+    /** @param writtenBytes the length of the line with its line feed, if a process wrote the message */
+    public void send(Envelope envelope, OptionalInt writtenBytes) {
+        network.send(envelope, writtenBytes);
         limits.checkMessages(envelope, network.traffic().of(envelope.src()));
     }
 

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.function.ObjLongConsumer;
 import node.Loop;
 import sim.event.Recorder;
@@ -70,9 +71,9 @@ public final class Network {
         interceptors.remove(interceptor);
     }
 
-    void send(Envelope unsent) {
+    void send(Envelope unsent, OptionalInt writtenBytes) {
         var envelope = new Envelope(unsent.message(), traffic.all());
-        traffic.sent(envelope);
+        traffic.sent(envelope, writtenBytes);
         if (growth != null) {
             growth.count(envelope, loop.nanoTime());
         }

@@ -1,6 +1,7 @@
 package sim.engine;
 
 import java.util.Optional;
+import java.util.OptionalInt;
 import node.Message;
 import sim.service.Service;
 
@@ -13,7 +14,7 @@ record ServiceHost(Engine engine, String id, Service service) implements Endpoin
         Optional<Message> reply = service.answer(request);
         engine.recorder().served(id, () -> service.stateAfter(request.body()));
         if (reply.isPresent()) {
-            engine.network().send(Envelope.seal(reply.get()));
+            engine.network().send(Envelope.seal(reply.get()), OptionalInt.empty());
         } else {
             String text = request.src() + " sent " + id + " a request of the unsupported type \"" + request.type()
                     + "\" and will get no reply";

@@ -3,6 +3,7 @@ package sim.engine;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import sim.service.Services;
 
 /** How many messages were sent, by whom. Lost ones count: they were paid for. */
@@ -23,16 +24,18 @@ public final class Traffic {
     private final ErrorReplies errors = new ErrorReplies();
     private long all;
     private long servers;
+    private long serverBytes;
     private long services;
     private long lost;
     private boolean anyArrived;
 
-    void sent(Envelope envelope) {
+    void sent(Envelope envelope, OptionalInt writtenBytes) {
         all++;
         var sender = share(envelope.src());
         sender.sent++;
         if (envelope.involvesClient()) return;
         servers++;
+        serverBytes += writtenBytes.isPresent() ? writtenBytes.getAsInt() : WireSize.of(envelope.message());
         String type = envelope.message().type();
         serversByType.merge(type, 1L, Long::sum);
         if (type.equals("error")) {
@@ -69,6 +72,11 @@ public final class Traffic {
     /** Messages with no client at either end; a service counts as a server. */
     public long servers() {
         return servers;
+    }
+
+    /** Returns the total size of the {@link #servers} messages. */
+    public long serverBytes() {
+        return serverBytes;
     }
 
     /** Returns the {@link #servers} messages by type. */

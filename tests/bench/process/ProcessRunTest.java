@@ -226,6 +226,17 @@ class ProcessRunTest {
     }
 
     @Test
+    void serverBytesAreThoseThatTheProcessesWrite() throws IOException {
+        Path copy = folder.resolve("written");
+        String chatter = "send n1 ' \"type\" : \"caf\u00e9\" ' | tee -a '" + copy + "'; ";
+
+        var outcome =
+                run(Script.onEcho(folder, chatter + Script.ECHO), "--node-count 2 --concurrency 1 --time-limit 0.1");
+
+        assertEquals(Files.size(copy), outcome.stats().serverBytes());
+    }
+
+    @Test
     void aNodeThatDoesNotReadHoldsUpNobody() throws IOException {
         var deaf = "reply init_ok; [ $me = n1 ] && exec sleep 1000";
         var talks = "send n1 \"\\\"text\\\":\\\"$(printf %0100000d 0)\\\"\"; ".repeat(4) + Script.ECHO;
