@@ -103,6 +103,13 @@
             <version>3.3.0</version>
         </dependency>
 
+        <!-- score -->
+        <dependency>
+            <groupId>org.apache.commons</groupId>
+            <artifactId>commons-statistics-distribution</artifactId>
+            <version>1.3</version>
+        </dependency>
+
         <!-- dist -->
         <dependency>
             <groupId>org.apache.commons</groupId>

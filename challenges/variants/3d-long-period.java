@@ -12,7 +12,7 @@
 //MAIN PatientNode
 
 // idea: Hardened star, 480 ms batch interval
-// source: the lower bound for a hub, in shared/tools/score/Bound.java
+// source: the lower bound for a hub, in shared/score/Bound.java
 // passes: 3d
 // survives: partition, one-way, link, loss, duplication, reordering, spike, slow, pause, clock
 

@@ -6,6 +6,7 @@
 //DEPS org.jline:jline-terminal:4.6.0
 //DEPS org.jline:jline-terminal-ffm:4.6.0
 //DEPS org.apache.commons:commons-compress:1.28.0
+//DEPS org.apache.commons:commons-statistics-distribution:1.3
 //DEPS org.webjars.npm:uplot:1.6.30
 //DEPS ../../.jbang/location.jar
 //SOURCES ../../shared/node/*.${part.Core:java}
@@ -19,7 +20,7 @@
 //SOURCES ../../shared/tools/gallery/*.${part.Core:java}
 //SOURCES ../../shared/tools/measure/**.${part.Core:java}
 //SOURCES ../../shared/tools/notebook/*.${part.Core:java}
-//SOURCES ../../shared/tools/score/*.${part.Core:java}
+//SOURCES ../../shared/score/*.${part.Core:java}
 //SOURCES ../../shared/tools/soak/*.${part.Core:java}
 
 // The kernel, the simulator, the judge and its clients: everything below the command line.

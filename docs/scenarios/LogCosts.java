@@ -4,12 +4,13 @@ import bench.check.CheckRequest;
 import bench.check.Checks;
 import bench.check.SeedChoice;
 import bench.check.Subject;
-import bench.report.Cost;
 import bench.run.Stage;
 import bench.run.Trial;
 import bench.source.SourceProblem;
 import java.util.List;
-import java.util.Locale;
+import java.util.Map;
+import score.Figure;
+import score.Samples;
 
 /** Measures the availability of chapter 5c's logs. The chapter describes the method. */
 final class LogCosts {
@@ -31,8 +32,8 @@ final class LogCosts {
         Trial trial = Stage.find("5c").orElseThrow().runs().getFirst().with(PARTITIONS);
         var request =
                 CheckRequest.exactly(Subject.simulated(Costs.file(name)), List.of(trial), new SeedChoice.First(SEEDS));
-        Cost cost = Cost.of(Checks.run(request).measured());
-        return String.format(
-                Locale.ROOT, "|%s |%.1f |%.0f |%.0f", design, 100 * cost.okFraction(), cost.ops(), cost.worstLagMs());
+        Map<Figure, Double> figures = Samples.of(Checks.run(request).measured()).figures();
+        return "|%s |%s |%s |%s"
+                .formatted(design, Figure.OK.cell(figures), Figure.OPS.cell(figures), Figure.LAG.cell(figures));
     }
 }

@@ -12,6 +12,7 @@ import java.util.Map;
 import org.jsoup.nodes.DataNode;
 import org.jsoup.nodes.Document;
 import org.jsoup.nodes.Element;
+import score.Figure;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -74,9 +75,9 @@ final class EmbeddedScenarios {
     /** Gives each column of a slider's table the stage's limit, if it has one. */
     private static void addLimits(Document page, JsonNode limits) {
         Map<String, String> namesByHeading = Map.of(
-                Figure.SERVERS.heading(), "serverMessagesPerOp",
-                Figure.P50.heading(), "medianMillis",
-                Figure.MAX.heading(), "maxMillis");
+                Figure.SERVERS.label(), "serverMessagesPerOp",
+                Figure.P50.label(), "medianMillis",
+                Figure.MAX.label(), "maxMillis");
         for (Element heading : page.select(".knob-runs th")) {
             JsonNode limit = limits.path(namesByHeading.getOrDefault(heading.text(), ""));
             if (limit.isNumber()) {

@@ -10,12 +10,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import score.Figure;
 
 /**
  * The metrics table of a chapter. It has a row for each design in the chapter's {@code :compare:} attribute, and a
  * column for each key in {@code :columns:}, which names the trade-offs that the chapter's text discusses.
  * An attribute such as {@code :wrong-in-turn: half a transaction} says what is wrong with that design, where its score
- * has no anomaly, or another one than the chapter teaches.
+ * has no anomaly, or another one than the chapter teaches. {@code score} reads it, so measure the stage after a change.
  */
 final class FigureTable {
     private static final Pattern IDEA = Pattern.compile("^// idea: (.+)$", Pattern.MULTILINE);
@@ -35,7 +36,7 @@ final class FigureTable {
         this.compared = compared;
         this.chapter = chapter;
         List<String> chosen = StageScores.wordsOf("columns", chapter);
-        List<String> keys = chosen.isEmpty() ? List.of(Figure.SERVERS.key()) : chosen;
+        List<String> keys = chosen.isEmpty() ? List.of(Figure.SERVERS.word()) : chosen;
         if (!COLUMNS.keySet().containsAll(keys)) {
             throw new BrokenBook(List.of("challenges/" + compared.stage() + ".adoc: :columns: is " + keys
                     + ". Choose the table's columns from " + String.join(", ", COLUMNS.keySet()) + "."));
@@ -46,8 +47,9 @@ final class FigureTable {
     private static Map<String, Column> columnsByKey() {
         var columns = new LinkedHashMap<String, Column>();
         for (Figure figure : Figure.values()) {
-            columns.put(figure.key(), new Column(figure.heading(), true, score -> score.formatted(figure)));
+            columns.put(figure.word(), new Column(figure.label(), true, score -> score.formatted(figure)));
         }
+        columns.put("lines", new Column("lines of code", true, score -> String.valueOf(score.codeLines())));
         columns.put("durability", new Column("a write survives a crash", false, FigureTable::durability));
         columns.put("faults", new Column("faults that break it", false, FigureTable::faults));
         return columns;
@@ -99,19 +101,8 @@ final class FigureTable {
                 .map(idea -> idea.group(1).replace("|", "\\|"));
     }
 
-    /** A design is wrong if any run shows a bug in it, even if the runs that were measured all pass. */
-    private String verdict(Score score) {
-        List<String> flaw = StageScores.wordsOf("wrong-" + score.name(), chapter);
-        if (!flaw.isEmpty()) {
-            return "_wrong_ (" + String.join(" ", flaw) + ")";
-        }
-        if (score.problem().isEmpty()) {
-            return score.verdict();
-        }
-        return switch (score.anomaly()) {
-            case "too slow", "too many messages", "unavailable", "wrong final read" -> "_" + score.anomaly() + "_";
-            default -> "_wrong_ (" + score.anomaly() + ")";
-        };
+    private static String verdict(Score score) {
+        return score.isCorrect() ? score.verdictCell() : score.verdictCell().replaceFirst("^[^(]*[^( ]", "_$0_");
     }
 
     private static String durability(Score score) {

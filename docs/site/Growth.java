@@ -4,12 +4,14 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.stream.Stream;
+import score.Figure;
+import score.RunOption;
 import site.Chart.Point;
 import tools.jackson.databind.JsonNode;
 
-/** Shows how the cost of one or two solutions grows with the number of nodes, the rate or the network's latency. */
+/** Shows how the cost of one or two solutions grows with an option of the run. */
 public final class Growth implements RunPicture {
-    private static final String MESSAGES = "server messages per operation";
+    private static final String MESSAGES = Figure.SERVERS.label();
 
     private final List<JsonNode> sweeps;
 
@@ -21,12 +23,14 @@ public final class Growth implements RunPicture {
         }
     }
 
+    private RunOption option() {
+        return RunOption.named(sweeps.getFirst().get("dimension").stringValue())
+                .orElseThrow(
+                        () -> new BrokenBook(List.of("a :growth: plot shows an option of the run, not a constant")));
+    }
+
     private String dimension() {
-        return switch (sweeps.getFirst().get("dimension").stringValue()) {
-            case "rate" -> "operations per second";
-            case "latency" -> "network latency (ms)";
-            default -> "nodes";
-        };
+        return option().label();
     }
 
     /** Returns the points that a logarithmic scale can show. */
@@ -41,6 +45,37 @@ public final class Growth implements RunPicture {
 
     @Override
     public String svg() {
+        return option() == RunOption.TIME_LIMIT ? bytesAndMessages() : messages();
+    }
+
+    /** A longer run gives the nodes more state, which shows in the size of messages and not in their number. */
+    private String bytesAndMessages() {
+        var lines = new LinkedHashMap<String, List<Point>>();
+        for (JsonNode sweep : sweeps) {
+            String colour = lines.isEmpty() ? "--link" : "--ink";
+            String name = sweeps.size() == 1 ? "" : sweep.get("answer").stringValue() + " ";
+            lines.put(name + "bytes", relative(points(sweep, "/cost/server_bytes_per_op", colour)));
+            lines.put(name + "messages", relative(points(sweep, "/cost/server_msgs_per_op/mean", colour)));
+        }
+        lines.values().removeIf(List::isEmpty);
+        List<Point> all = lines.values().stream().flatMap(List::stream).toList();
+        var chart = new Chart(
+                "Server bytes and messages per operation against " + dimension(),
+                Chart.Axis.logarithmic(dimension(), all.stream().mapToDouble(Point::x)),
+                Chart.Axis.logarithmic(
+                        "cost per operation, as a multiple of the shortest run",
+                        all.stream().mapToDouble(Point::y)));
+        lines.forEach((name, line) -> chart.line(name, 1.2, line));
+        return chart.svg();
+    }
+
+    private static List<Point> relative(List<Point> line) {
+        return line.stream()
+                .map(point -> new Point(point.x(), point.y() / line.getFirst().y(), point.colour()))
+                .toList();
+    }
+
+    private String messages() {
         var lines = new LinkedHashMap<String, List<Point>>();
         for (JsonNode sweep : sweeps) {
             List<Point> line = points(sweep, "/cost/server_msgs_per_op/mean", lines.isEmpty() ? "--link" : "--ink");
@@ -72,18 +107,18 @@ public final class Growth implements RunPicture {
             }
         }
         return RunPicture.table(
-                List.of("solution", dimension(), "verdict", MESSAGES, "max latency or lag (ms)"), rows.stream());
+                List.of("solution", dimension(), "verdict", MESSAGES, Figure.BYTES.label(), "max latency or lag (ms)"),
+                rows.stream());
     }
 
     private static List<String> cells(String solution, JsonNode row) {
-        JsonNode lag = row.at("/cost/worst_lag_ms");
-        JsonNode slowest = lag.isNumber() ? lag : row.at("/cost/stable_latency_ms/max");
-        String problem = row.get("problem").stringValue();
+        Score score = Score.of(row);
         return List.of(
                 solution,
                 row.get("value").asString(),
-                row.get("verdict").stringValue() + (problem.isEmpty() ? "" : " (" + problem + ")"),
-                Figure.SERVERS.format(row.at("/cost/server_msgs_per_op/mean").asDouble()),
-                slowest.isNumber() ? Figure.MAX.format(slowest.asDouble()) : "");
+                score.verdictCell(),
+                score.formatted(Figure.SERVERS),
+                score.formatted(Figure.BYTES),
+                score.formatted(score.figures().containsKey(Figure.LAG) ? Figure.LAG : Figure.MAX));
     }
 }

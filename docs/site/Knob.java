@@ -8,8 +8,8 @@ import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import tools.score.Constant;
-import tools.score.TunedNode;
+import score.Constant;
+import score.TunedNode;
 
 /**
  * A duration in a node's code that a chapter lets the reader vary. The chapter's header declares it:

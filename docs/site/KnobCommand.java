@@ -6,7 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import tools.score.TunedNode;
+import score.TunedNode;
 
 /** {@code book --knob}: repeats one run of a chapter's {@link Knob}, or makes all of them and writes their table. */
 public final class KnobCommand {

@@ -9,8 +9,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.SequencedMap;
 import java.util.stream.Collectors;
+import score.Figure;
+import score.TunedNode;
 import tools.jackson.databind.JsonNode;
-import tools.score.TunedNode;
 
 /**
  * The result of {@code check} at one position of a {@link Knob}.
@@ -52,7 +53,7 @@ record KnobRun(SequencedMap<String, String> figures, String verdict) {
 
     private void add(Figure figure, JsonNode value) {
         if (value.isNumber()) {
-            figures.put(figure.heading(), figure.format(value.doubleValue()));
+            figures.put(figure.label(), figure.format(value.doubleValue()));
         }
     }
 

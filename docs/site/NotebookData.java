@@ -8,6 +8,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jsoup.nodes.Document;
 import org.jsoup.nodes.Element;
+import score.Figure;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -86,7 +87,7 @@ final class NotebookData {
     /** Returns nothing if no design sends messages, as in a stage with one node. */
     private Optional<Element> tradeOffs() {
         List<JsonNode> measured = rows.stream()
-                .filter(row -> Figure.SERVERS.read(row).isPresent())
+                .filter(row -> Figure.in(row.path("cost")).containsKey(Figure.SERVERS))
                 .toList();
         List<Score> scores = measured.stream().map(Score::of).toList();
         if (scores.stream().allMatch(score -> score.figures().get(Figure.SERVERS) == 0)) {
@@ -118,7 +119,7 @@ final class NotebookData {
         var section = new Element("div").addClass("sect1");
         section.appendElement("h2").id("code-of-each-version").text("The code of each version");
         Element list = section.appendElement("div").addClass("ulist").appendElement("ul");
-        for (JsonNode row : rows) {
+        for (JsonNode row : rows.subList(1, rows.size())) {
             Optional<Path> node = files.find(Path.of(""), row.at("/origin/file").asString(""));
             if (node.filter(LearnerFiles::isJava).isPresent()) {
                 Element item = list.appendElement("li").text(row.path("name").asString(""));

@@ -16,6 +16,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import score.Figure;
 
 /**
  * Supplies the numbers that pages refer to as AsciiDoc attributes, so that no page holds a typed-in measurement.
@@ -110,8 +111,9 @@ public final class Numbers {
         }
         StageScores.read(root, stage).ifPresent(measured -> {
             for (Score score : measured.scores()) {
+                numbers.put(score.name() + "-lines", String.valueOf(score.codeLines()));
                 for (Figure figure : score.figures().keySet()) {
-                    numbers.put(score.name() + "-" + figure.key(), score.formatted(figure));
+                    numbers.put(score.name() + "-" + figure.word(), score.formatted(figure));
                 }
             }
             if (measured.bound() > 0) {

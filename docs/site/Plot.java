@@ -1,5 +1,6 @@
 package site;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonValue;
 import java.util.Comparator;
 import java.util.List;
@@ -8,12 +9,15 @@ import java.util.function.IntFunction;
 import java.util.function.IntPredicate;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
+import score.Figure;
+import score.Front;
+import score.Samples;
 
 /** Answers to a stage by what they cost and how long they take; the table has the same figures for who cannot see it. */
 public final class Plot {
     private static final double LEAST_MILLIS = 1;
     private static final double LEAST_MESSAGES = 0.001;
-    private static final String MESSAGES = "server messages per operation";
+    private static final String MESSAGES = Figure.SERVERS.label();
 
     /** What an answer is to the reader, which its colour tells. */
     private enum Kind {
@@ -34,7 +38,14 @@ public final class Plot {
      * @param offScale a remark for the name if the solution sends fewer messages than the axis can show; else empty
      */
     private record Answer(
-            String name, Kind kind, double millis, double most95, double slowest, double messages, String offScale) {
+            String name,
+            Kind kind,
+            double millis,
+            double most95,
+            double slowest,
+            double messages,
+            String offScale,
+            @JsonIgnore Samples samples) {
         boolean isTimed() {
             return millis > 0;
         }
@@ -47,11 +58,8 @@ public final class Plot {
             return kind == Kind.OURS;
         }
 
-        boolean isBeatenBy(Answer other) {
-            return other.isRight()
-                    && other.millis <= millis
-                    && other.messages <= messages
-                    && (other.millis < millis || other.messages < messages);
+        boolean isBeatenBy(Answer other, Figure time) {
+            return other.isRight() && Front.beats(other.samples, samples, List.of(Figure.SERVERS, time));
         }
     }
 
@@ -92,7 +100,8 @@ public final class Plot {
                 Math.max(LEAST_MILLIS, figures.getOrDefault(Figure.P95, 0d)),
                 Math.max(LEAST_MILLIS, figures.getOrDefault(Figure.MAX, 0d)),
                 Math.max(LEAST_MESSAGES, figures.get(Figure.SERVERS)),
-                offScale(figures.get(Figure.SERVERS)));
+                offScale(figures.get(Figure.SERVERS)),
+                score.samples());
     }
 
     private static String offScale(double messages) {
@@ -123,7 +132,9 @@ public final class Plot {
                 Chart.Axis.logarithmic(time + " (ms)", timed.stream().mapToDouble(Answer::millis)),
                 Chart.Axis.logarithmic(MESSAGES, timed.stream().mapToDouble(Answer::messages)));
         var front = timed.stream()
-                .filter(answer -> answer.isRight() && timed.stream().noneMatch(answer::isBeatenBy))
+                .filter(answer -> answer.isRight()
+                        && timed.stream()
+                                .noneMatch(other -> answer.isBeatenBy(other, isOfLogs ? Figure.LAG : Figure.P50)))
                 .sorted(Comparator.comparingDouble(Answer::millis).reversed())
                 .toList();
         chart.add("geom: 'step', mapping: {x: 'millis', y: 'messages'}, color: '--link', linetype: 'dashed'", front);

@@ -1,8 +1,11 @@
 package site;
 
-import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
+import score.Figure;
+import score.Row;
+import score.Samples;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -11,6 +14,7 @@ import tools.jackson.databind.JsonNode;
  * @param name {@link #ANSWER} for the stage's own solution; otherwise the variant's name without the stage
  * @param verdict {@code pass}, {@code fail} or {@code vacuous}
  * @param problem the anomaly that it fails with or is warned about; empty if there is none
+ * @param flaw as in {@link Row}
  * @param failedUnder the faults that break it
  * @param durability the crashes that an acknowledged write survives; empty if that was not measured
  */
@@ -18,7 +22,10 @@ public record Score(
         String name,
         String verdict,
         String problem,
+        String flaw,
         Map<Figure, Double> figures,
+        Samples samples,
+        long codeLines,
         List<String> failedUnder,
         String durability) {
     /** The name by which pages refer to the stage's own solution, as in {@code {answer-servers}}. */
@@ -26,17 +33,23 @@ public record Score(
 
     /** @param row a row of {@code score --json} */
     static Score of(JsonNode row) {
-        var figures = new EnumMap<Figure, Double>(Figure.class);
-        for (Figure figure : Figure.values()) {
-            figure.read(row).ifPresent(value -> figures.put(figure, value));
-        }
         return new Score(
                 nameOf(row.path("name").asString("")),
                 row.path("verdict").asString(""),
                 row.path("problem").asString(""),
-                figures,
+                row.path("flaw").asString(""),
+                Figure.in(row.path("cost")),
+                samples(row.at("/origin/by_seed")),
+                row.path("code_lines").asLong(0),
                 row.path("failed_under").valueStream().map(JsonNode::asString).toList(),
                 row.path("durability").asString(""));
+    }
+
+    private static Samples samples(JsonNode bySeed) {
+        var byKey = new TreeMap<String, List<Double>>();
+        bySeed.forEachEntry((key, values) -> byKey.put(
+                key, values.valueStream().map(value -> value.asDouble(0)).toList()));
+        return new Samples(byKey);
     }
 
     /** Returns {@code tree4} for {@code 3d-tree4}, and {@link #ANSWER} for {@code 3d}. */
@@ -55,12 +68,11 @@ public record Score(
 
     /** Returns whether it passes with no warning and no known bug. */
     boolean isCorrect() {
-        return passes() && problem.isEmpty();
+        return passes() && problem.isEmpty() && flaw.isEmpty();
     }
 
-    /** Returns the name of its problem, without the words on which runs showed it. */
-    String anomaly() {
-        return problem.replaceAll("^warned: | in another run$| within \\d+ seeds$", "");
+    String verdictCell() {
+        return Row.verdictCell(verdict, problem, flaw);
     }
 
     /** Returns whether a node's failure ended the measured runs, so that their figures cannot be compared. */
@@ -75,6 +87,6 @@ public record Score(
 
     /** Returns the rounded figure, or an empty string if the workload does not have it. */
     String formatted(Figure figure) {
-        return figures.containsKey(figure) ? figure.format(figures.get(figure)) : "";
+        return figure.cell(figures);
     }
 }

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import score.Figure;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -45,7 +46,7 @@ public record StageScores(String stage, String arguments, int seeds, double boun
             throw unreadable(file, stage, e.getOriginalMessage());
         }
         JsonNode rows = document.at("/stages/0/rows");
-        if (Figure.SERVERS.read(rows.path(0)).isEmpty()) {
+        if (!Figure.in(rows.at("/0/cost")).containsKey(Figure.SERVERS)) {
             throw unreadable(file, stage, "it has no message counts");
         }
         return Optional.of(new StageScores(

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.OptionalDouble;
 import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
+import score.Figure;
 import site.Chart.Point;
 import tools.jackson.databind.JsonNode;
 
@@ -25,7 +26,7 @@ final class SweepPlot {
     /** @param limit the name of the figure's limit in the sweep; empty if no stage limits it */
     private record Series(Figure figure, String name, String limit) {}
 
-    /** Returns a plot of messages and, if the workload has latency or lag, a plot of that. */
+    /** Returns plots of messages and bytes and, if the workload has latency or lag, a plot of that. */
     List<String> svgs() {
         var plots = new ArrayList<String>();
         List<Series> times = Stream.of(
@@ -36,7 +37,11 @@ final class SweepPlot {
                 .toList();
         var messages = new Series(Figure.SERVERS, "messages", "server_messages_per_op");
         if (hasLine(messages)) {
-            plots.add(svg(Figure.SERVERS.heading(), List.of(messages)));
+            plots.add(svg(Figure.SERVERS.label(), List.of(messages)));
+        }
+        var bytes = new Series(Figure.BYTES, "bytes", "");
+        if (hasLine(bytes)) {
+            plots.add(svg(Figure.BYTES.label(), List.of(bytes)));
         }
         if (!times.isEmpty()) {
             plots.add(svg(times.getFirst().figure() == Figure.LAG ? "lag (ms)" : "latency (ms)", times));
@@ -101,10 +106,12 @@ final class SweepPlot {
     private List<Point> points(Series series) {
         var points = new ArrayList<Point>();
         for (JsonNode row : sweep.path("rows")) {
-            String colour = Score.of(row).isCorrect() ? "--link" : "--fault";
-            series.figure()
-                    .read(row)
-                    .ifPresent(y -> points.add(new Point(row.path("value").asDouble(0), y, colour)));
+            Score score = Score.of(row);
+            if (score.figures().containsKey(series.figure())) {
+                String colour = score.isCorrect() ? "--link" : "--fault";
+                points.add(
+                        new Point(row.path("value").asDouble(0), score.figures().get(series.figure()), colour));
+            }
         }
         return points;
     }

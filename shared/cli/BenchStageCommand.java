@@ -24,11 +24,11 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
+import score.Capacity;
+import score.Entrant;
 import tools.measure.LongLog;
 import tools.measure.kit.Grid;
 import tools.measure.kit.LiveTable;
-import tools.score.Capacity;
-import tools.score.Entrant;
 
 /** Measures what a stage's answers serve as processes, beside each other. */
 @Command(

@@ -17,12 +17,13 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParseResult;
+import score.Entrant;
+import score.Entrants;
+import score.Runs;
+import score.Scoring;
+import score.SweepArgument;
 import tools.notebook.Notebook;
-import tools.score.Entrant;
-import tools.score.Entrants;
-import tools.score.Runs;
-import tools.score.Scoring;
-import tools.score.SweepArgument;
+import workshop.KeptVersion;
 import workshop.Workspace;
 import workshop.exercise.Catalog;
 
@@ -68,9 +69,9 @@ final class ScoreCommand extends Verb {
             names = "--sweep",
             paramLabel = "NAME[=VALUES]",
             split = ",",
-            description = "Vary a constant in a copy of the node, or the run's rate, nodes or latency. Give values"
-                    + " (INTERVAL=100,250ms,1s), a range in steps of 1, 2, 5 (nodes=2..50), or only a constant's"
-                    + " name, for six values around its present one.")
+            description = "Vary a constant in a copy of the node, or the run's rate, nodes, latency or time-limit."
+                    + " Give values (INTERVAL=100,250ms,1s), a range in steps of 1, 2, 5 (nodes=2..50), or only a"
+                    + " constant's name, for six values around its present one.")
     private List<String> swept = List.of();
 
     @Option(
@@ -88,7 +89,8 @@ final class ScoreCommand extends Verb {
     @Option(
             names = "--seeds",
             paramLabel = "N",
-            description = "Seeds per run. Default: 3, or " + FULL_SEEDS + " for whole stages without --quick.")
+            description = "Seeds per run. Default: 3, or " + FULL_SEEDS + " for whole stages without --quick."
+                    + " By default, a comparison adds seeds, up to 40, while it cannot tell.")
     private Integer givenSeeds;
 
     @Option(
@@ -173,16 +175,24 @@ final class ScoreCommand extends Verb {
             return;
         }
         Optional<Workspace> workspace = findWorkspace();
-        var finder = new Entrants(Repository.root(), workspace);
+        var finder = new Entrants(
+                Repository.root(), workspace.map(ScoreCommand::keptVersions).orElse(List.of()));
         List<Entrant> entrants = compared.isEmpty() ? finder.listed(words) : finder.compared(compared, words);
         files.open(Stamp.of(spec), entrants.stream().map(Entrant::file).toList());
         var session = new ScoreSession(scoring(false), builder, runs, files, out());
         if (swept.isEmpty()) {
-            session.compare(entrants);
+            session.compare(entrants, givenSeeds == null);
         } else {
             session.sweep(
                     entrants, SweepArgument.parse(swept), workspace.map(found -> new Notebook(found, out(), err())));
         }
+    }
+
+    private static List<Entrant> keptVersions(Workspace workspace) {
+        return workspace.catalog().exercises().stream()
+                .flatMap(exercise -> KeptVersion.allOf(workspace, exercise).stream()
+                        .map(version -> Entrant.ofUser(version.name(), exercise.stage(), version.file())))
+                .toList();
     }
 
     private void requireCompatibleOptions(List<String> words, boolean namesOnlyStages) {

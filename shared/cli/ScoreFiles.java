@@ -8,8 +8,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.function.BiConsumer;
 import picocli.CommandLine.Option;
-import tools.score.Markup;
-import tools.score.Paper;
+import score.Markup;
+import score.Paper;
 
 /** The files that {@code score} writes its results to. */
 final class ScoreFiles {

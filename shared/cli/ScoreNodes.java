@@ -9,8 +9,8 @@ import bench.source.SourceProblem;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import tools.score.Entrant;
-import tools.score.NodeBuilder;
+import score.Entrant;
+import score.NodeBuilder;
 
 /**
  * Builds nodes as {@code check} does: for the simulator, unless they are programs or have threads of their own.

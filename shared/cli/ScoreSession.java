@@ -4,40 +4,33 @@ import bench.check.Subject;
 import bench.run.Stage;
 import bench.source.SourceProblem;
 import bench.support.Repository;
-import bench.support.UserError;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Consumer;
+import java.util.SequencedMap;
 import java.util.stream.Collectors;
+import score.Comparisons;
+import score.Contest;
+import score.Deltas;
+import score.Entrant;
+import score.Front;
+import score.Markup;
+import score.NodeBuilder;
+import score.Paper;
+import score.Row;
+import score.Runs;
+import score.Scores;
+import score.Scoring;
+import score.Sweep;
+import score.SweepArgument;
+import score.Sweeps;
 import tools.notebook.Notebook;
-import tools.score.Comparisons;
-import tools.score.ConstantSweep;
-import tools.score.Deltas;
-import tools.score.Entrant;
-import tools.score.Front;
-import tools.score.Markup;
-import tools.score.NodeBuilder;
-import tools.score.Paper;
-import tools.score.Row;
-import tools.score.Runs;
-import tools.score.Scores;
-import tools.score.Scoring;
-import tools.score.Sweep;
-import tools.score.SweepArgument;
-import tools.score.Sweeping;
-import tools.score.Sweeps;
 
 /** Measures and prints for {@code score}. If it is interrupted, it still prints and writes what is finished. */
 record ScoreSession(Scoring scoring, NodeBuilder builder, Runs runs, ScoreFiles files, PrintWriter out) {
-    /** One sweep that is ready to run. */
-    private interface PlannedSweep {
-        void measure(Consumer<Sweeps.OfAnswer> afterEachValue) throws SourceProblem;
-    }
-
     /** Scores each stage's solution with all its variants. */
     void scoreStages(List<Stage> stages) throws SourceProblem {
         var done = new ArrayList<Scores.OfStage>();
@@ -46,8 +39,7 @@ record ScoreSession(Scoring scoring, NodeBuilder builder, Runs runs, ScoreFiles 
                 var rows = new ArrayList<Row>();
                 try {
                     for (Entrant entrant : Entrant.of(stage, Repository.root())) {
-                        rows.add(scoring.measure(entrant, builder.build(entrant), runs)
-                                .with(entrant.name(), null));
+                        rows.add(scoring.measure(entrant, builder.build(entrant), runs));
                     }
                 } finally {
                     if (!rows.isEmpty()) {
@@ -69,14 +61,26 @@ record ScoreSession(Scoring scoring, NodeBuilder builder, Runs runs, ScoreFiles 
         return new Scores(scoring.seeds(), scoring.faultSeeds(), stages);
     }
 
-    /** Scores these nodes, and compares those that solve the same stage. */
-    void compare(List<Entrant> entrants) throws SourceProblem {
+    /**
+     * Scores these nodes, and compares those that solve the same stage.
+     *
+     * @param addsSeeds whether to run more seeds where the first ones cannot tell
+     */
+    void compare(List<Entrant> entrants, boolean addsSeeds) throws SourceProblem {
         Map<Entrant, Subject> subjects = build(entrants);
-        var rows = new LinkedHashMap<Stage, List<Row>>();
+        var rows = new LinkedHashMap<Stage, SequencedMap<Entrant, Row>>();
         try {
             for (Entrant entrant : subjects.keySet()) {
                 Row row = scoring.measure(entrant, subjects.get(entrant), runs);
-                rows.computeIfAbsent(entrant.stage(), _ -> new ArrayList<>()).add(row);
+                rows.computeIfAbsent(entrant.stage(), _ -> new LinkedHashMap<>())
+                        .put(entrant, row);
+            }
+            for (SequencedMap<Entrant, Row> ofStage : rows.values()) {
+                var contest = new Contest(scoring, subjects::get, runs, ofStage);
+                if (addsSeeds) {
+                    contest.settleFigures();
+                }
+                contest.settleFaults();
             }
         } finally {
             if (!rows.isEmpty()) {
@@ -96,9 +100,10 @@ record ScoreSession(Scoring scoring, NodeBuilder builder, Runs runs, ScoreFiles 
         return subjects;
     }
 
-    private Paper comparisons(Map<Stage, List<Row>> rows) {
+    private Paper comparisons(Map<Stage, SequencedMap<Entrant, Row>> rows) {
         List<Scores.OfStage> stages = rows.entrySet().stream()
-                .map(entry -> Scores.OfStage.of(entry.getKey(), Front.mark(entry.getValue())))
+                .map(entry -> Scores.OfStage.of(
+                        entry.getKey(), Front.mark(List.copyOf(entry.getValue().values()))))
                 .toList();
         List<Row> first = stages.getFirst().rows();
         boolean isPair = stages.size() == 1 && first.size() == 2;
@@ -109,14 +114,17 @@ record ScoreSession(Scoring scoring, NodeBuilder builder, Runs runs, ScoreFiles 
     /** @param notebook stores the sweeps of constants in its workspace's files */
     void sweep(List<Entrant> entrants, List<SweepArgument> arguments, Optional<Notebook> notebook)
             throws SourceProblem {
-        List<PlannedSweep> plan = plan(build(entrants), arguments);
+        var plan = new ArrayList<Sweep>(); // An impossible sweep is refused before the first one runs.
+        build(entrants)
+                .forEach((entrant, subject) ->
+                        arguments.forEach(argument -> plan.add(new Sweep(entrant, subject, argument))));
         var done = new ArrayList<Sweeps.OfAnswer>();
         var sweeps = new Sweeps(scoring.seeds(), done);
         try {
-            for (PlannedSweep planned : plan) {
+            for (Sweep planned : plan) {
                 var soFar = new ArrayList<Sweeps.OfAnswer>();
                 try {
-                    planned.measure(soFar::add);
+                    planned.measure(builder, scoring.seeds(), runs, soFar::add);
                 } finally {
                     if (!soFar.isEmpty()) {
                         done.add(soFar.getLast());
@@ -134,33 +142,6 @@ record ScoreSession(Scoring scoring, NodeBuilder builder, Runs runs, ScoreFiles 
         done.stream()
                 .collect(Collectors.groupingBy(Sweeps.OfAnswer::stage))
                 .forEach((stage, ofStage) -> files.keep(stage + "-sweep", new Sweeps(scoring.seeds(), ofStage)));
-    }
-
-    /** @throws UserError if any of the sweeps is impossible, before the first one runs */
-    private List<PlannedSweep> plan(Map<Entrant, Subject> subjects, List<SweepArgument> arguments) {
-        var plan = new ArrayList<PlannedSweep>();
-        subjects.forEach((entrant, subject) -> {
-            for (SweepArgument argument : arguments) {
-                if (argument.isOption()) {
-                    var sweeping = new Sweeping(entrant, subject, optionSweep(argument, entrant.stage()));
-                    plan.add(listener -> sweeping.measure(scoring.seeds(), runs, listener));
-                } else {
-                    ConstantSweep sweep = ConstantSweep.of(entrant, argument);
-                    plan.add(listener -> sweep.measure(builder, scoring.seeds(), runs, listener));
-                }
-            }
-        });
-        return plan;
-    }
-
-    private static Sweep optionSweep(SweepArgument argument, Stage stage) {
-        try {
-            Sweep sweep = Sweep.parse(argument.ranges()).getFirst();
-            sweep.steps(stage);
-            return sweep;
-        } catch (IllegalArgumentException e) {
-            throw new UserError(e.getMessage());
-        }
     }
 
     private void print(String blocks) {

@@ -1,5 +1,6 @@
 package workshop;
 
+import bench.source.Fingerprint;
 import bench.source.NodeSource;
 import bench.support.ExitCodes;
 import bench.support.Repository;

@@ -36,8 +36,8 @@ final class PublicNames {
             "check --search", "bench.report.SearchResult",
             "judge", "bench.report.JudgedHistory",
             "progress", "cli.ProgressCommand$Document",
-            "score", "tools.score.Scores",
-            "score --sweep", "tools.score.Sweeps");
+            "score", "score.Scores",
+            "score --sweep", "score.Sweeps");
 
     private final ApiList list = new ApiList();
 

@@ -69,19 +69,10 @@ class DependencyTest {
                 "bench.history",
                 "node"),
         GALLERY("tools.gallery", "bench..", "sim..", "node"),
-        SCORE(
-                "tools.score",
-                "tools.measure.kit",
-                "tools.gallery",
-                "workshop",
-                "workshop.exercise",
-                "workshop.judge",
-                "bench..",
-                "sim..",
-                "node"),
+        SCORE("score", "tools.measure.kit", "tools.gallery", "bench..", "sim..", "node"),
         NOTEBOOK(
                 "tools.notebook",
-                "tools.score",
+                "score",
                 "tools.measure.kit",
                 "workshop",
                 "workshop.exercise",
@@ -286,11 +277,11 @@ class DependencyTest {
         PLAY("play", "bench..", "sim..", "node"),
         EXERCISE("workshop.exercise", "bench.checker", "bench.support", "bench.report", "bench.run"),
         BROKER_JUDGE("brokercheck", "bench..", "sim..", "node"),
-        WORKSHOP("workshop", "workshop.judge", "workshop.exercise", "bench..", "sim..", "node"),
+        WORKSHOP("workshop", "score", "workshop.judge", "workshop.exercise", "bench..", "sim..", "node"),
         SOAK("tools.soak", "workshop", "workshop.exercise", "bench..", "sim..", "node"),
-        WORKSHOP_JUDGE("workshop.judge", "workshop.exercise", "bench..", "sim..", "node"),
-        WATCH("workshop.watch", "workshop", "workshop.exercise", "workshop.judge", "bench..", "sim..", "node"),
-        VERBS("cli", "workshop..", "play", "brokercheck", "tools..", "bench..", "sim..", "node"),
+        WORKSHOP_JUDGE("workshop.judge", "score", "workshop.exercise", "bench..", "sim..", "node"),
+        WATCH("workshop.watch", "score", "workshop", "workshop.exercise", "workshop.judge", "bench..", "sim..", "node"),
+        VERBS("cli", "score", "workshop..", "play", "brokercheck", "tools..", "bench..", "sim..", "node"),
         CATALOG("tools.catalog"),
         FORMAT("tools.format");
 
@@ -309,7 +300,16 @@ class DependencyTest {
                     + "tools\\.jackson\\.|com\\.fasterxml\\.jackson\\.annotation\\.");
 
     private static final DescribedPredicate<JavaClass> HAS_RULES = JavaClass.Predicates.resideInAnyPackage(
-                    "node..", "kv..", "sim..", "bench..", "cli..", "workshop..", "play..", "brokercheck..", "tools..")
+                    "node..",
+                    "kv..",
+                    "sim..",
+                    "bench..",
+                    "cli..",
+                    "score..",
+                    "workshop..",
+                    "play..",
+                    "brokercheck..",
+                    "tools..")
             .and(JavaClass.Predicates.resideOutsideOfPackages(
                     "tools.jackson..", "tools.lint", "tools.install", "tools.benchmark"));
 
@@ -373,7 +373,7 @@ class DependencyTest {
                 var target = dependency.getTargetClass().getBaseComponentType();
                 if (target.isPrimitive() || !NOT_OURS.test(target)) continue;
                 if (JDK_AND_JACKSON.matcher(target.getName()).lookingAt()) continue;
-                if (type.getName().equals("tools.dist.Zip")) continue;
+                if (List.of("tools.dist.Zip", "score.Evidence").contains(type.getName())) continue;
                 if (outermost(type).getName().equals("bench.run.Arguments")
                         && target.getName().startsWith("picocli.")) continue;
                 others.computeIfAbsent(type.getName(), name -> new ArrayList<>())

@@ -20,6 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import score.TunedNode;
 import site.Book;
 import site.BrokenBook;
 import site.Course;
@@ -31,7 +32,6 @@ import site.RecordedRun.Fault;
 import site.RecordedRun.Message;
 import testing.Matrix;
 import tools.jackson.databind.node.ObjectNode;
-import tools.score.TunedNode;
 
 /** A knob's table has the runs that its chapter declares, and its command repeats them. */
 class KnobTest {

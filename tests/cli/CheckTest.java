@@ -34,7 +34,7 @@ final class CheckTest {
     @Test
     void aLineTellsTheLag() {
         var line = Check.shortly("5a").lines().getLast();
-        assertTrue(line.matches("5a +pass .* worst lag \\d+ +\\d+\\.\\d"), line);
+        assertTrue(line.matches("5a +pass .* max lag \\d+ +\\d+\\.\\d"), line);
     }
 
     @Test

@@ -26,6 +26,7 @@ final class ScoreCommandTest {
         score --keep --compare 4,4-in-memory | leave out --compare
         score --sweep nodes=2..5             | name the stage
         score 1 --sweep rate=5..1            | 5 is more than 1
+        score 1 --sweep time-limit=0..5      | start at 1 or more
         score --compare 3b,4                 | 3b solves 3b and 4 solves 4
         score Missing.java                   | there is no file Missing.java
         score jbang                          | cannot tell which stage
@@ -44,7 +45,7 @@ final class ScoreCommandTest {
         var json = folder.resolve("scores.json");
         var markdown = folder.resolve("scores.md");
         var words = "score --compare 3b,3b-grid --seeds 1 --fault-seeds 1 --json " + json + " --markdown " + markdown;
-        Check.line(words).passesWith("3b-grid against 3b", "Added faults");
+        Check.line(words).passesWith("3b-grid against 3b", "Cannot tell from 1 seed", "Added faults");
         assertTrue(Files.readString(markdown).contains("## 3b-grid against 3b"));
         assertTrue(Json.MAPPER
                 .readTree(Files.readString(json))
@@ -58,7 +59,7 @@ final class ScoreCommandTest {
 
         Check.line("score --seeds 1 --fault-seeds 1 --quick 1", wrong)
                 .passesWith("Not compared, because the verdict on 1-test.java is fail")
-                .omits("  change");
+                .omits("Better");
     }
 
     @Test

@@ -26,6 +26,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import score.Change;
+import score.Figure;
+import score.Samples;
 import testing.Jvm;
 import workshop.judge.FailedSeed;
 import workshop.judge.Judgement;
@@ -58,6 +61,23 @@ class ProgressFileTest {
                 new ExerciseProgress(Optional.of(pass), 1, true, Optional.of("duplicated")),
                 workspace.progress().of("2"));
         assertEquals(exercise("2"), workspace.current());
+    }
+
+    @Test
+    void aPassFromBeforeBytesWereCountedIsStillABaseline() throws IOException {
+        Files.writeString(file, """
+            {"version": 1, "current": "2", "to_judge_again": [], "exercises": {
+              "2": {"pass": {"fingerprint": "ab", "figures": {"wait_ms": 2},
+                             "seeds": {"simulated": true, "figures": {"wait_ms": [2.0, 2.0, 2.0]}}},
+                    "hints_shown": 0, "solution_seen": false, "last_anomaly": null}}}
+            """);
+        List<Double> fours = List.of(4.0, 4.0, 4.0, 4.0);
+        var samples = new Samples(Map.of("wait_ms", fours, "server_bytes_per_op", fours));
+        Pass now = Pass.of("cd", new Judgement.Passed(List.of(), samples, true, List.of()));
+
+        assertEquals(
+                List.of(new Change(Figure.WAIT, 2, 4, 0, 3)),
+                now.changesSince(workspace.progress().of("2").pass().orElseThrow()));
     }
 
     @Test
@@ -139,7 +159,7 @@ class ProgressFileTest {
         Verifier verifier = (exercise, source) -> {
             judged.add(exercise.id());
             return exercise.id().equals("1")
-                    ? new Judgement.Passed(List.of(), Map.of(), true, List.of())
+                    ? new Judgement.Passed(List.of(), Samples.NONE, true, List.of())
                     : new Judgement.Failed(
                             new FailedSeed(Phase.OFFICIAL_RUNS, 1, false),
                             "",

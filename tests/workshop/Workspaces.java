@@ -1,5 +1,6 @@
 package workshop;
 
+import bench.source.Fingerprint;
 import bench.source.NodeSource;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -160,7 +160,7 @@ public record JudgedHistory(
                     stableLatencyMs.p95(),
                     stableLatencyMs.p99(),
                     stableLatencyMs.max());
-        if (worstLagMs != null) out.printf(Locale.ROOT, "    worst lag (ms): %.0f%n", worstLagMs);
+        if (worstLagMs != null) out.printf(Locale.ROOT, "    max lag (ms): %.0f%n", worstLagMs);
         if (vacuous != null && !verdict.equals("fail")) out.println("    inconclusive: " + vacuous);
         for (var remark : remarks) out.println("    " + remark);
         details.consistency(consistency, verdict.equals("pass")).forEach(out::println);

@@ -219,6 +219,6 @@ public final class Table {
                     latency.p95(),
                     latency.p99(),
                     latency.max());
-        return worstLagMs == null ? "" : String.format(Locale.ROOT, "worst lag %.0f", worstLagMs);
+        return worstLagMs == null ? "" : String.format(Locale.ROOT, "max lag %.0f", worstLagMs);
     }
 }

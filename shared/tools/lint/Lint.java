@@ -6,6 +6,7 @@
 //DEPS com.palantir.javaformat:palantir-java-format:2.103.0
 //DEPS me.tongfei:progressbar:0.10.2
 //DEPS org.apache.commons:commons-compress:1.28.0
+//DEPS org.apache.commons:commons-statistics-distribution:1.3
 //DEPS org.apache.ratis:ratis-server:3.3.0
 //DEPS org.apache.ratis:ratis-grpc:3.3.0
 //DEPS org.apache.ratis:ratis-metrics-default:3.3.0

@@ -10,7 +10,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import tools.score.Markup;
+import score.Markup;
 import workshop.TextFiles;
 
 /**

@@ -14,16 +14,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
+import score.Row;
+import score.Scores;
+import score.Scoring;
+import score.Sweeps;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.PropertyNamingStrategies;
 import tools.jackson.databind.json.JsonMapper;
-import tools.score.Row;
-import tools.score.Scores;
-import tools.score.Scoring;
-import tools.score.Sweeps;
 import workshop.TextFiles;
 
 /**
@@ -105,7 +104,11 @@ record Measurements(Path folder, Consumer<String> warnings) {
     /** A learner narrows down the best value in several sweeps, which belong in one table. */
     private static Sweeps.OfAnswer merged(Sweeps.OfAnswer earlier, Sweeps.OfAnswer later) {
         var byValue = new TreeMap<BigDecimal, Sweeps.Row>();
-        Stream.concat(earlier.rows().stream(), later.rows().stream()).forEach(row -> byValue.put(row.value(), row));
+        earlier.rows().forEach(row -> byValue.put(row.value(), row));
+        for (Sweeps.Row row : later.rows()) {
+            byValue.merge(
+                    row.value(), row, (old, fresh) -> fresh.strict() == null && old.strict() != null ? old : fresh);
+        }
         return new Sweeps.OfAnswer(
                 later.stage(), later.answer(), later.dimension(), later.constant(), List.copyOf(byValue.values()));
     }

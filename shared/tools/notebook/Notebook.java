@@ -2,6 +2,7 @@ package tools.notebook;
 
 import bench.report.Excerpt;
 import bench.run.Stage;
+import bench.source.Fingerprint;
 import bench.source.NodeSource;
 import bench.source.ScriptHeader;
 import bench.source.SourceProblem;
@@ -21,16 +22,16 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import node.Json;
-import tools.score.Entrant;
-import tools.score.Entrants;
-import tools.score.Markup;
-import tools.score.NodeBuilder;
-import tools.score.Origin;
-import tools.score.Row;
-import tools.score.Runs;
-import tools.score.Scoring;
-import tools.score.Sweeps;
-import workshop.Fingerprint;
+import score.Contest;
+import score.Entrant;
+import score.Entrants;
+import score.Markup;
+import score.NodeBuilder;
+import score.Origin;
+import score.Row;
+import score.Runs;
+import score.Scoring;
+import score.Sweeps;
 import workshop.KeptVersion;
 import workshop.Progress;
 import workshop.Status;
@@ -128,7 +129,7 @@ public final class Notebook {
                 leaveOut(version, e);
             }
         }
-        List<Row> versions = inOrder(fingerprints.keySet(), rows);
+        List<Row> versions = compared(fingerprints.keySet(), rows, builder, runs);
         if (versions.isEmpty()) {
             throw UserError.ofInput("stage " + stage.id() + " has no version to measure. Solve it in "
                     + workspace.file(exercise(stage)) + " first.");
@@ -139,6 +140,20 @@ public final class Notebook {
         boolean hasChanged =
                 new GeneratedPart(file, Markup.ASCIIDOC).write(text.opening(), text.measurements(), text.closing());
         print(file, hasChanged, " (" + (rows.size() - reused) + " measured, " + reused + " unchanged)");
+    }
+
+    private List<Row> compared(Set<Entrant> versions, Map<Entrant, Row> rows, NodeBuilder builder, Runs runs) {
+        var ordered = new LinkedHashMap<Entrant, Row>();
+        versions.stream().filter(rows::containsKey).forEach(version -> ordered.put(version, rows.get(version)));
+        var contest = new Contest(Scoring.QUICK, builder, runs, ordered);
+        try {
+            contest.settleFigures();
+            contest.settleFaults();
+        } catch (SourceProblem e) {
+            warn("a measured version can no longer run, so it gets no more seeds:\n" + e.getMessage());
+            exitCode = Math.max(exitCode, ExitCodes.FAIL);
+        }
+        return List.copyOf(ordered.values());
     }
 
     private static List<Row> inOrder(Set<Entrant> versions, Map<Entrant, Row> rows) {

@@ -6,13 +6,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import tools.score.Comparison;
-import tools.score.ConstantSweep;
-import tools.score.ConstantTable;
-import tools.score.Markup;
-import tools.score.Row;
-import tools.score.Scoring;
-import tools.score.Sweeps;
+import score.Comparison;
+import score.ConstantAxis;
+import score.Markup;
+import score.Row;
+import score.Scoring;
+import score.SweepTable;
+import score.Sweeps;
 import workshop.exercise.Exercise;
 
 /**
@@ -60,14 +60,15 @@ record StagePage(Path workspace, Exercise exercise, Row reference, List<Row> ver
     }
 
     String measurements() {
-        var comparison = new Comparison(versions, List.of(reference.with("reference", null)), MARKUP);
+        Row ours = reference.with("reference", reference.origin());
+        var comparison = new Comparison(versions, List.of(ours), MARKUP);
         var command = new ArrayList<>(List.of("./jbang", "score", stage().id()));
         versions.forEach(version -> command.add(version.origin().file()));
         var blocks = new ArrayList<>(List.of(
-                comparison.table("Measurements", StagePage::nameCell),
+                comparison.table("Measurements", row -> row == ours ? row.name() : link(row)),
                 comparison.notes(),
                 "// score:plot trade-offs\n",
-                MARKUP.paragraph(Comparison.method(Scoring.QUICK.seeds()) + " The run's options are `+"
+                MARKUP.paragraph(Comparison.method() + " The run's options are `+"
                         + stage().runs().getFirst().arguments() + "+`. To repeat it:"),
                 MARKUP.command(command),
                 comparison.changes().replaceAll("(?m)^== ", "=== ")));
@@ -76,21 +77,19 @@ record StagePage(Path workspace, Exercise exercise, Row reference, List<Row> ver
             blocks.add(sweep.text(MARKUP));
             blocks.add("// score:plot sweep " + i + "\n");
             blocks.add(MARKUP.paragraph(
-                    ConstantTable.method(sweep.constant().seeds()) + staleness(sweep) + " To repeat it:"));
+                    SweepTable.method(sweep.constant().seeds()) + staleness(sweep) + " To repeat it:"));
             blocks.add(MARKUP.command(commandOf(sweep)));
         }
         return Markup.join(blocks);
     }
 
-    private static String nameCell(Row row) {
-        return row.origin() == null
-                ? row.name()
-                : MARKUP.link("../" + row.origin().file(), row.name());
+    private static String link(Row row) {
+        return MARKUP.link("../" + row.origin().file(), row.name());
     }
 
     private String staleness(Sweeps.OfAnswer sweep) {
         Optional<String> now =
-                ConstantSweep.fingerprint(workspace.resolve(sweep.constant().file()), sweep.dimension());
+                ConstantAxis.fingerprint(workspace.resolve(sweep.constant().file()), sweep.dimension());
         return now.equals(Optional.of(sweep.constant().fingerprint())) ? "" : " *The code has changed since then.*";
     }
 

@@ -11,23 +11,24 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import score.Change;
+import score.Figure;
+import score.Markup;
+import score.Origin;
+import score.Row;
 import tools.measure.kit.Grid;
-import tools.score.Markup;
-import tools.score.Origin;
-import tools.score.Row;
 import workshop.exercise.Exercise;
-import workshop.judge.Figure;
 
 /** The table of all stages, in the workspace's README. */
 record Summary(Path workspace, GeneratedPart part) {
     private static final List<String> HEADER = List.of(
-            "Stage",
-            "Version",
-            "Verdict",
-            "Server msgs/op",
-            "Reference msgs/op",
-            "Max latency or lag (ms)",
-            "Reference (ms)");
+            "stage",
+            "version",
+            "verdict",
+            Figure.SERVERS.label(),
+            "reference",
+            "max latency or lag (ms)",
+            "reference (ms)");
 
     /** Uses the learner's README if it is Markdown or AsciiDoc. Any other is neither changed nor displaced. */
     static Summary in(Path workspace) {
@@ -74,17 +75,20 @@ record Summary(Path workspace, GeneratedPart part) {
         String content = Markup.join(List.of(
                 markup.section(new Grid("Results", HEADER, lines)),
                 markup.paragraph(
-                        "Each row is the passing version that sends the fewest server messages. A stage's page has all"
-                                + " its versions, and the method. To update this, run `./jbang score --notebook`."),
+                        "Each row is the latest passing version that no other is shown to beat in server messages. A"
+                            + " stage's page has all its versions, and the method. To update this, run `./jbang score"
+                            + " --notebook`."),
                 open.isEmpty() ? "" : markup.paragraph("No page yet: " + String.join(", ", open) + ".")));
         return part.write("= My Gossip Glomers notebook\n\n", content, "");
     }
 
-    /** Among equals, the latest version wins. */
+    /** The latest version wins, unless the seeds show that another sends fewer messages. */
     private static Row best(List<Row> versions) {
         Comparator<Row> bestFirst = Comparator.comparing((Row row) -> !row.passes())
                 .thenComparing(row -> !row.problem().isEmpty())
-                .thenComparingDouble(row -> row.cost().serverMsgsPerOp().mean());
+                .thenComparing(row -> versions.stream()
+                        .anyMatch(other ->
+                                other.isRight() && Change.improves(Figure.SERVERS, row.samples(), other.samples())));
         return versions.reversed().stream().min(bestFirst).orElseThrow();
     }
 
@@ -95,7 +99,7 @@ record Summary(Path workspace, GeneratedPart part) {
         return List.of(
                 part.markup().link(Origin.withSlashes(page), exercise.id()) + " " + exercise.title(),
                 part.markup().literal(version.name()),
-                Row.verdictCell(version.verdict(), version.problem()),
+                version.verdictCell(),
                 messages(version),
                 messages(reference),
                 delay(version),
@@ -103,11 +107,11 @@ record Summary(Path workspace, GeneratedPart part) {
     }
 
     private static String messages(Row row) {
-        return Figure.SERVER_MESSAGES.format(row.cost().serverMsgsPerOp().mean());
+        return Figure.SERVERS.format(row.cost().serverMsgsPerOp().mean());
     }
 
     private static String delay(Row row) {
-        Double lag = row.cost().worstLagMs();
-        return Grid.number("%.0f", lag == null ? row.cost().maxMs() : lag);
+        Map<Figure, Double> figures = row.cost().figures();
+        return (figures.containsKey(Figure.LAG) ? Figure.LAG : Figure.MAX).cell(figures);
     }
 }

@@ -1,9 +1,11 @@
 package workshop.judge;
 
+import bench.check.Plan;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
-import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import score.Figure;
+import score.Samples;
 
 /** The verdict on a submission. Its texts can quote the node, so escape them before showing them. */
 @JsonTypeInfo(use = JsonTypeInfo.Id.SIMPLE_NAME)
@@ -15,12 +17,11 @@ public sealed interface Judgement {
      * @param simulated false if the node ran as real processes
      * @param log the log of the first official run
      */
-    record Passed(List<String> runs, Map<Figure, Reading> readings, boolean simulated, List<String> log)
-            implements Judgement {
-        /** Returns each figure over all measured seeds. */
+    record Passed(List<String> runs, Samples samples, boolean simulated, List<String> log) implements Judgement {
+        /** Returns the compared figures over the first seeds, which are those of the course's tables. */
         public Map<Figure, Double> figures() {
-            var figures = new EnumMap<Figure, Double>(Figure.class);
-            readings.forEach((figure, reading) -> figures.put(figure, reading.value()));
+            Map<Figure, Double> figures = samples.first(Plan.MEASURED_SEEDS).figures();
+            figures.keySet().retainAll(Figure.COMPARED);
             return figures;
         }
     }

@@ -2,7 +2,6 @@ package workshop.judge;
 
 import bench.check.CheckResult;
 import bench.check.Phase;
-import bench.check.Plan;
 import bench.check.Run;
 import bench.report.CheckSummary;
 import bench.report.Excerpt;
@@ -13,6 +12,7 @@ import bench.run.Verdict;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
+import score.Samples;
 
 /** Puts the result of an exercise's check into the words and figures that {@code watch} shows. */
 final class Judgements {
@@ -44,12 +44,12 @@ final class Judgements {
                 .filter(runs -> runs.getFirst().phase() == Phase.OFFICIAL_RUNS)
                 .map(Judgements::describe)
                 .toList();
-        List<Outcome> measured = result.measured().subList(0, Plan.MEASURED_SEEDS);
+        List<Outcome> measured = result.measured();
         Stream<String> remarks =
                 CheckSummary.of(result).remarks().stream().map(remark -> "Remark: " + Excerpt.line(remark));
         return new Judgement.Passed(
                 Stream.concat(descriptions.stream(), remarks).toList(),
-                Reading.of(measured),
+                Samples.of(measured),
                 result.request().subject().simulator().isPresent(),
                 log(measured.getFirst()));
     }

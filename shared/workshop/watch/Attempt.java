@@ -2,10 +2,10 @@ package workshop.watch;
 
 import java.util.List;
 import java.util.Optional;
+import score.Change;
 import workshop.Pass;
 import workshop.Workspace;
 import workshop.exercise.Exercise;
-import workshop.judge.Change;
 import workshop.judge.JudgeEvent;
 import workshop.judge.Judgement;
 

@@ -4,10 +4,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import score.Change;
 import workshop.Pass;
 import workshop.Workspace;
 import workshop.exercise.Exercise;
-import workshop.judge.Change;
 
 /** Remembers the previous passing version of each exercise, so that saving the same code again repeats its changes. */
 final class Baselines {

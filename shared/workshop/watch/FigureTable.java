@@ -7,8 +7,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import workshop.judge.Change;
-import workshop.judge.Figure;
+import score.Change;
+import score.Figure;
+import score.Row;
 import workshop.judge.Judgement;
 
 /** The figures of a pass, beside their change since the previous pass and the course's own figures. */
@@ -19,8 +20,7 @@ final class FigureTable {
 
     private record Column(String heading, boolean isLeftAligned, Function<Figure, String> cell) {
         static Column ofNumbers(String heading, Map<Figure, Double> values) {
-            return new Column(
-                    heading, false, figure -> values.containsKey(figure) ? figure.format(values.get(figure)) : "");
+            return new Column(heading, false, figure -> figure.cell(values));
         }
 
         /** Pads a text to the width that the column needs for these rows. */
@@ -32,16 +32,17 @@ final class FigureTable {
 
     static List<Line> of(Judgement.Passed passed, List<Change> changes, Optional<Scoreboard> scoreboard) {
         Map<Figure, Change> moved = changes.stream().collect(Collectors.toMap(Change::figure, change -> change));
-        Optional<Scoreboard.Entry> best = scoreboard.flatMap(Scoreboard::best);
+        Optional<Row> best = scoreboard.flatMap(Scoreboard::best);
         var columns = new ArrayList<Column>();
         columns.add(new Column("First " + Plan.MEASURED_SEEDS + " seeds", true, Figure::label));
         columns.add(Column.ofNumbers("Yours", passed.figures()));
         if (!moved.isEmpty()) {
             columns.add(new Column("Since last pass", true, figure -> describe(moved.get(figure))));
         }
-        scoreboard.ifPresent(board ->
-                columns.add(Column.ofNumbers("Reference", board.reference().figures())));
-        best.ifPresent(entry -> columns.add(Column.ofNumbers("Record", entry.figures())));
+        scoreboard.ifPresent(board -> columns.add(
+                Column.ofNumbers("Reference", board.reference().cost().figures())));
+        best.ifPresent(
+                entry -> columns.add(Column.ofNumbers("Record", entry.cost().figures())));
 
         List<Figure> rows = List.copyOf(passed.figures().keySet());
         var lines = new ArrayList<Line>();
@@ -50,8 +51,9 @@ final class FigureTable {
             String text = row(columns, rows, column -> column.cell().apply(figure));
             lines.add(new Line(style(moved.get(figure)), text));
         }
-        if (!moved.isEmpty() && !passed.simulated()) {
-            lines.add(Line.aside("  Real processes vary from run to run, so a small change may be noise."));
+        if (!changes.isEmpty()) {
+            lines.add(Line.aside("  Changes are over " + changes.getFirst().seeds()
+                    + " seeds, ± the margin of error. score runs more seeds."));
         }
         best.ifPresent(entry ->
                 lines.add(Line.aside("  The record for messages is " + entry.name() + ": " + entry.idea() + ".")));
@@ -66,18 +68,14 @@ final class FigureTable {
     }
 
     private static String describe(Change change) {
-        if (change == null) {
-            return "";
-        }
-        boolean showsOldValue = change.direction() != Change.Direction.SAME && change.before() != 0;
-        return change.text() + (showsOldValue ? ", was " + change.figure().format(change.before()) : "");
+        return change == null ? "" : change.text();
     }
 
     private static Line.Style style(Change change) {
         return switch (change == null ? Change.Direction.SAME : change.direction()) {
             case BETTER -> Line.Style.SUCCESS;
             case WORSE -> Line.Style.FAILURE;
-            case SAME -> Line.Style.PLAIN;
+            case SAME, UNKNOWN -> Line.Style.PLAIN;
         };
     }
 }

@@ -1,5 +1,6 @@
 package workshop.watch;
 
+import bench.source.Fingerprint;
 import bench.source.NodeSource;
 import bench.support.UserError;
 import java.io.IOException;
@@ -11,7 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
-import workshop.Fingerprint;
 import workshop.Status;
 import workshop.Workspace;
 import workshop.exercise.Exercise;

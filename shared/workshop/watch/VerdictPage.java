@@ -4,9 +4,9 @@ import bench.checker.AnomalyTrait;
 import bench.support.Repository;
 import java.util.ArrayList;
 import java.util.List;
+import score.Change;
 import workshop.ChapterLink;
 import workshop.exercise.Exercise;
-import workshop.judge.Change;
 import workshop.judge.JudgeEvent;
 import workshop.judge.Judgement;
 

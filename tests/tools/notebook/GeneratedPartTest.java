@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import tools.score.Markup;
+import score.Markup;
 
 class GeneratedPartTest {
     private static final String BYTE_ORDER_MARK = "\u00ef\u00bb\u00bf";

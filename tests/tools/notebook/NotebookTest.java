@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static testing.Texts.assertContains;
 
 import bench.check.Subject;
+import bench.run.Stage;
 import bench.source.NodeSource;
 import bench.support.ExitCodes;
 import cli.Check;
@@ -16,16 +17,23 @@ import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import score.Comparison;
+import score.Markup;
+import score.NodeBuilder;
+import score.Row;
+import score.Runs;
 import testing.FullRun;
-import tools.score.NodeBuilder;
-import tools.score.Runs;
 import workshop.Workspace;
 
 /** Uses stage 1, whose runs are the cheapest. */
 class NotebookTest {
+    /** A notebook as an earlier release wrote it. */
+    private static final Path RELEASED = Path.of("tests/tools/notebook/released");
+
     private static final String ECHO = """
         import node.Node;
         import node.Request;
@@ -79,9 +87,8 @@ class NotebookTest {
         assertContains(
                 read("notebook/1.adoc"),
                 "My answer.",
-                "|link:../versions/1/a%2B%5Bb%5D%20%7Bc%7D/Stage1.java[a&#43;&#91;b&#93; &#123;c&#125;] |pass",
-                "[Stage1.java] |fail",
-                "|reference |pass",
+                "|link:../versions/1/a%2B%5Bb%5D%20%7Bc%7D/Stage1.java[a&#43;&#91;b&#93; &#123;c&#125;] |link:",
+                "[Stage1.java] |reference\n|verdict |pass |fail |pass",
                 "[source,shell]\n----\n./jbang score 1 'versions/1/a+[b] {c}/Stage1.java' src/Stage1.java");
         assertTrue(read("README.md").startsWith("# Mine\n"));
         assertContains(read("README.md"), "| [1](notebook/1.adoc) Echo | a&#43;");
@@ -136,6 +143,30 @@ class NotebookTest {
         assertContains(result.err(), "1.json is damaged", "Stage1.java is left out");
         assertEquals("Mine", read("README.txt"));
         assertContains(read("notebook/README.adoc"), "link:1.adoc[1]");
+    }
+
+    @Test
+    void measurementsFromBeforeBytesWereCountedStillOpen() {
+        var released = new Measurements(RELEASED.resolve("measured"), Assertions::fail);
+        List<Row> rows = released.rows(Stage.find("3b").orElseThrow());
+
+        assertContains(
+                new Comparison(rows.subList(1, 3), List.of(), Markup.TERMINAL).changes(), "Worse: server messages");
+        assertContains(released.sweeps("3b").getFirst().text(Markup.TERMINAL), "Values that pass: 0, 1.");
+    }
+
+    @Test
+    @FullRun
+    void aPageFromBeforeBytesWereCountedGainsThemAndKeepsItsSweep() throws IOException {
+        for (String file : List.of("3b.adoc.txt", "measured/3b.json", "measured/3b-sweeps.json")) {
+            write("notebook/" + file.replace(".txt", ""), Files.readString(RELEASED.resolve(file)));
+        }
+        write("versions/3b/first/Stage3b.java", Files.readString(RELEASED.resolve("Stage3b.java.txt")));
+
+        Check.line("score 3b --notebook --workspace", workspace).passesWith("1 measured");
+
+        assertContains(read("notebook/3b.adoc"), "|server bytes per operation", "Sweep of DISCARDED in first");
+        assertFalse(read("notebook/3b.adoc").contains("has changed since"));
     }
 
     @Test

@@ -5,11 +5,11 @@ import static testing.Texts.assertContains;
 import bench.run.Stage;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Test;
-import tools.score.Origin;
-import tools.score.Row;
+import score.Origin;
+import score.Row;
+import score.Samples;
 import workshop.exercise.Catalog;
 import workshop.exercise.Exercise;
 
@@ -22,7 +22,7 @@ class StagePageTest {
         Row reference = new Measurements(Path.of("docs/measured/score"), Assertions::fail)
                 .rows(stage)
                 .getFirst();
-        Row version = reference.with("star", new Origin("src/Stage3d.java", "", false, Map.of()));
+        Row version = reference.with("star", new Origin("src/Stage3d.java", "", false, Samples.NONE));
         return new StagePage(Path.of(""), exercise, reference, List.of(version), List.of());
     }
 

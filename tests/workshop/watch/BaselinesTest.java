@@ -12,13 +12,13 @@ import java.util.stream.DoubleStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import score.Change;
+import score.Figure;
+import score.Samples;
 import workshop.Pass;
 import workshop.Workspace;
 import workshop.exercise.Exercise;
-import workshop.judge.Change;
-import workshop.judge.Figure;
 import workshop.judge.Judgement;
-import workshop.judge.Reading;
 
 class BaselinesTest {
     @TempDir
@@ -37,10 +37,9 @@ class BaselinesTest {
     }
 
     private static Judgement.Passed sending(boolean simulated, double... messages) {
-        var reading = new Reading(
-                DoubleStream.of(messages).average().orElseThrow(),
-                DoubleStream.of(messages).boxed().toList());
-        return new Judgement.Passed(List.of(), Map.of(Figure.SERVER_MESSAGES, reading), simulated, List.of());
+        var samples = new Samples(
+                Map.of(Figure.SERVERS.key(), DoubleStream.of(messages).boxed().toList()));
+        return new Judgement.Passed(List.of(), samples, simulated, List.of());
     }
 
     private List<Change> pass(String fingerprint, Judgement.Passed passed) {
@@ -53,9 +52,9 @@ class BaselinesTest {
     private String row(String fingerprint, double... messages) {
         Judgement.Passed passed = sending(true, messages);
         return FigureTable.of(passed, pass(fingerprint, passed), Optional.empty())
-                .getLast()
+                .get(1)
                 .text()
-                .replace(Figure.SERVER_MESSAGES.label(), "")
+                .replace(Figure.SERVERS.label(), "")
                 .strip();
     }
 
@@ -65,14 +64,15 @@ class BaselinesTest {
         workspace.recordFailure(exercise, Optional.of("lost"));
         baselines = new Baselines(workspace);
 
-        assertEquals("10.00  -50 %, was 20.00", row("second", 9, 10, 11));
-        assertEquals("10.00  -50 %, was 20.00", row("second", 9, 10, 11));
-        assertEquals("9.00  about the same", row("third", 10, 8, 9));
+        assertEquals("10.00  -50 % ± 34", row("second", 9, 10, 11));
+        assertEquals("10.00  -50 % ± 34", row("second", 9, 10, 11));
+        assertEquals("9.00  cannot tell", row("third", 10, 8, 9));
+        assertEquals("9.00  about the same", row("fourth", 10, 8, 9));
     }
 
     @Test
     void passWithoutItsSeedsIsNoBaseline() {
-        workspace.recordPass(exercise, new Pass("old", Map.of(Figure.SERVER_MESSAGES.key(), 20.0)));
+        workspace.recordPass(exercise, new Pass("old", Map.of(Figure.SERVERS.key(), 20.0)));
 
         assertEquals("10.00", row("new", 9, 10, 11));
     }

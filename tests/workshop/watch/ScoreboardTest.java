@@ -4,15 +4,17 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import bench.check.Plan;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import score.Figure;
+import score.Row;
 import workshop.exercise.Catalog;
 import workshop.exercise.Exercise;
 import workshop.judge.ExerciseCheck;
-import workshop.judge.Figure;
 import workshop.judge.Judgement;
 
 class ScoreboardTest {
@@ -36,12 +38,12 @@ class ScoreboardTest {
     @Test
     void recordIsCorrectAndCheaperThanTheReference() {
         Scoreboard board = Scoreboard.of(exercise("3d"), COURSE).orElseThrow();
-        Scoreboard.Entry best = board.best().orElseThrow();
+        Row best = board.best().orElseThrow();
 
         assertEquals("3d", board.reference().name());
         assertEquals("pass", best.verdict());
-        assertTrue(best.figures().get(Figure.SERVER_MESSAGES)
-                < board.reference().figures().get(Figure.SERVER_MESSAGES));
+        assertTrue(best.cost().figures().get(Figure.SERVERS)
+                < board.reference().cost().figures().get(Figure.SERVERS));
     }
 
     @Test
@@ -56,6 +58,8 @@ class ScoreboardTest {
 
         var passed = assertInstanceOf(Judgement.Passed.class, ExerciseCheck.judge(exercise, exercise.solution()));
 
-        assertEquals(Scoreboard.of(exercise, COURSE).orElseThrow().reference().figures(), passed.figures());
+        assertEquals(
+                Scoreboard.of(exercise, COURSE).orElseThrow().reference().samples(),
+                passed.samples().first(Plan.MEASURED_SEEDS));
     }
 }

@@ -1,0 +1,159 @@
+package score;
+
+import bench.check.CheckRequest;
+import bench.check.CheckResult;
+import bench.check.StopRule;
+import bench.check.Subject;
+import bench.run.Trial;
+import bench.source.SourceProblem;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SequencedMap;
+import java.util.stream.IntStream;
+import sim.fault.Fault;
+
+/** Adds runs to the rows of one stage, until each passing node can be compared with the one before it. */
+public final class Contest {
+    /** Once a difference is shown, only the messages are worth more seeds than these. */
+    private static final int SEEDS_FOR_SIDE_EFFECTS = 10;
+
+    /** The seeds that a node must survive under a fault that broke its rival. */
+    private static final int CONTESTED_FAULT_SEEDS = 20;
+
+    /** With fewer failures in that many seeds, the remaining seeds would hardly show a difference. */
+    private static final int PROMISING_FAILURES = 4;
+
+    private final Scoring scoring;
+    private final NodeBuilder builder;
+    private final Runs runs;
+    private final SequencedMap<Entrant, Row> rows;
+    private final Map<Entrant, Subject> subjects = new HashMap<>();
+
+    private record Pair(Entrant before, Entrant after) {}
+
+    /** @param rows is updated in place, so that it holds the finished runs if {@code runs} is stopped */
+    public Contest(Scoring scoring, NodeBuilder builder, Runs runs, SequencedMap<Entrant, Row> rows) {
+        this.scoring = scoring;
+        this.builder = builder;
+        this.runs = runs;
+        this.rows = rows;
+    }
+
+    /** Processes get no further runs, because each takes real time. */
+    private List<Entrant> contenders() {
+        return rows.keySet().stream()
+                .filter(entrant ->
+                        rows.get(entrant).passes() && !rows.get(entrant).ranAsProcesses())
+                .toList();
+    }
+
+    private List<Pair> pairs() {
+        List<Entrant> all = contenders();
+        return IntStream.range(1, all.size())
+                .mapToObj(i -> new Pair(all.get(i - 1), all.get(i)))
+                .toList();
+    }
+
+    /** Gives all nodes the same number of seeds. Stored seeds save runs, but do not change where this stops. */
+    public void settleFigures() throws SourceProblem {
+        for (int seeds : Evidence.LOOKS) {
+            for (Entrant entrant : contenders()) {
+                extend(entrant, seeds);
+            }
+            if (seeds == Evidence.LOOKS.getLast() || pairs().stream().allMatch(pair -> isSettledAt(seeds, pair))) {
+                contenders()
+                        .forEach(entrant -> rows.put(entrant, rows.get(entrant).with(samples(entrant, seeds))));
+                return;
+            }
+        }
+    }
+
+    private Samples samples(Entrant entrant, int seeds) {
+        return rows.get(entrant).samples().first(seeds);
+    }
+
+    private boolean isSettledAt(int seeds, Pair pair) {
+        return isSettled(Change.between(samples(pair.before, seeds), samples(pair.after, seeds)));
+    }
+
+    static boolean isSettled(List<Change> changes) {
+        boolean hasClaim = changes.stream().anyMatch(Change::isClaim);
+        return changes.stream()
+                .filter(change -> change.direction() == Change.Direction.UNKNOWN)
+                .allMatch(
+                        open -> hasClaim && open.seeds() >= SEEDS_FOR_SIDE_EFFECTS && open.figure() != Figure.SERVERS);
+    }
+
+    private void extend(Entrant entrant, int seeds) throws SourceProblem {
+        Row row = rows.get(entrant);
+        int done = row.samples().seeds();
+        if (done < seeds) {
+            Trial trial = Judged.trials(entrant).getFirst();
+            CheckResult more = runs.runUnderBar(entrant.name(), Runs.request(subject(entrant), trial, done, seeds));
+            rows.put(entrant, row.followedBy(more));
+        }
+    }
+
+    /** Where a fault broke only one of two nodes, tries to break the other too, and counts the failures of both. */
+    public void settleFaults() throws SourceProblem {
+        Map<Entrant, Row> earlier;
+        do { // A node that breaks now may differ from its other neighbour.
+            earlier = Map.copyOf(rows);
+            for (Pair pair : pairs()) {
+                for (Fault fault : Fault.STANDARD) {
+                    contest(fault, pair.before, pair.after);
+                    contest(fault, pair.after, pair.before);
+                }
+            }
+        } while (!earlier.equals(rows));
+    }
+
+    private void contest(Fault fault, Entrant broken, Entrant survivor) throws SourceProblem {
+        var looks = new ArrayList<>(Evidence.LOOKS);
+        looks.set(looks.size() - 1, Math.max(looks.getLast(), scoring.faultSeeds()));
+        for (int seeds : looks) {
+            if (isOpen(fault, broken, survivor)) {
+                addRuns(fault, survivor, Math.max(seeds, CONTESTED_FAULT_SEEDS), StopRule.When.RUN_FAILS);
+            }
+            // A check ends when a node crashes, so the seeds may take several.
+            while (isOpen(fault, broken, survivor) && tally(fault, broken).tried() < seeds) {
+                addRuns(fault, broken, seeds, StopRule.When.NODE_FAILS);
+            }
+        }
+    }
+
+    private boolean isOpen(Fault fault, Entrant broken, Entrant survivor) {
+        Tally failures = tally(fault, broken);
+        Tally rival = tally(fault, survivor);
+        boolean isTooRare =
+                Math.min(failures.tried(), rival.tried()) >= Math.max(CONTESTED_FAULT_SEEDS, scoring.faultSeeds())
+                        && failures.failed() < PROMISING_FAILURES;
+        return rows.get(broken).failsUnlike(rows.get(survivor)).contains(fault.word())
+                && !isTooRare
+                && !Evidence.failsMoreOften(failures, rival);
+    }
+
+    private Tally tally(Fault fault, Entrant entrant) {
+        return rows.get(entrant).tally(fault.word());
+    }
+
+    private void addRuns(Fault fault, Entrant entrant, int seeds, StopRule stop) throws SourceProblem {
+        Tally tally = tally(fault, entrant);
+        if (tally.tried() < seeds) {
+            Trial trial = scoring.faultTrial(entrant.stage().runs().getLast(), fault);
+            CheckRequest request =
+                    Runs.request(subject(entrant), trial, tally.tried(), seeds).until(stop);
+            CheckResult result = runs.runUnderBar(entrant.name() + ", " + fault.word(), request);
+            rows.put(entrant, rows.get(entrant).with(fault, tally.plus(result.measured())));
+        }
+    }
+
+    private Subject subject(Entrant entrant) throws SourceProblem {
+        if (!subjects.containsKey(entrant)) {
+            subjects.put(entrant, builder.build(entrant));
+        }
+        return subjects.get(entrant);
+    }
+}

@@ -1,0 +1,118 @@
+package score;
+
+import bench.check.Target;
+import bench.run.Stage;
+import bench.source.SourceProblem;
+import bench.support.UserError;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import tools.gallery.Exhibit;
+import tools.gallery.Variant;
+
+/**
+ * A node to measure: a stage's solution, one of its variants, or a user's file or program.
+ *
+ * @param name its name in tables
+ * @param header what the course knows about it; empty for a user's node
+ */
+public record Entrant(String name, Stage stage, Path file, Optional<Header> header) {
+    /**
+     * What a variant's header says.
+     *
+     * @param source who published the design
+     * @param knownProblem a bug that few seeds show, such as "lost within 25 seeds", or an empty string
+     * @param flaw what its chapter calls its bug, such as "split brain", or an empty string
+     * @param survives the faults that it claims to survive; empty if it makes no such claim
+     */
+    public record Header(String idea, String source, String knownProblem, String flaw, List<String> survives) {
+        static final Header NONE = new Header("", "", "", "", List.of());
+
+        /** Falls back on the name of the anomaly, without the words on which runs showed it. */
+        String flawOr(String problem) {
+            return flaw.isEmpty() ? problem.replaceAll("^warned: | in another run$| within \\d+ seeds$", "") : flaw;
+        }
+    }
+
+    public static Entrant ofUser(String name, Stage stage, Path file) {
+        return new Entrant(name, stage, file, Optional.empty());
+    }
+
+    /** @param root the course's top folder */
+    public static Entrant solution(Stage stage, Path root) {
+        Path file = root.resolve("challenges").resolve(stage.id() + ".java");
+        return new Entrant(stage.id(), stage, file, Optional.of(Header.NONE));
+    }
+
+    /**
+     * Returns the stage's solution, followed by its variants.
+     *
+     * @throws SourceProblem if a variant's header is malformed
+     */
+    public static List<Entrant> of(Stage stage, Path root) throws SourceProblem {
+        var entrants = new ArrayList<>(List.of(solution(stage, root)));
+        for (Variant variant : Variant.of(stage, root)) {
+            var header = new Header(
+                    variant.idea(), variant.source(), knownProblem(variant), flaw(variant, root), variant.survives());
+            entrants.add(
+                    new Entrant(variant.toString().replace(".java", ""), stage, variant.file(), Optional.of(header)));
+        }
+        return entrants;
+    }
+
+    /** Reads a chapter's attribute such as {@code :wrong-in-turn: half a transaction}. */
+    private static String flaw(Variant variant, Path root) throws SourceProblem {
+        Path chapter = root.resolve("challenges").resolve(variant.stage().id() + ".adoc");
+        String attribute = variant.toString().replaceFirst("^\\w+(-.*)\\.java$", ":wrong$1:");
+        try {
+            return Files.readAllLines(chapter).stream()
+                    .filter(line -> line.startsWith(attribute))
+                    .map(line -> line.substring(attribute.length()).strip())
+                    .findFirst()
+                    .orElse("");
+        } catch (IOException e) {
+            throw new SourceProblem(chapter + " cannot be read: " + UserError.reason(e));
+        }
+    }
+
+    /** A failure under other faults says nothing about the stage's own runs, so it does not count. */
+    private static String knownProblem(Variant variant) {
+        return variant.exhibits().stream()
+                .filter(exhibit -> exhibit.run().startsWith(variant.stage().id())
+                        && !exhibit.run().contains("--faults"))
+                .map(exhibit -> describe(exhibit, variant.stage()))
+                .findFirst()
+                .orElse("");
+    }
+
+    /** Tables report on the official run, so a number of seeds is given only for an anomaly that this run shows. */
+    private static String describe(Exhibit exhibit, Stage stage) {
+        String anomaly = exhibit.claims().getFirst().anomaly();
+        boolean isOfficialRun = exhibit.run().equals(stage.id());
+        return isOfficialRun ? anomaly + " within " + exhibit.mostSeeds() + " seeds" : anomaly + " in another run";
+    }
+
+    public boolean isUsers() {
+        return header.isEmpty();
+    }
+
+    /** Whether it is Java source, and not an executable. */
+    public boolean isSource() {
+        return file.toString().endsWith(".java");
+    }
+
+    public Entrant named(String other) {
+        return new Entrant(other, stage, file, header);
+    }
+
+    Entrant copiedTo(Path copy) {
+        return new Entrant(name, stage, copy, header);
+    }
+
+    public Target target() {
+        return new Target(file.toString(), file, Optional.of(stage));
+    }
+}

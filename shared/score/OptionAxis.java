@@ -1,0 +1,98 @@
+package score;
+
+import bench.check.Subject;
+import bench.run.Limits;
+import bench.run.Stage;
+import bench.run.Trial;
+import bench.support.UserError;
+import bench.workload.Options;
+import java.math.BigDecimal;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** The values of one option of a stage's first run. */
+record OptionAxis(List<Sweep.Step> steps) implements Sweep.Axis {
+    /** A run with more operations is shortened, unless its length is what the sweep varies. */
+    private static final int MAX_OPERATIONS = 20_000;
+
+    /** A client waits for each reply, which takes at least a simulated millisecond. */
+    private static final int MAX_RATE_PER_CLIENT = 1_000;
+
+    private static final Pattern RANGE = Pattern.compile("(\\d{1,7})(?:\\.\\.(\\d{1,7}))?");
+
+    /** @throws UserError if a range is malformed, or the stage cannot run with one of its values */
+    static OptionAxis of(Stage stage, Subject subject, RunOption option, List<String> ranges) {
+        if (ranges.isEmpty()) {
+            throw notARange(option.word());
+        }
+        var values = new TreeSet<BigDecimal>();
+        ranges.forEach(range -> values.addAll(values(option, range)));
+        Stage.Official run = stage.runs().getFirst();
+        if (option == RunOption.NODES && run.with(List.of()).options().nodeCount() == 1) {
+            throw new UserError("stage " + stage.id() + " has a single node: sweep rate instead of nodes");
+        }
+        try {
+            return new OptionAxis(values.stream()
+                    .map(value -> step(run, subject, option, Constant.plain(value)))
+                    .toList());
+        } catch (IllegalArgumentException e) {
+            throw new UserError(e.getMessage());
+        }
+    }
+
+    private static List<BigDecimal> values(RunOption option, String range) {
+        String typed = option.word() + "=" + range;
+        Matcher ends = RANGE.matcher(range);
+        if (!ends.matches()) {
+            throw notARange(typed);
+        }
+        var min = new BigDecimal(ends.group(1));
+        BigDecimal max = ends.group(2) == null ? min : new BigDecimal(ends.group(2));
+        if (min.compareTo(max) > 0) {
+            throw new UserError("\"" + typed + "\" is an empty range: " + min + " is more than " + max);
+        }
+        if (min.signum() == 0 && option != RunOption.LATENCY) {
+            throw new UserError("\"" + typed + "\" starts at 0, where nothing would run: start at 1 or more");
+        }
+        return ConstantValues.steps(min, max);
+    }
+
+    private static UserError notARange(String typed) {
+        return new UserError("\"" + typed + "\" is not a range to sweep. Write NAME=MIN..MAX, such as rate=10..1000,"
+                + " with whole numbers of up to seven digits.");
+    }
+
+    private static Sweep.Step step(Stage.Official run, Subject subject, RunOption option, BigDecimal value) {
+        var arguments = new ArrayList<>(List.of(option.flag(), value.toPlainString()));
+        Options asked = run.with(arguments).options();
+        double rate = Math.min(asked.rate(), MAX_RATE_PER_CLIENT * asked.concurrency());
+        if (option != RunOption.TIME_LIMIT && rate * asked.timeLimit().toSeconds() > MAX_OPERATIONS) {
+            arguments.addAll(List.of(RunOption.TIME_LIMIT.flag(), String.valueOf(MAX_OPERATIONS / rate)));
+        }
+        Trial official = run.with(List.of());
+        Options options = run.with(arguments).options();
+        Trial trial = official.with(options).with(limits(official, options));
+        return new Sweep.Step(value, arguments, new Judged.Request(subject, List.of(trial), false));
+    }
+
+    /** The limits on latency grow with a slower network. The limit on messages holds only for the official run. */
+    private static Limits limits(Trial official, Options options) {
+        double usualMillis = official.options().latencyMillis();
+        double factor = usualMillis == 0 ? 1 : Math.max(1, options.latencyMillis() / usualMillis);
+        Limits limits = official.limits();
+        return new Limits(null, times(limits.medianMillis(), factor), times(limits.maxMillis(), factor));
+    }
+
+    private static Double times(Double limit, double factor) {
+        return limit == null ? null : Double.valueOf(limit * factor);
+    }
+
+    @Override
+    public List<Sweep.Step> steps(NodeBuilder builder, Path folder) {
+        return steps;
+    }
+}

@@ -1,0 +1,184 @@
+package score;
+
+import bench.check.CheckResult;
+import bench.checker.Anomaly;
+import bench.run.Durability;
+import bench.run.Limits;
+import bench.run.Verdict;
+import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import sim.fault.Fault;
+
+/**
+ * What a node costs and which faults it survives, over all seeds.
+ *
+ * @param verdict over all of the stage's runs: {@code pass}, {@code fail} or {@code vacuous}
+ * @param problem the first failure or warning, or a bug that more seeds are known to show; empty if there is none
+ * @param flaw what is wrong with one of the course's designs, in these runs or in others; otherwise empty
+ * @param cost measured in the stage's first run
+ * @param survived the faults that it survives when each is added to the stage's last run
+ * @param failedUnder the faults that break it
+ * @param unseen the faults under which every seed was vacuous, usually because they found nothing to hit
+ * @param contested the further runs under each fault that broke only one of two compared nodes
+ * @param durability which crashes an acknowledged write survives; null if that was not measured
+ * @param codeLines without imports, comments and blank lines; 0 for a program
+ * @param boundPerOp the {@link Bound} on server messages per operation
+ * @param isOnFront whether it is on the Pareto {@link Front}
+ * @param origin null in some older files
+ */
+public record Row(
+        String name,
+        String idea,
+        String source,
+        String verdict,
+        String problem,
+        String flaw,
+        Cost cost,
+        List<String> survived,
+        List<String> failedUnder,
+        List<String> unseen,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, Tally> contested,
+        Durability durability,
+        long codeLines,
+        double boundPerOp,
+        boolean isOnFront,
+        @JsonInclude(JsonInclude.Include.NON_NULL) Origin origin) {
+    /** A row may come from a damaged file, or from an older one. */
+    public Row {
+        Stream.of(name, verdict, problem, cost.serverMsgsPerOp(), survived, failedUnder, unseen)
+                .forEach(Objects::requireNonNull);
+        flaw = Objects.requireNonNullElse(flaw, "");
+        contested = contested == null ? Map.of() : new TreeMap<>(Map.copyOf(contested));
+    }
+
+    public boolean passes() {
+        return verdict.equals(Verdict.PASS.word());
+    }
+
+    /** Whether it passes without a warning. Nodes that share nothing can pass too, and cost nothing. */
+    @JsonIgnore
+    public boolean isRight() {
+        return passes() && problem.isEmpty() && flaw.isEmpty();
+    }
+
+    boolean ranAsProcesses() {
+        return origin != null && origin.asProcesses();
+    }
+
+    public Samples samples() {
+        return origin == null ? Samples.NONE : origin.bySeed();
+    }
+
+    /** Returns the faults that broke this node, and that the other survived. */
+    List<String> failsUnlike(Row other) {
+        return failedUnder.stream().filter(other.survived::contains).toList();
+    }
+
+    Tally tally(String fault) {
+        return contested.getOrDefault(fault, Tally.NONE);
+    }
+
+    Row onFront() {
+        return copy(name, verdict, problem, cost, true, origin);
+    }
+
+    /** Adds further seeds of the measured run. What they find counts for the verdict too. */
+    Row followedBy(CheckResult more) {
+        boolean fails = more.verdict() == Verdict.FAIL;
+        String newProblem = fails || problem.isEmpty() ? problemOf(more.anomalies()) : problem;
+        return copy(name, fails ? Verdict.FAIL.word() : verdict, newProblem, cost, isOnFront, origin)
+                .with(samples().followedBy(more.measured()));
+    }
+
+    public Row with(String newName, Origin newOrigin) {
+        return copy(newName, verdict, problem, cost, isOnFront, newOrigin);
+    }
+
+    Row with(Samples samples) {
+        return copy(name, verdict, problem, Cost.of(samples), isOnFront, origin.with(samples));
+    }
+
+    Row with(Fault fault, Tally tally) {
+        var tallies = new TreeMap<>(contested);
+        tallies.put(fault.word(), tally);
+        List<String> harmful = Fault.STANDARD.stream()
+                .filter(each -> failedUnder.contains(each.word()) || (each == fault && tally.failed() > 0))
+                .map(Fault::word)
+                .toList();
+        List<String> harmless =
+                survived.stream().filter(word -> !harmful.contains(word)).toList();
+        return new Row(
+                name,
+                idea,
+                source,
+                verdict,
+                problem,
+                flaw,
+                cost,
+                harmless,
+                harmful,
+                unseen,
+                tallies,
+                durability,
+                codeLines,
+                boundPerOp,
+                isOnFront,
+                origin);
+    }
+
+    private Row copy(
+            String newName,
+            String newVerdict,
+            String newProblem,
+            Cost newCost,
+            boolean newIsOnFront,
+            Origin newOrigin) {
+        return new Row(
+                newName,
+                idea,
+                source,
+                newVerdict,
+                newProblem,
+                flaw,
+                newCost,
+                survived,
+                failedUnder,
+                unseen,
+                contested,
+                durability,
+                codeLines,
+                boundPerOp,
+                newIsOnFront,
+                newOrigin);
+    }
+
+    /** Names the first anomaly that fails a run, or else the first warning. It is empty if there is neither. */
+    static String problemOf(List<Anomaly> anomalies) {
+        return anomalies.stream()
+                .filter(anomaly -> anomaly.severity() == Anomaly.Severity.FAILS)
+                .findFirst()
+                .map(Anomaly::type)
+                .orElse(
+                        anomalies.isEmpty()
+                                ? ""
+                                : "warned: " + anomalies.getFirst().type());
+    }
+
+    public String verdictCell() {
+        return verdictCell(verdict, problem, flaw);
+    }
+
+    /** Returns the verdict as every table shows it. A design with a flaw is wrong, even if the measured runs pass. */
+    public static String verdictCell(String verdict, String problem, String flaw) {
+        return switch (flaw) {
+            case "" -> problem.isEmpty() ? verdict : verdict + " (" + problem + ")";
+            case Limits.TOO_SLOW, Limits.TOO_MANY_MESSAGES, "unavailable", "wrong final read" -> flaw;
+            default -> "wrong (" + flaw + ")";
+        };
+    }
+}

@@ -1,0 +1,121 @@
+package score;
+
+import bench.checker.Findings;
+import bench.run.Outcome;
+import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonValue;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.DoubleSummaryStatistics;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+
+/** The figures of one node in each seed of one run. All nodes get the same seeds, in the same order. */
+public final class Samples {
+    public static final Samples NONE = new Samples(Map.of());
+
+    private final Map<String, List<Double>> byKey = new TreeMap<>();
+
+    /** @param byKey the values of each figure, by its {@link Figure#key} */
+    @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
+    public Samples(Map<String, List<Double>> byKey) {
+        byKey.forEach((key, values) -> this.byKey.put(key, List.copyOf(values)));
+    }
+
+    public static Samples of(List<Outcome> seeds) {
+        return NONE.followedBy(seeds);
+    }
+
+    Samples followedBy(List<Outcome> seeds) {
+        var all = new TreeMap<>(byKey);
+        all.replaceAll((_, values) -> new ArrayList<>(values));
+        for (Outcome seed : seeds) {
+            figuresOf(seed)
+                    .forEach((figure, value) -> all.computeIfAbsent(figure.key(), _ -> new ArrayList<>())
+                            .add(value));
+        }
+        return new Samples(all);
+    }
+
+    private static Map<Figure, Double> figuresOf(Outcome seed) {
+        Outcome.Stats stats = seed.stats();
+        double operations = Math.max(1, stats.invocations());
+        var figures = new EnumMap<Figure, Double>(Figure.class);
+        figures.put(Figure.SERVERS, stats.serverMessages() / operations);
+        figures.put(Figure.ALL, stats.allMessages() / operations);
+        figures.put(Figure.BYTES, stats.serverBytes() / operations);
+        figures.put(Figure.BUSIEST, stats.busiestNodeMessages() / operations);
+        figures.put(Figure.WAIT, stats.waitedNanos() / 1e6 / Math.max(1, stats.oks()));
+        figures.put(Figure.OK, 100 * (stats.oks() / operations));
+        figures.put(Figure.OPS, (double) stats.invocations());
+        Findings findings = seed.opinion().findings();
+        if (findings.stableLatencyMillis() != null) {
+            figures.put(Figure.P50, findings.stableLatencyMillis().p50());
+            figures.put(Figure.P95, findings.stableLatencyMillis().p95());
+            figures.put(Figure.MAX, findings.stableLatencyMillis().max());
+        }
+        if (findings.worstLagMillis() != null) {
+            figures.put(Figure.LAG, findings.worstLagMillis());
+        }
+        return figures;
+    }
+
+    @JsonValue
+    public Map<String, List<Double>> byKey() {
+        return Collections.unmodifiableMap(byKey);
+    }
+
+    public int seeds() {
+        return byKey.values().stream().mapToInt(List::size).max().orElse(0);
+    }
+
+    /** Returns the samples of at most this many seeds. */
+    public Samples first(int seeds) {
+        var first = new TreeMap<>(byKey);
+        first.replaceAll((_, values) -> values.stream().limit(seeds).toList());
+        return new Samples(first);
+    }
+
+    List<Double> values(Figure figure) {
+        return byKey.getOrDefault(figure.key(), List.of());
+    }
+
+    /** Whether every seed has this figure. Otherwise its values cannot be paired with another node's. */
+    boolean isComplete(Figure figure) {
+        return seeds() > 0 && values(figure).size() == seeds();
+    }
+
+    DoubleSummaryStatistics summary(Figure figure) {
+        return values(figure).stream().mapToDouble(Double::doubleValue).summaryStatistics();
+    }
+
+    /** Returns the mean number of operations that succeeded. */
+    double successes() {
+        List<Double> operations = values(Figure.OPS);
+        List<Double> percent = values(Figure.OK);
+        return IntStream.range(0, Math.min(operations.size(), percent.size()))
+                .mapToLong(i -> Math.round(operations.get(i) * percent.get(i) / 100))
+                .average()
+                .orElse(0);
+    }
+
+    /** Returns each figure over all seeds, as tables show it. */
+    public Map<Figure, Double> figures() {
+        Map<Figure, Double> figures = Cost.of(this).figures();
+        figures.keySet().removeIf(figure -> values(figure).isEmpty());
+        return figures;
+    }
+
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof Samples samples && byKey.equals(samples.byKey);
+    }
+
+    @Override
+    public int hashCode() {
+        return byKey.hashCode();
+    }
+}

@@ -1,0 +1,119 @@
+package score;
+
+import static tools.measure.kit.Grid.number;
+
+import bench.run.Stage;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import tools.measure.kit.Grid;
+
+/**
+ * What was measured, stage by stage.
+ *
+ * @param seeds how many of each of a stage's runs
+ * @param faultSeeds how many under each fault; a fifth as many of runs of more than 10,000 operations
+ * @param deltas between two answers that were compared; null where none were
+ */
+public record Scores(
+        int seeds,
+        int faultSeeds,
+        List<OfStage> stages,
+        @JsonInclude(JsonInclude.Include.NON_NULL) Deltas deltas) implements Paper {
+    public Scores(int seeds, int faultSeeds, List<OfStage> stages) {
+        this(seeds, faultSeeds, stages, null);
+    }
+
+    /**
+     * One stage's answers.
+     *
+     * @param rows ours first
+     * @param published what cannot be measured again
+     */
+    public record OfStage(String stage, String title, String arguments, List<Row> rows, List<Published> published) {
+        public static OfStage of(Stage stage, List<Row> rows) {
+            return new OfStage(
+                    stage.id(), stage.title(), stage.runs().getFirst().arguments(), rows, Published.of(stage.id()));
+        }
+
+        public Stream<Grid> grids() {
+            return Stream.concat(Stream.of(figures(), tradeOffs()), Published.grid(stage, published));
+        }
+
+        private Grid figures() {
+            var figures = new ArrayList<>(
+                    Figure.comparedIn(rows.stream().map(Row::cost).toList()));
+            figures.add(Figure.OPS);
+            var header = new ArrayList<>(List.of("design"));
+            figures.forEach(figure -> header.add(figure.label()));
+            var lines = new ArrayList<List<String>>();
+            for (Row row : rows) {
+                var cells = new ArrayList<>(List.of(row.name()));
+                figures.forEach(figure -> cells.add(figure.cell(row.cost().figures())));
+                lines.add(cells);
+            }
+            return new Grid(stage + ": " + title, header, lines);
+        }
+
+        private Grid tradeOffs() {
+            return new Grid(
+                    stage + ": verdicts and faults",
+                    List.of("design", "verdict", "fails under", "durable", "lines", "x bound", "Pareto"),
+                    rows.stream().map(OfStage::cells).toList());
+        }
+
+        private static List<String> cells(Row row) {
+            return List.of(
+                    row.name(),
+                    row.verdictCell(),
+                    failsUnder(row),
+                    row.durability() == null ? "" : row.durability().words(),
+                    String.valueOf(row.codeLines()),
+                    overBound(row.cost().serverMsgsPerOp(), row.boundPerOp()),
+                    row.isOnFront() ? "*" : "");
+        }
+    }
+
+    /** Lists the faults that broke it. Empty if no faults were injected. */
+    private static String failsUnder(Row row) {
+        var harmless =
+                Stream.concat(row.survived().stream(), row.unseen().stream()).toList();
+        if (harmless.isEmpty()) {
+            return row.failedUnder().isEmpty() ? "" : "all";
+        }
+        if (harmless.size() < row.failedUnder().size()) {
+            return "all but " + String.join(", ", harmless);
+        }
+        return row.failedUnder().isEmpty() ? "none seen" : String.join(", ", row.failedUnder());
+    }
+
+    static String overBound(Cost.Spread serverMsgsPerOp, double boundPerOp) {
+        return boundPerOp == 0 ? "" : number("%.1f x %.2g", serverMsgsPerOp.mean() / boundPerOp, boundPerOp);
+    }
+
+    @Override
+    public String title() {
+        return "Scores";
+    }
+
+    @Override
+    public String body(Markup markup) {
+        return Markup.join(
+                stages.stream().flatMap(OfStage::grids).map(markup::section).toList());
+    }
+
+    @Override
+    public String legend() {
+        return """
+            Each official run uses %d seeds. Each fault is added to the stage's last run, with up to %d seeds.
+            Figures are from the first run. To learn whether two designs really differ, name them with --compare.
+            Fails under: the faults that broke the solution in these seeds; empty if none were injected.
+            Durable: whether an acknowledged write survives a crash of its node (one crash) or of all nodes (all crash).
+            Lines: lines of code, without imports and comments.
+            x bound: server messages as a multiple of the lower bound, where one is known.
+            Pareto: * marks a correct design, unless another is shown to be better in a figure or in durability, and \
+            seems no worse in the rest or under faults.\
+            """.formatted(seeds, faultSeeds);
+    }
+}

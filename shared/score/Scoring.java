@@ -1,0 +1,138 @@
+package score;
+
+import bench.check.StopRule;
+import bench.check.Subject;
+import bench.run.Durability;
+import bench.run.Stage;
+import bench.run.Trial;
+import bench.run.Verdict;
+import bench.source.NodeSource;
+import bench.source.SourceProblem;
+import bench.workload.Options;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import sim.fault.Fault;
+
+/**
+ * Measures nodes on the same seeds.
+ *
+ * @param seeds the number of seeds for each of the stage's runs
+ * @param faultSeeds the number of seeds under each fault; a long run gets a fifth as many
+ * @param isQuick whether runs under faults are fewer and smaller, and are skipped for a node that fails anyway
+ */
+public record Scoring(int seeds, int faultSeeds, boolean isQuick) {
+    /** The method of the chapters' tables. */
+    public static final Scoring QUICK = new Scoring(3, 10, true);
+
+    /** A run with more operations gives a fault more chances, so it needs fewer seeds. */
+    private static final double LONG_RUN_OPS = 10_000;
+
+    /** Operations times nodes in a quick run under a fault. The time that a run takes grows with both. */
+    private static final double QUICK_RUN_SIZE = 8_000;
+
+    /** The sizes of all quick runs under one fault, summed: two seeds of a large run, and more of a small one. */
+    private static final double QUICK_FAULT_BUDGET = 2 * QUICK_RUN_SIZE;
+
+    /** @throws Runs.Stopped if {@code runs} is stopped */
+    public Row measure(Entrant entrant, Subject subject, Runs runs) throws SourceProblem {
+        Trial first = entrant.stage().runs().getFirst().with(List.of());
+        boolean isSimulated = subject.simulator().isPresent();
+        int faultRuns = isSimulated ? Fault.STANDARD.size() * faultSeeds(first.options()) : 0;
+        Judged.Request request = Judged.Request.of(entrant, subject);
+        try (var _ = runs.begin(entrant.name(), request.runCount(seeds) + faultRuns)) {
+            Judged judged = request.run(seeds, runs);
+            boolean triesFaults = isSimulated && !(isQuick && judged.verdict() == Verdict.FAIL);
+            Map<Fault, Verdict> faults = triesFaults ? underFaults(entrant, subject, judged, runs) : Map.of();
+            Entrant.Header header = entrant.header().orElse(Entrant.Header.NONE);
+            boolean looksCorrect =
+                    judged.verdict() == Verdict.PASS && judged.problem().isEmpty();
+            String problem = looksCorrect ? header.knownProblem() : judged.problem();
+            Samples samples = Samples.of(judged.measured());
+            return new Row(
+                    entrant.name(),
+                    header.idea(),
+                    header.source(),
+                    judged.verdict().word(),
+                    problem,
+                    entrant.isUsers() ? "" : header.flawOr(problem),
+                    Cost.of(samples),
+                    faultsWith(Verdict.PASS, faults),
+                    faultsWith(Verdict.FAIL, faults),
+                    faultsWith(Verdict.VACUOUS, faults),
+                    Map.of(),
+                    subject.simulator()
+                            .flatMap(simulator -> Durability.of(simulator.nodes(), first))
+                            .orElse(null),
+                    entrant.isSource() ? CodeLines.in(NodeSource.read(entrant.file())) : 0,
+                    Bound.serverMessagesPerOp(first.options(), first.limits()),
+                    false,
+                    Origin.of(entrant, !isSimulated, samples));
+        }
+    }
+
+    private static List<String> faultsWith(Verdict verdict, Map<Fault, Verdict> faults) {
+        return Fault.STANDARD.stream()
+                .filter(fault -> faults.get(fault) == verdict)
+                .map(Fault::word)
+                .toList();
+    }
+
+    private int faultSeeds(Options options) {
+        double ops = options.rate() * options.timeLimit().toSeconds();
+        if (isQuick) {
+            double size = Math.min(ops * options.nodeCount(), QUICK_RUN_SIZE);
+            return (int) Math.min(faultSeeds, QUICK_FAULT_BUDGET / size);
+        }
+        return ops > LONG_RUN_OPS ? Math.ceilDiv(faultSeeds, 5) : faultSeeds;
+    }
+
+    /** Adds each fault in turn to the stage's last run, which is the one with partitions if any has them. */
+    private Map<Fault, Verdict> underFaults(Entrant entrant, Subject subject, Judged judged, Runs runs) {
+        Stage.Official last = entrant.stage().runs().getLast();
+        List<String> claimed = entrant.header().orElse(Entrant.Header.NONE).survives();
+        var verdicts = new EnumMap<Fault, Verdict>(Fault.class);
+        for (Fault fault : Fault.STANDARD) {
+            Trial trial = faultTrial(last, fault);
+            Verdict verdict = verdict(subject, trial, faultSeeds(trial.options()), runs);
+            // A quick run can be too small to show a failure that the header expects.
+            boolean isSuspected = !claimed.isEmpty() && !claimed.contains(fault.word());
+            if (isQuick && isSuspected && isWorthRetrying(verdict, fault, trial)) {
+                verdict = verdict(subject, last.with(List.of("--faults", fault.word())), faultSeeds, runs);
+            }
+            verdicts.put(fault, verdict);
+        }
+        // The stage's own partitions are longer than the fault's, so failing those counts.
+        if (last.with(List.of()).options().partition()
+                && judged.official().getLast().verdict() == Verdict.FAIL) {
+            verdicts.put(Fault.PARTITION, Verdict.FAIL);
+        }
+        return verdicts;
+    }
+
+    private static Verdict verdict(Subject subject, Trial trial, int seeds, Runs runs) {
+        return runs.run(Runs.request(subject, trial, seeds).until(StopRule.When.RUN_FAILS))
+                .verdict();
+    }
+
+    /** With no server messages to hit, a single node or one that uses no service stays vacuous at any rate. */
+    private static boolean isWorthRetrying(Verdict verdict, Fault fault, Trial trial) {
+        return switch (verdict) {
+            case PASS -> true;
+            case VACUOUS -> trial.options().nodeCount() > 1 && fault != Fault.SERVICE_TIMEOUT;
+            case FAIL -> false;
+        };
+    }
+
+    /** A quick run lowers the rate and keeps the duration, so that faults last as long as in a full run. */
+    Trial faultTrial(Stage.Official run, Fault fault) {
+        Trial full = run.with(List.of("--faults", fault.word()));
+        Options options = full.options();
+        double quickRate =
+                QUICK_RUN_SIZE / options.nodeCount() / options.timeLimit().toSeconds();
+        if (!isQuick || quickRate >= options.rate()) {
+            return full;
+        }
+        return run.with(List.of("--faults", fault.word(), "--rate", String.valueOf(Math.round(quickRate))));
+    }
+}

@@ -1,2 +1,0 @@
-/** Compares solutions. Internal: any release may change it. */
-package tools.score;

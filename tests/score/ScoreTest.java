@@ -1,0 +1,118 @@
+package score;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static testing.Texts.assertContains;
+
+import bench.check.Subject;
+import bench.run.Stage;
+import bench.source.NodeSource;
+import bench.source.SourceProblem;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.Writer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import site.Result;
+import testing.FullRun;
+
+/** What {@code score} says of rows, and where the rows come from. */
+final class ScoreTest {
+    private static final Path KEPT = Path.of("docs", "measured", "score");
+
+    @ParameterizedTest
+    @CsvSource({"5c, 5c-cached-offsets, committed-offset-backwards", "9a, 9a-one-group, no failover"})
+    void aDesignHasOneVerdict(String stage, String design, String flaw) throws IOException {
+        String chapter = Files.readString(Path.of("challenges", stage + ".adoc"));
+        String fullScores = Result.ofScores(stage).shown(Path.of("")).orElseThrow();
+
+        assertContains(chapter.replaceAll(" +", " "), design + ".java[]) |_wrong_ (" + flaw + ")");
+        assertContains(fullScores.replaceAll(" +", " "), design + " |wrong (" + flaw + ")");
+    }
+
+    @Test
+    void aFaultThatMissedOneOfTwoEqualNodesIsTriedAgain() throws SourceProblem {
+        Path file = Path.of("challenges", "1.java");
+        Entrant unlucky = Entrant.ofUser("unlucky", Stage.find("1").orElseThrow(), file);
+        Entrant lucky = unlucky.named("lucky");
+        Subject subject = Subject.simulated(unlucky.target(), NodeSource.read(file));
+        var runs = new Runs(new PrintWriter(Writer.nullWriter()));
+        var rows = new LinkedHashMap<Entrant, Row>();
+        rows.put(unlucky, row(List.of(), List.of("crash")));
+        rows.put(lucky, row(List.of("crash"), List.of()));
+        assertEquals(
+                List.of(), Deltas.between(rows.get(unlucky), rows.get(lucky)).better());
+
+        new Contest(Scoring.QUICK, _ -> subject, runs, rows).settleFaults();
+
+        assertEquals(List.of("crash"), rows.get(lucky).failedUnder());
+        assertEquals(List.of(), rows.get(lucky).survived());
+    }
+
+    @Test
+    @FullRun
+    void aSweepRecommendsOnlyWhatPassesTheStrictCheck(@TempDir Path folder) throws IOException, SourceProblem {
+        Path file = Files.writeString(folder.resolve("Risky.java"), """
+            final class Risky extends node.Node {
+                static final int PINGS = 1;
+                record Echo(String echo) implements node.Request<EchoOk> {}
+                record EchoOk(String echo) {}
+                record Ping() implements node.Notice {}
+                Risky() {
+                    on(Ping.class, ping -> {});
+                    on(Echo.class, request -> {
+                        if (PINGS > 0) send(id(), new Ping());
+                        return new EchoOk(PINGS == 0 && random().nextInt(400) == 0 ? "" : request.echo());
+                    });
+                }
+            }
+            """);
+        var entrant = new Entrant("risky", Stage.find("1").orElseThrow(), file, Optional.of(Entrant.Header.NONE));
+        NodeBuilder builder = each -> Subject.simulated(each.target(), NodeSource.read(each.file()));
+        var sweep = new Sweep(entrant, builder.build(entrant), new SweepArgument("PINGS", List.of("0", "1")));
+        var results = new ArrayList<Sweeps.OfAnswer>();
+
+        sweep.measure(builder, 1, new Runs(new PrintWriter(Writer.nullWriter())), results::add);
+
+        assertContains(results.getLast().text(Markup.TERMINAL), "but fails check --strict", "Recommended: 1,");
+    }
+
+    private static Row row(List<String> survived, List<String> failedUnder) {
+        Cost cost = Cost.of(Samples.NONE);
+        return new Row(
+                "", "", "", "pass", "", "", cost, survived, failedUnder, List.of(), Map.of(), null, 0, 0, false, null);
+    }
+
+    /** Stage 1 stands for the others, which take minutes. */
+    @Test
+    void whatIsKeptIsWhatIsMeasured() throws SourceProblem, IOException {
+        var stage = Stage.find("1").orElseThrow();
+        var runs = new Runs(new PrintWriter(Writer.nullWriter()));
+        var rows = new ArrayList<Row>();
+        for (Entrant entrant : Entrant.of(stage, Path.of(""))) {
+            Row row = Scoring.QUICK.measure(
+                    entrant, Subject.simulated(entrant.target(), NodeSource.read(entrant.file())), runs);
+            rows.add(row);
+        }
+        var scores = new Scores(3, 10, List.of(Scores.OfStage.of(stage, Front.mark(rows))));
+        var command = "./jbang score 1 --quick --keep";
+        var refresh = "run ./jbang book --measure 1";
+        assertEquals(
+                scores.toJson().replaceFirst("\n", "\n  \"command\" : \"" + command + "\",\n"),
+                Files.readString(KEPT.resolve("1.json")),
+                refresh);
+        Result table = Result.ofScores("1");
+        assertEquals(
+                table.asShown(Path.of(""), "// " + command + "\n" + scores.body(Markup.ASCIIDOC)),
+                table.shown(Path.of("")).orElseThrow(),
+                refresh);
+    }
+}
