@@ -140,10 +140,11 @@ public record Comparison(List<Row> versions, List<Row> others, Markup markup) {
     /** Says how the figures were measured. */
     public static String method() {
         return "Figures are from the stage's first official run. A max is that of the worst seed. The number after ±"
-            + " is the margin of error: a change within it may be noise. \"About the same\" rules out a change that"
-            + " matters. Where the seeds cannot tell, try more with --seeds. Each fault is added to the stage's last"
-            + " run, and counts only if it had an effect. Added faults do not change the verdict. To try one, give"
-            + " check an option such as --faults crash.";
+                + " is the margin of error: a change within it may be noise. \"About the same\" rules out a change that"
+                + " matters. Where the seeds cannot tell, try more with --seeds or --fault-seeds."
+                + " Each fault is added to the stage's last"
+                + " run, and counts only if it had an effect. Added faults do not change the verdict. To try one, give"
+                + " check an option such as --faults crash.";
     }
 
     static String seedCount(int seeds) {

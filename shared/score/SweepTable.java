@@ -85,7 +85,7 @@ public record SweepTable(Sweeps.OfAnswer sweep, Markup markup) {
 
     private List<String> recommendation(Sweeps.Row chosen) {
         var items = new ArrayList<String>();
-        items.add("Recommended: %s, with %s %s. It passes check --strict."
+        items.add("Recommended: %s, with %s %s. It passes the runs of check --strict."
                 .formatted(value(chosen), Figure.SERVERS.format(chosen.messages()), Figure.SERVERS.label()));
         limits().forEach((figure, limit) -> {
             Double worst = chosen.strict().worst().get(figure.key());

@@ -67,7 +67,7 @@ final class CounterAndLogClaimsTest extends Experiments {
 
     @Claim(
             page = "challenges/5c.adoc",
-            says = "The official run can still pass, but its worst lag grows to about ten seconds")
+            says = "The official run can still pass, but its max lag grows to about ten seconds")
     void skippingEmptySyncsHoldsBackTheWatermark() throws Exception {
         var node = copyOf("challenges/5c.java").replacing("var sync =", """
             if (peer.unsentAppends.isEmpty() && peer.unsentCommits.isEmpty()) {
@@ -84,7 +84,7 @@ final class CounterAndLogClaimsTest extends Experiments {
         assertEquals(List.of(13L, 14L), offsetsOfTwoSends("5b"));
     }
 
-    @Claim(page = "challenges/5c.adoc", says = "With `--faults slow`, the worst lag is several times as long")
+    @Claim(page = "challenges/5c.adoc", says = "With `--faults slow`, the max lag is several times as long")
     void aSlowNodeMultipliesTheLag() {
         String options = "--node-count 3 --rate 200 --seeds 3";
         double usual = check("5c", options).worstLagMillis();
