@@ -61,6 +61,7 @@ class PartsTest {
 
     /** The compiler copies a constant into each class that uses it, so a stale jar would keep the old value. */
     @Test
+    @FullRun
     void thePartsAboveNoticeAChangedConstantAndADeletedClass() throws Exception {
         Clone.Result first = clone.withRealTools().jbang("test");
         assertEquals("1 from Core.part.jar", first.out(), first.err());
