@@ -72,7 +72,7 @@ class WordsTest {
     void aCommandDoesWhatIsSaidOfIt(String command, String does) {
         var words = new ArrayList<>(List.of(command.split(" ")));
         words.add("--no-story");
-        if (!words.contains("--seed")) words.addAll(List.of("--seeds", "3")); // a reader's twenty take long
+        if (!command.contains("--seed")) words.addAll(List.of("--seeds", "3")); // a reader's twenty take long
         var check = Check.run(words.toArray(String[]::new));
         assertEquals(does.equals("fails") ? 1 : 0, check.exit(), check::out);
     }
