@@ -71,16 +71,17 @@ record Diagnosis(FailedRun run, Finding finding, Optional<Experiment> experiment
                         .isPresent();
     }
 
-    /** Beside a slice, the fields get only the lines that are left of the screen. */
+    /** Beside a slice, the fields get only the lines that are left of the screen, if the rest must fit one. */
     Explanation explanation(Heading heading, FieldTable fields) {
         var why = new ArrayList<>(List.of(finding.statement().split("\n")));
         if (why.getFirst().isEmpty()) {
             why.set(0, problem());
         }
         List<Line> events = fitToScreen(heading, why);
+        boolean mustFit = isSliced() && !Symptom.isBrokenInvariant(run.anomaly());
         for (int rows = FieldTable.MAX_ROWS; rows > 0; rows--) {
             Explanation explanation = explanation(heading, events, why, fields.text(rows));
-            if (!isSliced() || ExplanationText.of(explanation).size() <= MAX_LINES) {
+            if (!mustFit || ExplanationText.of(explanation).size() <= MAX_LINES) {
                 return explanation;
             }
         }
@@ -149,8 +150,8 @@ record Diagnosis(FailedRun run, Finding finding, Optional<Experiment> experiment
                 .filter(message -> message.drop().isPresent())
                 .flatMap(message -> message.place().map(String::valueOf).stream());
         String text = Stream.of(
-                        fields.strip().lines().limit(1 + QUOTED_FIELDS),
                         why.stream(),
+                        fields.strip().lines().limit(1 + QUOTED_FIELDS),
                         ofDrops,
                         events.stream().map(Line::note),
                         ofCosts)

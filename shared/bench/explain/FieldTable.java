@@ -52,29 +52,32 @@ record FieldTable(String occasion, List<Row> rows) {
         }
         QuotedLines source = QuotedLines.of(replays.source());
         List<NodeField> watched =
-                ranked(new FieldReplay(replays, graph, steps, List.of()).run(nodes, failure), source).stream()
+                ranked(new FieldReplay(replays, graph, steps, List.of()).run(nodes, failure), graph, source).stream()
                         .map(Read::field)
                         .limit(MAX_WATCHED)
                         .toList();
         if (watched.isEmpty()) {
             return EMPTY;
         }
-        List<Row> rows = ranked(new FieldReplay(replays, graph, steps, watched).run(nodes, failure), source).stream()
-                .flatMap(read -> read.version().map(version -> row(read.field(), version, graph, source)).stream())
-                .toList();
+        List<Row> rows =
+                ranked(new FieldReplay(replays, graph, steps, watched).run(nodes, failure), graph, source).stream()
+                        .flatMap(read ->
+                                read.version().map(version -> row(read.field(), version, graph, source)).stream())
+                        .toList();
         return new FieldTable(steps.occasion(), rows);
     }
 
     /**
      * Returns the last read of each field, without the maps that only led to another field. Those that the user's own
-     * code reads and changes come first. Among equals the tasks take turns, each from its last read backwards.
+     * code reads, and changes after init, come first. Among equals the tasks take turns, each from its last read
+     * backwards.
      */
-    private static List<Read> ranked(List<Read> reads, QuotedLines source) {
+    private static List<Read> ranked(List<Read> reads, EventGraph graph, QuotedLines source) {
         Map<NodeField, List<Read>> byField = reads.reversed().stream()
                 .collect(Collectors.groupingBy(Read::field, LinkedHashMap::new, Collectors.toList()));
         Map<NodeField, Integer> relevance = byField.keySet().stream()
                 .filter(field -> byField.keySet().stream().noneMatch(other -> other.isWithin(field)))
-                .collect(Collectors.toMap(field -> field, field -> relevance(byField.get(field), source)));
+                .collect(Collectors.toMap(field -> field, field -> relevance(byField.get(field), graph, source)));
         record Queue(int task, int relevance) {}
         var queues = new HashMap<Queue, Set<NodeField>>();
         var positions = new LinkedHashMap<NodeField, Integer>();
@@ -100,7 +103,7 @@ record FieldTable(String occasion, List<Row> rows) {
                 .toList();
     }
 
-    private static int relevance(List<Read> latestFirst, QuotedLines source) {
+    private static int relevance(List<Read> latestFirst, EventGraph graph, QuotedLines source) {
         int ofReads = latestFirst.stream()
                 .mapToInt(read -> ownership(read.stack(), source))
                 .max()
@@ -108,7 +111,7 @@ record FieldTable(String occasion, List<Row> rows) {
         int ofChange = latestFirst
                 .getFirst()
                 .version()
-                .filter(version -> version.before().isPresent())
+                .filter(version -> version.before().isPresent() && graph.nanos(version.event()) >= 0)
                 .map(version -> 1 + (version.isFromRestart() ? 2 : ownership(version.stack(), source)))
                 .orElse(0);
         return ofReads + ofChange;

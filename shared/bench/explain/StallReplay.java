@@ -39,6 +39,7 @@ final class StallReplay {
     private final Map<String, Deque<Long>> recentSendTimes = new HashMap<>();
     private Recording recording;
     private Loop loop;
+    private long endNanos = Long.MAX_VALUE;
     private boolean isNearEnd;
     private int messagesInFlood;
 
@@ -81,7 +82,11 @@ final class StallReplay {
         }
         if (event instanceof Event.Completed completed
                 && completed.op() == operation.completion().index()) {
-            loop.after(LATE_REPLY_NANOS, loop::close);
+            endNanos = event.timeNanos() + LATE_REPLY_NANOS;
+        }
+        // A timer would draw a random number, and so reorder the simultaneous events of the original run.
+        if (event.timeNanos() > endNanos) {
+            loop.close();
         }
     }
 

@@ -87,7 +87,7 @@ public final class StepText {
                 case String text -> '"' + text + '"';
                 case Character letter -> "'" + letter + "'";
                 case JsonNode json -> json.toString();
-                case Duration duration -> duration.toSeconds() + duration.toMillisPart() / 1000.0 + " s";
+                case Duration duration -> seconds(duration);
                 case null, default -> Contents.flatten(step.value);
             };
         }
@@ -111,5 +111,9 @@ public final class StepText {
 
     private static String key(Step part) {
         return part.key != null && part.key.object == null ? value(part.key) : part.location.key();
+    }
+
+    static String seconds(Duration duration) {
+        return (duration.toSeconds() * 1000.0 + duration.toMillisPart()) / 1000 + " s";
     }
 }

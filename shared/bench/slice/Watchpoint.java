@@ -1,6 +1,7 @@
 package bench.slice;
 
 import java.lang.reflect.Array;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -70,7 +71,7 @@ public final class Watchpoint {
             return "absent";
         }
         if (Contents.isScalar(value)) {
-            String text = Contents.flatten(value);
+            String text = value instanceof Duration duration ? StepText.seconds(duration) : Contents.flatten(value);
             return text.isBlank() ? '"' + text + '"' : text;
         }
         if (!Contents.isContainer(value) || depth == MAX_DEPTH) {

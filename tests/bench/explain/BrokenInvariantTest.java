@@ -74,6 +74,7 @@ class BrokenInvariantTest {
         String out = explain("new Invariants(this).agree(\"owner of the lock\", id());");
 
         assertTrue(out.matches("(?s).*n[01] and n[01] were both \"owner of the lock\".*"), out);
+        assertTrue(out.matches("(?s).*Fields read .* grants +\\[n\\d, n\\d] +since .*"), out);
         assertEquals(
                 List.of("n0 -> n1 grant", "n1 -> n0 grant", "n2 -> n0 grant", "n2 -> n1 grant"),
                 messagesBetweenNodes(out),

@@ -27,7 +27,7 @@ class FieldTableTest {
             final Map<String, Slot> slots = new HashMap<>(Map.of("a", new Slot(), "b", new Slot()));
             final Map<String, Integer> limits = new LinkedHashMap<>(Map.of("a", 3));
             final kv.Kv<Long> store = new kv.Kv<>(this, kv.Kv.LIN, Long.class);
-            boolean isOpen = true; int unread; final long[] marks = new long[9];
+            boolean isOpen = true; int unread; Duration pause = Duration.ofMillis(500); final long[] marks = new long[9];
             EchoNode() {
                 every(Duration.ofMillis(100), () -> slots.values().forEach(slot -> slot.used = 8));
                 every(Duration.ofMillis(200), () -> limits.values().removeIf(limit -> limit == 3));
@@ -37,7 +37,7 @@ class FieldTableTest {
                     sleep(Duration.ofMillis(250));
                     while (isOpen && marks[0] >= 0 && slots.get("a").used > limits.getOrDefault("a", 0)) {
                         store.cas("k", 7L, 8L);
-                        sleep(Duration.ofMillis(500));
+                        sleep(pause);
                     }
                     return new EchoOk(m.echo());
                 });
@@ -58,6 +58,7 @@ class FieldTableTest {
         assertRow(check, "limits\\[a] +absent +since (19|20)\\d ms, line 14 \\(was 3\\)");
         assertRow(check, "marks +\\[5, 0.* since (29|30)\\d ms.*");
         assertRow(check, "isOpen +true +since the start");
+        assertRow(check, "pause +0.5 s +since the start");
         check.omits("slots[b]").omits("unread").omits("Advice:");
     }
 
@@ -68,6 +69,18 @@ class FieldTableTest {
 
         check.failsWith("Fields read for that step:");
         assertRow(check, "currentTerm +\\d+ +since .*, 8a.java:\\d+ .*");
+    }
+
+    @Test
+    @FullRun
+    void anExceptionListsTheIndexThatALateRefusalMoved() throws IOException {
+        Check check = EditedSolution.of("8b")
+                .replacing("follower.matchIndex + 1, follower.nextIndex);", "follower.matchIndex + 1, Long.MAX_VALUE);")
+                .withoutStepDown()
+                .check(workspace, "--strict", "--seed", "34");
+
+        check.failsWith("threw IllegalArgumentException", "success false").omits(" lock");
+        assertRow(check, "followers\\[n\\d].nextIndex +\\d+ +since .*, line \\d+ .*");
     }
 
     @Test

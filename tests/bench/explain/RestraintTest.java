@@ -43,6 +43,18 @@ class RestraintTest {
                 .omits("came from");
     }
 
+    /** Given code builds the reply, so the recording has no source for its value. */
+    @Test
+    @FullRun
+    void aValueDoesNotComeFromItself() throws IOException {
+        EditedSolution.of("9b")
+                .replacing("shards.put(next.shard(), new Shard(request.contents()));", "")
+                .withoutInvariantsAndHints()
+                .check(workspace, "--seed", "1")
+                .failsWith("cannot be linearized", "Fields read before the reply")
+                .omits("came from n");
+    }
+
     @Test
     void aReplyThatCouldNotCarryTheValueIsNotBlamed() throws IOException {
         EditedSolution.of("5b")

@@ -1,5 +1,6 @@
 package bench.explain;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -13,6 +14,8 @@ import bench.check.SeedChoice;
 import bench.check.Subject;
 import bench.check.Target;
 import bench.run.Outcome;
+import bench.run.Simulation;
+import bench.run.Trial;
 import bench.source.NodeSource;
 import bench.source.SourceProblem;
 import cli.Check;
@@ -24,8 +27,11 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import sim.event.Event;
+import sim.event.Trace;
 import testing.EditedSolution;
 import testing.FullRun;
+import workshop.Setup;
 
 /** The first lines about a stuck cluster show its loop or its silence. */
 @Tag("long")
@@ -87,8 +93,8 @@ class StallTest {
         Check check = EditedSolution.of("8b")
                 .replacing("Math.clamp(reply.conflictIndex(),", "Math.clamp(follower.nextIndex,")
                 .check(workspace, "--seed", "2");
-        assertBegins(check, "repeat this", "because `!log.matches(", "conflict_index ");
-        check.failsWith("].nextIndex  ").omits("Advice:");
+        assertBegins(check, "repeat this", "because `!log.matches(", "conflict_index ", "nextIndex` to ");
+        check.failsWith("].nextIndex  ", "| if (!log.matches(").omits("Advice:");
     }
 
     @Test
@@ -132,6 +138,7 @@ class StallTest {
                 .replacing("handovers.remove(next.shard());", "")
                 .check(workspace, "--seed", "2");
         assertBegins(check, "does not own shard", "because `handovers.contains(");
+        check.failsWith("and by that timer:", "  handovers  ");
     }
 
     @Test
@@ -175,15 +182,30 @@ class StallTest {
     @Test
     @FullRun
     void aStuckRunIsShrunkForAUserWhoStepsThroughIt() throws SourceProblem {
-        NodeSource source = NodeSource.read(Path.of("tests/gallery/nodes/8a-unanimous.java"));
-        var request = CheckRequest.of(Subject.simulated(Target.named("8a"), source), List.of())
-                .with(SeedChoice.range(4, 4));
-        CheckResult result = Explanations.of(Checks.run(Plan.of(request), Monitor.silent()), Monitor.silent());
+        CheckResult result = explained("8a", Path.of("tests/gallery/nodes/8a-unanimous.java"), 4);
 
         Outcome whole = result.smallestFailure().orElseThrow().outcome();
         Outcome shrunk = Explanations.shrunkFailure(result).orElseThrow().outcome();
         assertTrue(shrunk.failsFor("no leader"));
         assertTrue(shrunk.stats().invocations() < whole.stats().invocations());
+    }
+
+    /** A report joins the replay's events with the original history. Here, several requests time out at once. */
+    @Test
+    @FullRun
+    void theReplayKeepsTheOrderOfSimultaneousOperations() throws IOException, SourceProblem {
+        Setup.run(Path.of(""), workspace);
+        Path file = EditedSolution.of("8b")
+                .replacing("Math.clamp(reply.conflictIndex(),", "Math.clamp(follower.nextIndex,")
+                .writeTo(workspace);
+        Investigation.Found found = explained("8b", file, 2).explanation().orElseThrow();
+
+        Trace original = Trace.withoutStates();
+        Trial trial = found.failure().trial();
+        Simulation.run(NodeSource.read(file).load(), trial.workload(), trial, 2, original, _ -> {});
+        List<Event> replayed = invocations(found.trace());
+        assertFalse(replayed.isEmpty());
+        assertEquals(invocations(original).subList(0, replayed.size()), replayed);
     }
 
     @Test
@@ -193,6 +215,16 @@ class StallTest {
                 .out();
         String explanation = out.substring(out.indexOf('✗'), out.indexOf("Replay:"));
         assertTrue(Files.readString(Path.of("docs/reading-a-run.adoc")).contains(explanation), explanation);
+    }
+
+    private static CheckResult explained(String stage, Path file, long seed) throws SourceProblem {
+        var request = CheckRequest.of(Subject.simulated(Target.named(stage), NodeSource.read(file)), List.of())
+                .with(SeedChoice.range(seed, seed));
+        return Explanations.of(Checks.run(Plan.of(request), Monitor.silent()), Monitor.silent());
+    }
+
+    private static List<Event> invocations(Trace trace) {
+        return trace.events().stream().filter(Event.Invoked.class::isInstance).toList();
     }
 
     private Check echo(String handler, String timer, String options) throws IOException {

@@ -36,6 +36,7 @@ final class CycleReport {
     private final Facts facts;
     private final Reasons reasons;
     private final List<Reason> given = new ArrayList<>();
+    private DecidingSteps steps = DecidingSteps.NONE;
 
     CycleReport(EventGraph graph, Facts facts) {
         this.graph = graph;
@@ -59,9 +60,21 @@ final class CycleReport {
         if (turn.ending() == Ending.NO_RESPONSE) {
             turn.handler().ifPresent(handler -> showMissingReply(cycle, handler));
         }
+        boolean shouldMoveOn = cycle.ending() == Ending.REFUSED ? !cycle.startsOver() : cycle.resendsData();
         reaction.flatMap(this::exception)
+                .or(() -> reaction.filter(_ -> shouldMoveOn && !turn.message().expectsReply())
+                        .flatMap(task -> reasons.forSendingTheSame(task, turn.message())))
                 .ifPresent(action -> facts.detail(turn.message().src() + " then" + action));
-        facts.decidedBy(stepsOf(turn, reaction));
+        steps = stepsOf(turn, reaction);
+        facts.decidedBy(steps);
+    }
+
+    /** Adds a timer to the turn. */
+    void showIdleTimer(IdleTimer timer) {
+        facts.detail(timer.sentence());
+        var spans = new ArrayList<>(steps.spans());
+        spans.add(Span.of(timer.task(), graph.size()));
+        facts.decidedBy(new DecidingSteps(steps.occasion() + ", and by that timer", spans));
     }
 
     private DecidingSteps stepsOf(Exchange turn, Optional<TracedTask> reaction) {

@@ -88,7 +88,11 @@ public final class Stall {
         if (!period.isBackground(repeated) && period.hasHandlerFinished()) {
             Cycles.ofUnfinishedWork(period).ifPresent(report::showUnfinishedWork);
         }
-        timerBehind(repeated, period).ifPresent(facts::detail);
+        Optional<String> stoppedTimer = timerBehind(repeated, period);
+        stoppedTimer.ifPresent(facts::detail);
+        if (stoppedTimer.isEmpty() && !period.isBackground(repeated)) {
+            IdleTimer.rarest(period).ifPresent(report::showIdleTimer);
+        }
         report.showOtherRefusals(cycles);
     }
 
@@ -103,16 +107,12 @@ public final class Stall {
 
     /** Describes a timer that could have ended the loop. A leader cancels its timer for good reason, but a voter does not. */
     private static Optional<String> timerBehind(TracedMessage repeated, StuckPeriod period) {
-        boolean isInBackground = period.isBackground(repeated);
         return period.nodes().stream()
                 .flatMap(node -> StoppedTimer.of(node, period).stream())
                 .filter(timer -> !period.contains(timer.task().start()))
                 .filter(timer -> timer.hasFired()
                         || !repeated.expectsReply() && timer.task().node().equals(repeated.dest()))
                 .findFirst()
-                .map(timer -> timer.sentence(period))
-                .or(() -> isInBackground
-                        ? Optional.empty()
-                        : IdleTimer.rarest(period).map(IdleTimer::sentence));
+                .map(timer -> timer.sentence(period));
     }
 }

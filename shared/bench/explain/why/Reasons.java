@@ -4,6 +4,7 @@ import bench.explain.graph.EventGraph;
 import bench.explain.graph.TracedMessage;
 import bench.explain.graph.TracedTask;
 import bench.explain.graph.Words;
+import bench.slice.Slice;
 import bench.slice.Step;
 import bench.slice.Step.Kind;
 import java.util.List;
@@ -77,6 +78,22 @@ public final class Reasons {
                 .flatMap(step -> Omission.atBranch(step, Omission.STORES.or(Omission.SENDS)).stream())
                 .map(this::reason)
                 .toList();
+    }
+
+    /** Finds a write that gives a field the value that went into a message. As it changes nothing, no table shows it. */
+    public Optional<String> forSendingTheSame(TracedTask task, TracedMessage message) {
+        List<Step> inputs =
+                Slice.withinTask(graph.stepAt(message.sent()).map(Step::parts).orElse(List.of()));
+        return stepsOf(task).reversed().stream()
+                .filter(write -> write.is(Kind.WRITE)
+                        && write.scalar().isPresent()
+                        && write.location().isPresent())
+                .filter(write -> inputs.stream()
+                        .anyMatch(read -> read.location().equals(write.location())
+                                && read.scalar().equals(write.scalar())))
+                .findFirst()
+                .map(write -> " sets " + StepWords.target(write) + " to " + StepWords.value(write) + " again"
+                        + words.at(write));
     }
 
     /** Returns the {@code throw} statement whose exception has the error's text. */

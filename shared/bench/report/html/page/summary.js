@@ -53,7 +53,7 @@ function showExplanation(explorer, { why, experiments, advice, timeline, lines, 
   setChildren(byId("why"),
     element("p", {}, withCode(statement)),
     steps.length > 0 && element("ul", {}, steps.map(step => element("li", {}, withCode(step)))),
-    fields.length > 0 && [element("p", {}, withCode(caption)), element("pre", {}, fields.join("\n"))],
+    fields.length > 0 && [element("p", {}, withCode(caption)), element("pre", { tabindex: 0 }, fields.join("\n"))],
     experiments.length > 0 && element("p", {}, element("b", {}, "Tested: "), experiments.join(" ")),
     advice && element("p", { class: "advice" }, withCode(advice)));
   setChildren(byId("timeline"),
