@@ -4,6 +4,7 @@ import bench.explain.experiment.Replays;
 import bench.explain.finding.DecidingSteps;
 import bench.explain.graph.EventGraph;
 import bench.explain.graph.Phrases;
+import bench.explain.graph.TracedTask;
 import bench.explain.graph.Words;
 import bench.run.Failure;
 import bench.slice.FieldProbe;
@@ -111,10 +112,18 @@ record FieldTable(String occasion, List<Row> rows) {
         int ofChange = latestFirst
                 .getFirst()
                 .version()
-                .filter(version -> version.before().isPresent() && graph.nanos(version.event()) >= 0)
+                .filter(version -> version.before().isPresent() && !isInFirstInit(version.event(), graph))
                 .map(version -> 1 + (version.isFromRestart() ? 2 : ownership(version.stack(), source)))
                 .orElse(0);
         return ofReads + ofChange;
+    }
+
+    private static boolean isInFirstInit(int event, EventGraph graph) {
+        return graph.runningTask(event)
+                .filter(task -> graph.crash(task.node(), 0, event).isEmpty())
+                .flatMap(TracedTask::message)
+                .filter(message -> message.type().equals("init"))
+                .isPresent();
     }
 
     /** Returns 2 for the user's own line, 1 for given code that such a line called, and otherwise 0. */

@@ -27,15 +27,15 @@ class FieldTableTest {
             final Map<String, Slot> slots = new HashMap<>(Map.of("a", new Slot(), "b", new Slot()));
             final Map<String, Integer> limits = new LinkedHashMap<>(Map.of("a", 3));
             final kv.Kv<Long> store = new kv.Kv<>(this, kv.Kv.LIN, Long.class);
-            boolean isOpen = true; int unread; Duration pause = Duration.ofMillis(500); final long[] marks = new long[9];
-            EchoNode() {
+            boolean isOpen = true; int unread; int spare; Duration pause = Duration.ofMillis(500); final long[] marks = new long[9];
+            EchoNode() { whenInitialised(() -> spare = 1);
                 every(Duration.ofMillis(100), () -> slots.values().forEach(slot -> slot.used = 8));
                 every(Duration.ofMillis(200), () -> limits.values().removeIf(limit -> limit == 3));
                 every(Duration.ofMillis(300), () -> { slots.get("a").used = 8; unread++; });
                 every(Duration.ofMillis(300), () -> marks[0] = 5);
                 on(Echo.class, m -> {
                     sleep(Duration.ofMillis(250));
-                    while (isOpen && marks[0] >= 0 && slots.get("a").used > limits.getOrDefault("a", 0)) {
+                    while (isOpen && marks[0] >= 0 && slots.get("a").used > limits.getOrDefault("a", 0) + spare) {
                         store.cas("k", 7L, 8L);
                         sleep(pause);
                     }
@@ -59,6 +59,7 @@ class FieldTableTest {
         assertRow(check, "marks +\\[5, 0.* since (29|30)\\d ms.*");
         assertRow(check, "isOpen +true +since the start");
         assertRow(check, "pause +0.5 s +since the start");
+        assertTrue(check.out().matches("(?s).*  marks  .*  spare  .*"), "what only init has set comes later");
         check.omits("slots[b]").omits("unread").omits("Advice:");
     }
 
