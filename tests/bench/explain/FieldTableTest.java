@@ -27,7 +27,7 @@ class FieldTableTest {
             final Map<String, Slot> slots = new HashMap<>(Map.of("a", new Slot(), "b", new Slot()));
             final Map<String, Integer> limits = new LinkedHashMap<>(Map.of("a", 3));
             final kv.Kv<Long> store = new kv.Kv<>(this, kv.Kv.LIN, Long.class);
-            boolean isOpen = true; int unread; int spare; Duration pause = Duration.ofMillis(500); final long[] marks = new long[9];
+            boolean isOpen = true; int unread; final long[] marks = new long[9];
             EchoNode() { whenInitialised(() -> spare = 1);
                 every(Duration.ofMillis(100), () -> slots.values().forEach(slot -> slot.used = 8));
                 every(Duration.ofMillis(200), () -> limits.values().removeIf(limit -> limit == 3));
@@ -42,6 +42,8 @@ class FieldTableTest {
                     return new EchoOk(m.echo());
                 });
             }
+            int spare;
+            Duration pause = Duration.ofMillis(500);
             void main() { serve(); }
         }
         """;
