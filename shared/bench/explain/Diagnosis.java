@@ -71,7 +71,7 @@ record Diagnosis(FailedRun run, Finding finding, Optional<Experiment> experiment
                         .isPresent();
     }
 
-    /** Beside a slice, the fields get only the lines that are left of the screen, if the rest must fit one. */
+    /** Beside a slice, the table gets only the rows that fit the screen. A broken invariant has no such limit. */
     Explanation explanation(Heading heading, FieldTable fields) {
         var why = new ArrayList<>(List.of(finding.statement().split("\n")));
         if (why.getFirst().isEmpty()) {

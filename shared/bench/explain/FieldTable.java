@@ -118,6 +118,7 @@ record FieldTable(String occasion, List<Row> rows) {
         return ofReads + ofChange;
     }
 
+    /** The first init only sets starting values. After a restart, init may overwrite recovered state. */
     private static boolean isInFirstInit(int event, EventGraph graph) {
         return graph.runningTask(event)
                 .filter(task -> graph.crash(task.node(), 0, event).isEmpty())

@@ -23,6 +23,8 @@ import sim.event.Trace;
 /**
  * Replays a run up to the moment at which it is known to be stuck. The recording begins with the run. If that has
  * taken too many steps, it begins again shortly before the end, because one turn of a loop is enough.
+ *
+ * <p>It ends the run without a timer. A timer draws a random number, which would reorder simultaneous events.
  */
 final class StallReplay {
     /** A loop is found from messages. Only the report shows states. */
@@ -84,7 +86,6 @@ final class StallReplay {
                 && completed.op() == operation.completion().index()) {
             endNanos = event.timeNanos() + LATE_REPLY_NANOS;
         }
-        // A timer would draw a random number, and so reorder the simultaneous events of the original run.
         if (event.timeNanos() > endNanos) {
             loop.close();
         }
@@ -97,7 +98,7 @@ final class StallReplay {
         if (isNearEnd) {
             messagesInFlood++;
             if (messagesInFlood == Stall.FLOOD_MESSAGES) {
-                loop.after(0, loop::close);
+                loop.close();
             }
             return;
         }

@@ -28,11 +28,12 @@ class FieldTableTest {
             final Map<String, Integer> limits = new LinkedHashMap<>(Map.of("a", 3));
             final kv.Kv<Long> store = new kv.Kv<>(this, kv.Kv.LIN, Long.class);
             boolean isOpen = true; int unread; final long[] marks = new long[9];
-            EchoNode() { whenInitialised(() -> spare = 1);
+            EchoNode() {
                 every(Duration.ofMillis(100), () -> slots.values().forEach(slot -> slot.used = 8));
                 every(Duration.ofMillis(200), () -> limits.values().removeIf(limit -> limit == 3));
                 every(Duration.ofMillis(300), () -> { slots.get("a").used = 8; unread++; });
                 every(Duration.ofMillis(300), () -> marks[0] = 5);
+                whenInitialised(() -> spare = 1);
                 on(Echo.class, m -> {
                     sleep(Duration.ofMillis(250));
                     while (isOpen && marks[0] >= 0 && slots.get("a").used > limits.getOrDefault("a", 0) + spare) {

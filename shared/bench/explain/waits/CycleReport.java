@@ -60,16 +60,17 @@ final class CycleReport {
         if (turn.ending() == Ending.NO_RESPONSE) {
             turn.handler().ifPresent(handler -> showMissingReply(cycle, handler));
         }
-        boolean shouldMoveOn = cycle.ending() == Ending.REFUSED ? !cycle.startsOver() : cycle.resendsData();
+        boolean nextTurnShouldDiffer = cycle.ending() == Ending.REFUSED ? !cycle.startsOver() : cycle.resendsData();
         reaction.flatMap(this::exception)
-                .or(() -> reaction.filter(_ -> shouldMoveOn && !turn.message().expectsReply())
+                .or(() -> reaction.filter(
+                                _ -> nextTurnShouldDiffer && !turn.message().expectsReply())
                         .flatMap(task -> reasons.forSendingTheSame(task, turn.message())))
                 .ifPresent(action -> facts.detail(turn.message().src() + " then" + action));
         steps = stepsOf(turn, reaction);
         facts.decidedBy(steps);
     }
 
-    /** Adds a timer to the turn. */
+    /** Describes the timer, and adds the fields that it read to those of {@link #showTurn}. */
     void showIdleTimer(IdleTimer timer) {
         facts.detail(timer.sentence());
         var spans = new ArrayList<>(steps.spans());

@@ -88,7 +88,7 @@ public final class Stall {
         if (!period.isBackground(repeated) && period.hasHandlerFinished()) {
             Cycles.ofUnfinishedWork(period).ifPresent(report::showUnfinishedWork);
         }
-        Optional<String> stoppedTimer = timerBehind(repeated, period);
+        Optional<String> stoppedTimer = stoppedTimerBehind(repeated, period);
         stoppedTimer.ifPresent(facts::detail);
         if (stoppedTimer.isEmpty() && !period.isBackground(repeated)) {
             IdleTimer.rarest(period).ifPresent(report::showIdleTimer);
@@ -106,7 +106,7 @@ public final class Stall {
     }
 
     /** Describes a timer that could have ended the loop. A leader cancels its timer for good reason, but a voter does not. */
-    private static Optional<String> timerBehind(TracedMessage repeated, StuckPeriod period) {
+    private static Optional<String> stoppedTimerBehind(TracedMessage repeated, StuckPeriod period) {
         return period.nodes().stream()
                 .flatMap(node -> StoppedTimer.of(node, period).stream())
                 .filter(timer -> !period.contains(timer.task().start()))
