@@ -26,12 +26,12 @@ locate() {
   [ -z "$test_name" ] || is_intact "$launch" || launch=$launch.$test_name
 }
 
-# Prints the manifest of the entry in folder $1. Class archives are large, so only their sizes are compared.
+# Prints the manifest of the entry in folder $1. Ahead-of-time caches are large, so only their sizes are compared.
 print_manifest() (
   cd "$1" || exit
   export LC_ALL=C
   cksum args ./*.jar
-  wc -c cache ./*.jsa
+  wc -c cache ./*.aot
 ) 2>/dev/null
 
 is_intact() {
@@ -116,7 +116,7 @@ build() {
   fi
   if [ -n "$is_node" ]; then
     . "$root/.jbang/node.sh"
-    add_class_archive
+    add_node_cache
   fi
   rm -f "$work/log"
   write_manifest "$work"
@@ -197,11 +197,18 @@ keep() {
       -classpath)
         quote "$1"
         shift
-        keep_jars "$1" && quote "$class_path" ;;
+        keep_jars "$1" && quote "$class_path" && options_for_jdk ;;
       *) quote "$1" ;;
     esac || return
     shift
   done >"$work/args"
+}
+
+# From JDK 26 on, setting a final field by reflection prints a warning (JEP 500). Jackson does that when a node's
+# message holds a class with final fields.
+options_for_jdk() {
+  read_release "$java_home"
+  [ "$release" -lt 26 ] || echo --enable-final-field-mutation=ALL-UNNAMED
 }
 
 # Copies the libraries on class path $1 to $work. Sets $own_jar to the name of the script's jar, $libraries to the
@@ -224,12 +231,8 @@ keep_jars() {
   done
   IFS=$saved_ifs
   set +f
-  if [ -n "$is_node" ]; then
-    class_path=$class_path$launch/$own_jar # a class archive covers only the start of a class path
-  else
-    class_path=$launch/$own_jar:$class_path
-    class_path=${class_path%:}
-  fi
+  class_path=$launch/$own_jar:$class_path
+  class_path=${is_node:+$launch/cached.classes.jar:}${class_path%:} # see node.sh
 }
 
 quote() { printf '%s\n' "$1" | sed -e 's/[\\"]/\\&/g' -e 's/.*/"&"/'; }

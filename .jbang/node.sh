@@ -1,51 +1,84 @@
 # Makes nodes start fast. Sourced by cache.sh, whose functions and variables it uses.
 #
-# Maelstrom gives all nodes together 10 s to answer `init`, and a node spends most of its start loading classes of the
-# JDK and Jackson. A class data sharing (CDS) archive holds those classes already parsed. It leaves out the node's own
-# classes, so it stays valid after an edit, and all nodes with the same libraries share it.
+# Maelstrom gives all nodes together 10 s to answer `init`, and measures latency from the first request. A new JVM
+# spends most of that time loading and linking the classes of the JDK, Jackson and the kernel. An ahead-of-time cache
+# (JEP 483) holds the result. It is recorded with WarmUpNode.java, because building a file must not run it. So it also
+# stays valid after an edit, and all nodes with the same kernel and libraries share it.
+#
+# A cache covers whole jars at the start of a class path, and opening each jar costs time. So a node's class path starts
+# with cached.classes.jar, which has copies of the classes of the kernel and of Jackson.
 
-# Adds the archive to the build in $work: from another entry if possible, else a new one. If java cannot create an
-# archive, the node starts without it.
-add_class_archive() {
-  [ -n "$libraries" ] || return 0
-  # Java accepts an archive for jars in another folder if their names, sizes and modification times are the same.
+# Adds the cache and its jar to the build in $work: from another entry if possible, else new ones. If java cannot create
+# them, the node starts without.
+add_node_cache() {
+  warm_up=$work/warm-up
+  if mkdir -p "$warm_up/classes" && copy_classes "$own_jar"; then
+    name_node_cache
+    share_node_cache || create_node_cache || rm -f "$work/$node_cache" "$work/cached.classes.jar"
+  fi
+  rm -rf "$warm_up"
+}
+
+# Extracts the classes to cache from jar $1. As on a class path, the first jar that has a class wins.
+copy_classes() {
+  run become_jdk_tool jar -xkf "$work/$1" -C "$warm_up/classes" node/ tools/jackson/ com/fasterxml/jackson/
+}
+
+# Sets $node_cache to a name that depends on everything that goes into it.
+name_node_cache() {
   sum=$(
     cd "$work" || exit
     IFS=:
-    TZ=UTC touch -t 202001010000 $libraries
-    cksum $libraries "$java_home/release" "$root/.jbang/node.sh" | cksum
+    {
+      cksum $libraries "$java_home/release" "$root"/.jbang/*
+      find warm-up -type f -exec cksum {} +
+    } | LC_ALL=C sort | cksum
   )
-  class_archive=${sum%% *}.jsa
-  for existing in "$builds"/*/"$class_archive"; do
-    if is_intact "${existing%/*}" && { ln "$existing" "$work" || cp "$existing" "$work"; } 2>/dev/null; then
-      return
+  node_cache=${sum%% *}.aot
+}
+
+# Java accepts a cache for a jar in another folder if its name, size and modification time are the same.
+share_node_cache() {
+  for existing in "$builds"/*/"$node_cache"; do
+    if is_intact "${existing%/*}"; then
+      set -- "$existing" "${existing%/*}/cached.classes.jar" "$work"
+      { ln "$@" || cp -p "$@"; } 2>/dev/null && return
+      rm -f "$work/$node_cache" "$work/cached.classes.jar"
     fi
   done
-  create_class_archive || rm -f "$work/$class_archive"
-  rm -rf "$work/warm-up"
+  return 1
 }
 
-# Records the classes that an empty node loads to answer `init`, and archives them. The user's node is not run,
-# because building a file must not execute it.
-create_class_archive() {
-  warm_up=$work/warm-up
-  mkdir "$warm_up" || return
-  echo 'final class EmptyNode extends node.Node { void main() { serve(); } }' >"$warm_up/EmptyNode.java"
-  echo '{"src":"c0","dest":"n0","body":{"type":"init","msg_id":1,"node_id":"n0","node_ids":["n0","n1"]}}' \
-    >"$warm_up/init"
-  library_path=$(
-    IFS=:
-    for library in $libraries; do
-      printf '%s:' "$work/$library"
-    done
-  )
-  run "$java_home/bin/javac" "-J$quick" -proc:none -cp "$library_path$work/$own_jar" "$warm_up/EmptyNode.java" &&
-    run become_empty_node &&
-    run "$java_home/bin/java" -Xshare:dump "-XX:SharedClassListFile=$warm_up/classes" \
-      "-XX:SharedArchiveFile=$work/$class_archive" -cp "${library_path%:}"
+create_node_cache() {
+  remaining=$libraries:
+  while [ -n "$remaining" ]; do
+    copy_classes "${remaining%%:*}" || return
+    remaining=${remaining#*:}
+  done
+  run become_jdk_tool javac -proc:none -cp "$warm_up/classes" -d "$warm_up/classes" "$root/.jbang/WarmUpNode.java" &&
+    run become_jdk_tool jar -cMf "$work/cached.classes.jar" -C "$warm_up/classes" . &&
+    run become_warm_up_node &&
+    run become_java_for_cache -XX:AOTMode=create "-XX:AOTCache=$work/$node_cache"
 }
 
-become_empty_node() {
-  exec "$java_home/bin/java" "@$root/.jbang/node.options" "-XX:DumpLoadedClassList=$warm_up/classes" \
-    -cp "$library_path$work/$own_jar:$warm_up" EmptyNode <"$warm_up/init"
+become_jdk_tool() {
+  tool=$1
+  shift
+  exec "$java_home/bin/$tool" "-J$quick" "$@"
+}
+
+# The node reads what it writes, through a named pipe. That is in TMPDIR, because not every file system has them.
+become_warm_up_node() {
+  pipe=$(mktemp -u) && mkfifo -m 600 "$pipe" || exit
+  exec <>"$pipe" >&0
+  rm "$pipe"
+  echo '{"src":"c0","dest":"n0","body":{"type":"init","msg_id":1,"node_id":"n0","node_ids":["n0","n1"]}}'
+  become_java_for_cache -XX:AOTMode=record warmup.WarmUpNode
+}
+
+# The cache is shared, so it must not depend on the options that the user happens to have set.
+become_java_for_cache() {
+  unset JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS _JAVA_OPTIONS
+  exec "$java_home/bin/java" "@$root/.jbang/node.options" "@$root/.jbang/memory.options" $(options_for_jdk) \
+    "-XX:AOTConfiguration=$warm_up/recording" -cp "$work/cached.classes.jar" "$@"
 }

@@ -6,7 +6,7 @@
 #
 # A stock JBang reads that as *.java, and compiles those files with the script. This launcher builds the part first, as
 # an entry of the cache. Then it gives JBang the part's jar, and sets the property so that the pattern matches nothing.
-# JBang then skips the directives in those files too, so the part's header must name all of their libraries.
+# JBang then skips the directives in those files too, so a part is used only if the headers name all of its libraries.
 #
 # The key of an entry covers every source that a stock JBang would compile, so a change rebuilds all entries above it.
 
@@ -46,11 +46,33 @@ build_parts() {
   identify_script
 }
 
+# Copies the jar of part $1 to $work, if it can stand in for the part's sources.
+copy_part() (
+  select_part "$1"
+  is_intact "$launch" || exit
+  unlisted=$(unlisted_libraries)
+  if [ -n "$unlisted" ]; then
+    say "for faster builds, also name this library in $script: $unlisted"
+    exit 1
+  fi
+  cp "$launch/$1.jar" "$work/$1.part.jar" 2>/dev/null
+)
+
+# Prints the //DEPS lines that the current part's sources have, and its header and those below it lack.
+unlisted_libraries() {
+  export LC_ALL=C
+  IFS=$newline
+  set -f
+  set -- $(printf '%s\n' "$source_sums" | sed 's/^[0-9]* [0-9]* //')
+  listed=$(cat "$source" "$root/config/parts/Core.java" | tr -d '\r')
+  grep -h "^//DEPS[$blanks]" "$@" | tr -d '\r' | grep -vxF "$listed" | sort -u
+}
+
 # Calls try_jbang with these arguments, and with those that leave out what it need not compile. A part that has been
 # edited since build_parts has no entry, so JBang compiles its sources with the script.
 try_jbang_with_parts() {
   for part in $(list_parts); do
-    if (select_part "$part" && is_intact "$launch" && cp "$launch/$part.jar" "$work/$part.part.jar") 2>/dev/null; then
+    if copy_part "$part"; then
       # The path is in a property, because JBang would split --cp at a comma.
       set -- "$@" "-Dpart.$part=none" "-Dpart.$part.jar=$work/$part.part.jar" "--cp=\${part.$part.jar}"
     fi

@@ -48,6 +48,17 @@ class ChallengesTest {
     }
 
     @Test
+    void everyScriptIsExecutable() throws IOException {
+        try (Stream<Path> files = Files.walk(Path.of("challenges"))) {
+            for (Path file :
+                    files.filter(path -> path.toString().endsWith(".java")).toList()) {
+                boolean isScript = Files.readString(file).startsWith("///usr/bin/env");
+                assertTrue(!isScript || Files.isExecutable(file), "run chmod +x " + file);
+            }
+        }
+    }
+
+    @Test
     void everyStageHasItsAnswer() throws IOException {
         var stages = Stage.ALL.stream()
                 .map(stage -> Path.of("challenges", stage.id() + ".java"))

@@ -25,7 +25,7 @@ final class Clone {
     /** The standard tools that the launcher may use, and no others, in a folder of their own. */
     private static final Path TOOLS =
             link("sh cat chmod cksum cp env find grep head ln ls mkdir mktemp mv perl ps readlink rm sed sha256sum"
-                    + " shasum sort tail touch wc");
+                    + " mkfifo shasum sort tail touch tr wc");
 
     /** The text of the clone's {@code challenges/5c.java}. */
     static final String STAGE = "//SOURCES ../shared/*/*.java\nstage 5c";

@@ -122,8 +122,8 @@ class ColdStartTest {
         truncate(fileOfOnlyBuild("5c.jar"));
         assertEquals(1, compilationsToStart(3));
 
-        // Creating the class archive takes seconds, and starting without it takes twice as long.
-        var archive = fileOfOnlyBuild(".jsa");
+        // Creating the ahead-of-time cache takes seconds, and starting without it takes twice as long.
+        var archive = fileOfOnlyBuild(".aot");
         Files.writeString(clone.root.resolve(SOLUTION), "// edited\n", StandardOpenOption.APPEND);
         assertEquals(1, compilationsToStart(3));
         assertEquals(2, Files.getAttribute(archive, "unix:nlink"));
@@ -132,5 +132,25 @@ class ColdStartTest {
         clone.set("_JAVA_OPTIONS", "-Xlog:class+load:file=" + loaded);
         assertEquals(0, compilationsToStart(1));
         assertTrue(Files.readString(loaded).contains("tools.jackson.databind.ObjectMapper source: shared objects"));
+        assertTrue(Files.readString(loaded).contains("node.OpenRequests source: shared objects"));
+    }
+
+    @Test
+    @FullRun
+    void aBuildRunsNoNodeAndTheCacheHidesNoChangeToTheKernel() throws Exception {
+        edit(SOLUTION, "//JAVA 25+", "//JAVA 25+\n//RUNTIME_OPTIONS -XX:+UseParallelGC");
+        Path mark = folder.resolve("ran");
+        edit(SOLUTION, "void main()", "static { new java.io.File(\"" + mark + "\").mkdir(); } void main()");
+        assertEquals(0, clone.jbang("build", SOLUTION).code());
+        assertTrue(Files.notExists(mark));
+
+        edit("shared/node/Node.java", "new Stdio(this)", "System.err.println(\"edited kernel\"); new Stdio(this)");
+        Clone.Result result = start(Command.STAGE).finish(INIT);
+        assertTrue(result.out().contains("init_ok") && result.err().contains("edited kernel"), result.toString());
+        assertTrue(Files.exists(mark));
+    }
+
+    private void edit(String file, String from, String to) throws IOException {
+        clone.write(file, Files.readString(clone.root.resolve(file)).replace(from, to));
     }
 }

@@ -39,6 +39,33 @@ class JavaFileTest extends WithClone {
     }
 
     @Test
+    void aFileThatIsNotInTheWorkingFolderIsFoundInTheWorkspaceOrTheCourse() throws Exception {
+        assertTrue(runFromElsewhere("challenges/5c.java").startsWith("stage 5c\n"));
+
+        clone.write("workshop/src/Stage1.java", "my echo");
+        clone.set("GOSSIP_GLOMERS_WORKSPACE", clone.root + "/workshop");
+        assertTrue(runFromElsewhere("src/Stage1.java").startsWith("my echo\n"));
+
+        clone.write("tests/challenges/5c.java", "the nearest");
+        assertTrue(runFromElsewhere("challenges/5c.java").startsWith("the nearest\n"));
+    }
+
+    private String runFromElsewhere(String file) throws Exception {
+        return clone.start(clone.root.resolve("tests"), clone.root.resolve("jbang"), "run", file)
+                .finish("")
+                .out();
+    }
+
+    @Test
+    void aNewerJdkMaySetFinalFields() throws Exception {
+        clone.set("JAVA_HOME", FakeJdk.in(clone.home.resolve("newer"), "26.0.1").toString());
+        compilationsAfterBuilding("challenges/5c.java");
+        var launch = clone.root.resolve("build/launch");
+        var arguments = launch.resolve(Clone.names(launch).getFirst()).resolve("args");
+        assertTrue(Files.readAllLines(arguments).contains("--enable-final-field-mutation=ALL-UNNAMED"));
+    }
+
+    @Test
     void filesWithTheSameNameDoNotEvictEachOther() throws Exception {
         for (int round = 0; round < 2; round++) {
             for (int copy = 0; copy < 5; copy++) {

@@ -125,6 +125,18 @@ class PartsTest {
     }
 
     @Test
+    void aPartIsUsedOnlyIfItsHeaderNamesTheLibrariesOfItsSources() throws Exception {
+        clone.set("DURING_BUILD", "echo \"$*\" >asked");
+        clone.write("shared/node/Spare.java", "//DEPS my:library:1");
+        assertContains(clone.jbang("check").err(), "config/parts/Core.java: //DEPS my:library:1");
+        assertFalse(Files.readString(clone.root.resolve("asked")).contains("part.Core"));
+
+        clone.write("config/parts/Core.java", "//DEPS my:library:1\n//SOURCES ../../shared/node/*.${part.Core:java}");
+        compiledBy("check");
+        assertContains(Files.readString(clone.root.resolve("asked")), "part.Core");
+    }
+
+    @Test
     void aKilledBuildKeepsTheFinishedParts() throws Exception {
         clone.set("DURING_BUILD", "[ $name = Core ] || { kill -9 $PPID; exit; }");
         assertEquals(137, clone.jbang("test").code());

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  */
 record SourceTree(Path root) {
     /** Any other top-level folder belongs to a learner, and is not checked. */
-    private static final List<String> PROJECT_FOLDERS = List.of("challenges", "docs", "shared", "tests");
+    private static final List<String> PROJECT_FOLDERS = List.of(".jbang", "challenges", "docs", "shared", "tests");
 
     enum Kind {
         /** A class in a package, which the compiler can find on the {@link SourceTree#sourcePath}. */
@@ -46,6 +46,7 @@ record SourceTree(Path root) {
             return Kind.TEST;
         }
         if (relative.startsWith("shared")
+                || relative.startsWith(".jbang")
                 || relative.startsWith("docs/site")
                 || (relative.startsWith("docs/puzzles") && !relative.startsWith("docs/puzzles/nodes"))
                 || relative.startsWith("docs/scenarios")) {
