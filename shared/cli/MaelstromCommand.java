@@ -259,7 +259,8 @@ final class MaelstromCommand extends Verb {
         var known = results.stableLatencyMillis();
         var latencies = known == null ? null : new Latencies(known.p50(), known.p95(), known.p99(), known.max());
         var notes = notes(anomalies);
-        results.failedChecks().forEach(check -> notes.add("    Maelstrom's check failed: " + Excerpt.line(check)));
+        results.failedChecks()
+                .forEach(check -> notes.add("    Maelstrom's check did not pass: " + Excerpt.line(check)));
         notes.add("    Maelstrom's results and logs: " + folder.resolve("store").resolve("latest"));
         return new Judgement(
                 "maelstrom",

@@ -30,6 +30,16 @@ final class ProvenViolationTest {
         return Check.run(List.of("judge", "txn-rw-register", file.toString(), "--consistency-models", model), options);
     }
 
+    @Test
+    void forMaelstromAMalformedReplyIsOnlyAnOperationThatDidNotSucceed() throws IOException {
+        Path sometimes = Check.echoNode(folder, "return new EchoOk(random().nextBoolean() ? m.echo() : null);");
+        Check.line("check --seed 1 --official", sometimes)
+                .passesWith("warning: malformed answer", "Without --official, the verdict is fail.");
+
+        Path always = Check.echoNode(folder, "return new EchoOk(null);");
+        Check.line("check --seed 1 --official", always).failsWith("never ok", "warning: malformed answer");
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         [:w 1 1]; [:r 1 1]; [:r 1 9]                    | read-uncommitted    | phantom

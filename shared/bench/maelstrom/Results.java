@@ -3,7 +3,6 @@ package bench.maelstrom;
 import bench.checker.Quantiles;
 import java.util.List;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /**
  * What Maelstrom's {@code results.edn} says in its well-known places.
@@ -29,13 +28,6 @@ public record Results(
     private static final String NUMBER = "([-+.\\dEe]+)";
     private static final String UP_TO = "[^}]*?";
 
-    /** The file is pretty-printed, so each check begins a line. */
-    private static final Pattern CHECK = Pattern.compile("\\R (?=:)");
-
-    private static final Pattern PROBLEM = Pattern.compile(
-            ":(lost|duplicated)-count [1-9]\\d*|:(bad-error|anomaly)-types\\s+[(\\[][^)\\]]+[)\\]]|:ok-fraction "
-                    + NUMBER);
-
     /** @throws IllegalArgumentException where one of the places that every run fills is missing; says which */
     public static Results parse(String edn) {
         var latencies = find(edn, ":stable-latencies \\{(" + UP_TO + ")\\}");
@@ -49,19 +41,7 @@ public record Results(
                 ops == 0 ? 0 : Double.parseDouble(require(edn, ":servers \\{" + UP_TO + ":msgs-per-op " + NUMBER)),
                 latencies == null ? null : quantiles(latencies),
                 lag == null ? null : 1e3 * Double.parseDouble(lag),
-                CHECK.splitAsStream(edn)
-                        .filter(check -> check.matches("(?s)\\{?:\\S+\\s+\\{.*:valid\\? false.*"))
-                        .map(Results::describe)
-                        .toList());
-    }
-
-    private static String describe(String check) {
-        String details = PROBLEM.matcher(check)
-                .results()
-                .map(problem -> problem.group().replaceAll("[:()\\[\\]]", "").replaceAll("\\s+", " "))
-                .distinct()
-                .collect(Collectors.joining(", "));
-        return require(check, ":(\\S+)") + (details.isEmpty() ? "" : " (" + details + ")");
+                Reasons.in(edn));
     }
 
     private static Quantiles quantiles(String map) {

@@ -142,6 +142,9 @@ public final class Opinions {
         if (nodesWorked) {
             anomalies.removeIf(this::onlyFollowsFromAnEmptyRun);
         }
+        if (trial.strictness() == Strictness.OFFICIAL) {
+            warnOfMalformedReplies();
+        }
         return new Opinion(findings, List.copyOf(anomalies), whyVacuous(), List.copyOf(remarks));
     }
 
@@ -175,7 +178,17 @@ public final class Opinions {
                         case INVARIANT -> new Symptom.BrokenInvariant().fails(Outcome.NODE_FAILURE, failure.text());
                     });
         }
-        run.malformed().ifPresent(anomalies::add);
+        if (trial.strictness() != Strictness.OFFICIAL) {
+            run.malformed().ifPresent(anomalies::add);
+        }
+    }
+
+    /** For Maelstrom, a malformed reply is only an operation that did not succeed, so the other rules decide. */
+    private void warnOfMalformedReplies() {
+        run.malformed()
+                .map(reply -> new Anomaly(
+                        reply.type(), reply.count(), reply.text(), Anomaly.Severity.WARNS, reply.evidence(), true))
+                .ifPresent(anomalies::add);
     }
 
     private void checkRecovery(Stress stress) {

@@ -95,6 +95,21 @@ class ResultsTest {
     }
 
     @Test
+    void saysWhyTheVerdictIsUnknown() {
+        assertEquals(
+                List.of("perf (Maelstrom needs gnuplot: install it, and try again)"),
+                reasonsWithError("{:via [{:message \"Cannot run program \\\"gnuplot\\\"\"}]}"));
+        assertEquals(
+                List.of("perf (java.lang.OutOfMemoryError: Java heap space)"),
+                reasonsWithError("\"java.lang.OutOfMemoryError: Java heap space\\n at jepsen\""));
+    }
+
+    private static List<String> reasonsWithError(String error) {
+        String head = HEAD.replace(":latency-graph {:valid? true", ":latency-graph {:valid? :unknown, :error " + error);
+        return Results.parse(head + " :valid? :unknown}\n").failedChecks();
+    }
+
+    @Test
     void saysWhatIsMissing() {
         var problem = assertThrows(IllegalArgumentException.class, () -> Results.parse("{:valid? true}"));
         assertTrue(problem.getMessage().contains(":stats"), problem.getMessage());
