@@ -27,7 +27,16 @@ class ExportsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"README", "3b.adoc", "notes.txt", "node.py", "progress.json", "notebook/measured/1.json"})
+    @ValueSource(
+            strings = {
+                "README",
+                "3b.adoc",
+                "README.txt",
+                "requirements.txt",
+                "node.py",
+                "progress.json",
+                "notebook/measured/1.json"
+            })
     void noOptionReplacesTheLearnersFiles(String name) throws IOException {
         Path file = write(name, "My own sentence.\n");
         Path link = Files.createSymbolicLink(folder.resolve("link.json"), file);
@@ -58,6 +67,13 @@ class ExportsTest {
         assertEquals(Optional.empty(), Exports.objection(write("scores.md", "\uFEFF" + export.replace("\n", "\r\n"))));
         assertTrue(Exports.objection(write("scores.md", export + "\nMy own sentence.\n"))
                 .isPresent());
+    }
+
+    @Test
+    void aPlainTextFileIsReplaced() throws IOException {
+        Path file = write("nightly.txt", "Started by cron.\n");
+        Check.line("check 1 --seeds 1 --text", file).exitsWith(ExitCodes.PASS);
+        assertContains(Files.readString(file), "verdict");
     }
 
     @Test

@@ -11,19 +11,20 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Decides which existing files an output option may replace: data files and earlier exports. Anything else may be
- * somebody's writing or code.
+ * Decides which existing files an output option may replace: data files, plain text and earlier exports. Anything else
+ * may be somebody's writing or code.
  */
 public final class Exports {
     private static final int MAX_BYTES_READ = 4 << 20;
     private static final Pattern DATA_FILE =
-            Pattern.compile("(?i).*\\.(jsonl?|ndjson|edn|zip|log|out|tmp)|.*/tmp\\.\\w{8,}");
+            Pattern.compile("(?i).*\\.(jsonl?|ndjson|edn|zip|log|out|tmp|txt)|.*/tmp\\.\\w{8,}");
     private static final Pattern PAGE = Pattern.compile("(?i).*(\\.(md|markdown|adoc|asciidoc)|/readme[^/]*)");
 
     /** These are named like data, but belong to a workspace or to a program's build. */
     private static final Pattern PROJECT_FILE = Pattern.compile(
             ".*/((progress|kept|package|package-lock|tsconfig|deno|composer|launch|tasks|jbang-catalog)\\.json"
                     + "|(deps|bb|shadow-cljs)\\.edn"
+                    + "|(?i:readme[^/]*|licen[cs]e|requirements[^/]*|CMakeLists)\\.(?i:txt)"
                     + "|(notebook/measured|first-failures|\\.gossip-glomers/programs)/[^/]+)");
 
     /** How JSON, EDN, the archive, a run's report and the option reference begin. */
