@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import workshop.JavaText.Type;
 import workshop.exercise.Exercise;
 
@@ -39,8 +40,7 @@ public final class CarryForward {
     }
 
     /**
-     * Writes the earlier stage's code to the file of {@code exercise}, under the new task's comment, or makes it the
-     * {@link BaseClass}.
+     * Writes the earlier stage's code to the file of {@code exercise}, or makes it the {@link BaseClass}.
      *
      * @return a sentence that says what has changed
      * @throws UserError if there is nothing to carry forward, or if the learner has edited the file
@@ -88,13 +88,28 @@ public final class CarryForward {
     private String carried(JavaText code, Exercise previous, Exercise exercise) {
         var starter = new JavaText(ExerciseSource.starter(exercise));
         var className = ExerciseSource.className(exercise);
-        var task = starter.javadoc(starter.topLevelType(className).orElseThrow());
         var node = nodeClass(code, previous);
 
         var newNames = helperNames(code, starter, previous, exercise);
         newNames.put(node.name(), className);
-        var renamed = ExerciseSource.renamed(code.withJavadoc(node, task), newNames);
+        JavaText commented =
+                isLearners(code.javadoc(node), previous) ? code : code.withJavadoc(node, heading(exercise));
+        var renamed = ExerciseSource.renamed(commented, newNames);
         return withDirectivesOf(starter.text(), renamed);
+    }
+
+    private static boolean isLearners(String comment, Exercise exercise) {
+        var starter = new JavaText(ExerciseSource.starter(exercise));
+        Type starterClass =
+                starter.topLevelType(ExerciseSource.className(exercise)).orElseThrow();
+        return Stream.of("", starter.javadoc(starterClass), heading(exercise))
+                .noneMatch(ours -> ours.strip().equals(comment.strip()));
+    }
+
+    /** A starter's comment describes the starter's design, so it would be false of the learner's code. */
+    private static String heading(Exercise exercise) {
+        return "/** Exercise %1$s: %2$s. For the task, run {@code ./jbang task %1$s}. */\n"
+                .formatted(exercise.id(), exercise.title());
     }
 
     private Type nodeClass(JavaText code, Exercise previous) {

@@ -34,10 +34,10 @@ class CarryForwardTest {
     }
 
     @Test
-    void putsTheLearnersCodeUnderTheNewTask() throws IOException {
+    void keepsTheLearnersCodeAndComment() throws IOException {
         Workspaces.write(workspace, "3a", """
             //MAIN Stage3a
-            /** The old task, with class Decoy { in it. */
+            /** My design, with class Decoy { in it. */
             @SuppressWarnings({"unused"})
             final class Stage3a extends Node {
                 String name = "Stage3a \\" {"; // Stage3a
@@ -49,17 +49,27 @@ class CarryForwardTest {
         assertEquals(Optional.of(exercise("3a")), carryForward.source(exercise("3b")));
         carryForward.apply(exercise("3b"));
 
-        var starter = ExerciseSource.starter(exercise("3b"));
-        var task = starter.substring(starter.indexOf("/**"), starter.indexOf("final class"));
-        assertEquals(
-                "//MAIN Stage3b\n//SOURCES ../shared/node/*.java\n" + task + """
-                    @SuppressWarnings({"unused"})
-                    final class Stage3b extends Node {
-                        String name = "Stage3a \\" {"; // Stage3a
-                        char brace = '{';
-                        Stage3b() {}
-                    }
-                    """, Workspaces.read(workspace, "3b"));
+        assertEquals("""
+            //MAIN Stage3b
+            //SOURCES ../shared/node/*.java
+            /** My design, with class Decoy { in it. */
+            @SuppressWarnings({"unused"})
+            final class Stage3b extends Node {
+                String name = "Stage3a \\" {"; // Stage3a
+                char brace = '{';
+                Stage3b() {}
+            }
+            """, Workspaces.read(workspace, "3b"));
+    }
+
+    @Test
+    void aStartersCommentBecomesAHeadingThatClaimsNothingAboutTheDesign() throws IOException {
+        Workspaces.write(workspace, "3a", Workspaces.read(workspace, "3a") + "class Mine {}\n");
+
+        carryForward.apply(exercise("3b"));
+        carryForward.apply(exercise("3c"));
+
+        assertContains(Workspaces.read(workspace, "3c"), "/** Exercise 3c: ", "task 3c}. */\nfinal class Stage3c");
     }
 
     @Test
