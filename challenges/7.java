@@ -4,12 +4,12 @@
 //DEPS org.apache.ratis:ratis-grpc:3.3.0
 //DEPS org.apache.ratis:ratis-metrics-default:3.3.0
 //DEPS io.scalecube:scalecube-cluster:2.7.10
-//DEPS io.projectreactor:reactor-core:3.9.0
+//DEPS io.projectreactor:reactor-core:3.9.1
 //DEPS io.javalin:javalin:7.3.0
-//DEPS io.micrometer:micrometer-registry-prometheus:1.18.0
+//DEPS io.micrometer:micrometer-registry-prometheus:1.18.1
 //DEPS tools.jackson.core:jackson-databind:3.3.0
 //DEPS info.picocli:picocli:4.7.7
-//DEPS org.slf4j:slf4j-simple:2.0.18
+//DEPS org.slf4j:slf4j-simple:2.0.20
 //DEPS org.apache.kafka:kafka-clients:4.4.0
 //SOURCES ../shared/broker/package-info.java
 //SOURCES ../shared/org/apache/ratis/util/AtomicFileOutputStream.java

@@ -2,7 +2,7 @@
 //JAVA 25+
 //DEPS org.junit.platform:junit-platform-commons:6.1.3
 //DEPS net.jqwik:jqwik:1.9.3
-//DEPS com.tngtech.archunit:archunit:1.5.0
+//DEPS com.tngtech.archunit:archunit:1.5.1
 //RUNTIME_OPTIONS -XX:-UseG1GC -XX:-UseSerialGC -XX:-UseShenandoahGC -XX:-UseZGC -XX:+UseParallelGC -Xmn512m
 //RUNTIME_OPTIONS -XX:+UseCompactObjectHeaders -XX:GCHeapFreeLimit=10
 // The quick tests end before the optimising compiler repays its work. The long ones turn it on again:

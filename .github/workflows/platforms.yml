@@ -16,6 +16,10 @@ jobs:
       fail-fast: false
       matrix:
         os: [ubuntu-latest, macos-latest, windows-latest]
+        java: ["25"]
+        include:
+          - os: ubuntu-latest
+            java: "27" # the newest release
     runs-on: ${{ matrix.os }}
     timeout-minutes: 60
     steps:
@@ -25,7 +29,7 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: "25"
+          java-version: ${{ matrix.java }}
       - if: runner.os != 'Windows'
         run: ./jbang check 5c
       - if: runner.os != 'Windows'

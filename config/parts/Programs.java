@@ -3,25 +3,24 @@
 //DEPS tools.jackson.core:jackson-databind:3.3.0
 //DEPS org.junit.jupiter:junit-jupiter:6.1.3
 //DEPS org.junit.platform:junit-platform-launcher:6.1.3
-//DEPS org.slf4j:slf4j-nop:2.0.18
+//DEPS org.slf4j:slf4j-nop:2.0.20
 //DEPS org.apache.kafka:kafka-clients:4.4.0
 //DEPS org.apache.ratis:ratis-server:3.3.0
 //DEPS org.apache.ratis:ratis-grpc:3.3.0
 //DEPS org.apache.ratis:ratis-metrics-default:3.3.0
 //DEPS io.scalecube:scalecube-cluster:2.7.10
-//DEPS io.projectreactor:reactor-core:3.9.0
+//DEPS io.projectreactor:reactor-core:3.9.1
 //DEPS io.javalin:javalin:7.3.0
-//DEPS io.micrometer:micrometer-registry-prometheus:1.18.0
-//DEPS org.slf4j:slf4j-simple:2.0.18
+//DEPS io.micrometer:micrometer-registry-prometheus:1.18.1
+//DEPS org.slf4j:slf4j-simple:2.0.20
 //DEPS org.asciidoctor:asciidoctorj:3.0.1
 //DEPS org.webjars.npm:lunr:2.3.9
-//DEPS org.commonmark:commonmark:0.24.0
-//DEPS org.commonmark:commonmark-ext-gfm-tables:0.24.0
-//DEPS com.puppycrawl.tools:checkstyle:14.4.0
+//DEPS org.commonmark:commonmark:0.33.0
+//DEPS org.commonmark:commonmark-ext-gfm-tables:0.33.0
+//DEPS com.puppycrawl.tools:checkstyle:14.6.0
 //DEPS com.palantir.javaformat:palantir-java-format:2.103.0
 //SOURCES Core.java
 //SOURCES ../../shared/cli/*.${part.Programs:java}
-//SOURCES ../../shared/junit/*.${part.Programs:java}
 //SOURCES ../../shared/testnode/*.${part.Programs:java}
 //SOURCES ../../shared/broker/**.${part.Programs:java}
 //SOURCES ../../shared/kafkaclient/*.${part.Programs:java}
@@ -36,5 +35,5 @@
 // This replaces a class of a library. JBang puts libraries before parts, so the tests compile it again:
 //SOURCES ../../shared/org/**.java
 
-// Everything above Core that the tests call: the verbs, the JUnit library, the broker and the site builder.
+// Everything above Core that the tests call: the verbs, the broker and the site builder.
 // .jbang/parts.sh explains this file.

@@ -3,7 +3,7 @@
 //DEPS tools.jackson.core:jackson-databind:3.3.0
 //DEPS com.deque.html.axe-core:playwright:4.11.3
 //DEPS com.microsoft.playwright:playwright:1.64.0
-//DEPS org.slf4j:slf4j-nop:2.0.18
+//DEPS org.slf4j:slf4j-nop:2.0.20
 //DEPS info.picocli:picocli:4.7.7
 //RUNTIME_OPTIONS -XX:TieredStopAtLevel=1
 //SOURCES Accessibility.java

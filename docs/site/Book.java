@@ -2,8 +2,8 @@
 //JAVA 25+
 //DEPS org.asciidoctor:asciidoctorj:3.0.1
 //DEPS org.webjars.npm:lunr:2.3.9
-//DEPS org.commonmark:commonmark:0.24.0
-//DEPS org.commonmark:commonmark-ext-gfm-tables:0.24.0
+//DEPS org.commonmark:commonmark:0.33.0
+//DEPS org.commonmark:commonmark-ext-gfm-tables:0.33.0
 // Asciidoctor is JRuby, which ends before more JIT pays, or its own:
 //RUNTIME_OPTIONS -XX:TieredStopAtLevel=1
 //RUNTIME_OPTIONS -Djruby.compile.mode=OFF

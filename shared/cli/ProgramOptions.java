@@ -28,7 +28,7 @@ final class ProgramOptions {
             paramLabel = "ARG",
             parameterConsumer = AnyWord.class,
             description = "One argument for the program, for use in the middle of a command line. May be repeated.")
-    private final List<String> arguments = new ArrayList<>();
+    private List<String> arguments = new ArrayList<>();
 
     Optional<Path> program() {
         return Optional.ofNullable(program);

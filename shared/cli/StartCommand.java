@@ -4,14 +4,17 @@ import bench.support.ExitCodes;
 import bench.support.Repository;
 import bench.support.Shell;
 import bench.support.UserError;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
+import tools.library.SimulatorLibrary;
 import workshop.Recovery;
 import workshop.Setup;
 import workshop.Workspace;
+import workshop.WorkspacePom;
 import workshop.exercise.Catalog;
 
 /** Creates the learner's workspace. */
@@ -40,6 +43,7 @@ final class StartCommand extends Verb {
     public Integer call() {
         var result = Setup.run(Repository.root(), chosenFolder());
         var workspace = result.workspace();
+        writeSimulator(workspace.folder().resolve(WorkspacePom.SIMULATOR_JAR));
         if (result.isNew()) {
             print("Created your workspace in " + workspace.name() + ", with "
                     + workspace.catalog().exercises().size() + " exercises.");
@@ -95,11 +99,17 @@ final class StartCommand extends Verb {
         print("");
         print("Then edit " + workspace.folder().relativize(workspace.file(exercise)) + " (exercise " + exercise.id()
                 + ": " + exercise.title() + ").");
-        print("For completion and javadoc, open the folder's pom.xml in your IDE.");
-        print(
-                Repository.isArchive()
-                        ? "The JUnit tests in test/ are optional, and need a clone of the course."
-                        : "To run the tests in test/ there, or with `mvn test`, first run ./jbang install.");
+        print("For completion, javadoc and the tests in test/, open the folder's pom.xml in your IDE.");
+    }
+
+    private static void writeSimulator(Path jar) {
+        try {
+            SimulatorLibrary.write(Repository.root(), jar);
+        } catch (IOException e) {
+            throw new UserError(
+                    "cannot write " + jar + ": " + UserError.reason(e) + ". Correct that, and run start again.",
+                    ExitCodes.IO_ERROR);
+        }
     }
 
     private static Path absolute(Path path) {

@@ -1,5 +1,5 @@
 //JAVA 25+
-//DEPS org.slf4j:slf4j-nop:2.0.18
+//DEPS org.slf4j:slf4j-nop:2.0.20
 //DEPS org.apache.kafka:kafka-clients:4.4.0
 //SOURCES ../brokercheck/Api.java
 //SOURCES ../brokercheck/LogClient.java

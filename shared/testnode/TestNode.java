@@ -4,7 +4,6 @@
 //DEPS org.junit.platform:junit-platform-launcher:6.1.3
 //SOURCES *.java
 // A test sees the library that `install` gives to Maven, and the rest of Core:
-//SOURCES ../junit/*.java
 //SOURCES ../../config/parts/Core.java
 //RUNTIME_OPTIONS -ea
 //MAIN testnode.TestNode

@@ -1,6 +1,5 @@
 package workshop;
 
-import bench.source.NodeSource;
 import bench.support.CourseAddress;
 import bench.support.UserError;
 import java.io.IOException;
@@ -12,22 +11,20 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import workshop.exercise.Catalog;
 
 /**
  * Creates a workspace, or brings an existing one up to date.
  *
- * <p>The exercises, the given code, the example test and {@code pom.xml} belong to the learner, and are written only if they are
- * missing. The kernel's sources and the launchers are copies that must match the course. If one differs, it is moved to
- * {@code .workshop/replaced} first, in case the learner edited it.
+ * <p>The exercises, the given code and the example test belong to the learner, and are written only if they are missing.
+ * So does {@code pom.xml}, once the learner has changed it. The kernel's sources and the launchers are copies that must
+ * match the course. If one differs, it is moved to {@code .workshop/replaced} first, in case the learner edited it.
  */
 public final class Setup {
     private static final Path TEMPLATES = Path.of("challenges", "exercises", "workspace");
     private static final List<Path> KERNEL = List.of(Path.of("shared", "node"), Path.of("shared", "kv"));
     private static final List<String> COURSE_FOLDERS = List.of("challenges", "docs", "shared", "tests");
-    private static final Pattern SIMULATOR_DEPENDENCY = Pattern.compile("<artifactId>\\s*simulator\\s*<");
 
     /**
      * What a run of the setup did. Paths are relative to the workspace.
@@ -92,7 +89,7 @@ public final class Setup {
             createIfMissing(folder.resolve(given.getKey()), given.getValue());
         }
         createIfMissing(folder.resolve("given").resolve("README.txt"), template("given-map.template"));
-        createIfMissing(folder.resolve("pom.xml"), template("pom.xml"));
+        List<String> pomAdditions = updatePom();
         createIfMissing(folder.resolve("test").resolve("ExampleTest.java"), template("example-test.template"));
         createIfMissing(folder.resolve(".gitignore"), template("gitignore"));
         pinLineEndings();
@@ -106,7 +103,7 @@ public final class Setup {
             workspace.repairProgress();
             created.add(Path.of(ProgressFile.NAME));
         }
-        return new Result(workspace, isNew, List.copyOf(created), List.copyOf(replaced), isReconnected, pomAdditions());
+        return new Result(workspace, isNew, List.copyOf(created), List.copyOf(replaced), isReconnected, pomAdditions);
     }
 
     /** The launcher is committed, so it is what tells a visitor where to get the course. */
@@ -129,20 +126,14 @@ public final class Setup {
         }
     }
 
-    /** The pom is the learner's, and may be in any encoding. */
-    private List<String> pomAdditions() throws IOException {
+    /** Returns what the learner must do about a pom that cannot be replaced. */
+    private List<String> updatePom() throws IOException {
         Path file = folder.resolve("pom.xml");
-        String pom = Files.isRegularFile(file) ? Files.readString(file, StandardCharsets.ISO_8859_1) : "";
-        var additions = new ArrayList<String>();
-        if (!pom.contains(NodeSource.GIVEN_FOLDER + "</source>")) {
-            additions.add(
-                    "New starters and solutions from 8b on use the code in given/. To compile them with Maven or");
-            additions.add("an IDE, add <source>given</source> to the <sources> in pom.xml.");
+        createIfMissing(file, template("pom.xml"));
+        if (WorkspacePom.read(file).isEarlierTemplate()) {
+            refresh(file, template("pom.xml"));
         }
-        if (!SIMULATOR_DEPENDENCY.matcher(pom).find()) {
-            additions.addAll(template("pom-additions.template").lines().toList());
-        }
-        return additions;
+        return WorkspacePom.read(file).advice();
     }
 
     private void requireOutsideCourseSources() throws IOException {

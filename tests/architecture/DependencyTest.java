@@ -286,6 +286,7 @@ class DependencyTest {
         WORKSHOP_JUDGE("workshop.judge", "score", "workshop.exercise", "bench..", "sim..", "node"),
         WATCH("workshop.watch", "score", "workshop", "workshop.exercise", "workshop.judge", "bench..", "sim..", "node"),
         VERBS("cli", "score", "workshop..", "play", "brokercheck", "tools..", "bench..", "sim..", "node"),
+        LIBRARY("tools.library", "node"),
         CATALOG("tools.catalog"),
         FORMAT("tools.format");
 
@@ -385,6 +386,18 @@ class DependencyTest {
             }
         }
         assertEquals("{}", others.toString());
+    }
+
+    /** picocli sets these by reflection, and from JDK 26 on that prints a warning for a final field (JEP 500). */
+    @Test
+    void noOptionIsAFinalField() {
+        fields().that()
+                .areAnnotatedWith(DescribedPredicate.describe(
+                        "picocli's annotations",
+                        annotation -> annotation.getRawType().getPackageName().equals("picocli")))
+                .should()
+                .notBeFinal()
+                .check(SharedClasses.ALL);
     }
 
     /** Nodes run many at a time in one JVM, and may share nothing. */

@@ -110,20 +110,21 @@ class SetupTest {
     }
 
     @Test
-    void anOlderPomIsKeptAndTheLearnerIsToldWhatTheNewOneHas() throws IOException {
+    void anEarlierPomIsReplacedUnlessItsOwnerChangedIt() throws IOException {
         assertEquals(List.of(), Setup.run(COURSE, temp).pomAdditions());
-        String newPom = Files.readString(temp.resolve("pom.xml")).replaceAll("\\s", "");
-        Files.writeString(temp.resolve("pom.xml"), "<project>é</project>", ISO_8859_1);
+        Path pom = temp.resolve("pom.xml");
+        String current = Files.readString(pom);
+        String earlier = Files.readString(COURSE.resolve("tests/workshop/earlier/pom.template"));
 
-        String advice = String.join("", Setup.run(COURSE, temp).pomAdditions());
+        Files.writeString(pom, earlier.replace("\n", "\r\n"));
+        assertEquals(List.of(Path.of("pom.xml")), Setup.run(COURSE, temp).replaced());
+        assertEquals(current, Files.readString(pom));
 
-        assertEquals("<project>é</project>", Files.readString(temp.resolve("pom.xml"), ISO_8859_1));
-        List<String> parts = List.of(advice.split("In <\\w+>:"));
-        assertEquals(4, parts.size(), advice);
-        assertTrue(parts.getFirst().contains("<source>given</source>"), advice);
-        for (String xml : parts.subList(1, parts.size())) {
-            assertTrue(newPom.contains(xml.replaceAll("\\s", "")), xml);
-        }
+        String changed = earlier.replace("<source>given", "<source>café");
+        Files.writeString(pom, changed, ISO_8859_1);
+        String advice = String.join("\n", Setup.run(COURSE, temp).pomAdditions());
+        assertEquals(changed, Files.readString(pom, ISO_8859_1));
+        assertTrue(advice.contains("<source>given</source>") && advice.contains("simulator.jar"), advice);
     }
 
     @Test

@@ -10,6 +10,7 @@ import static workshop.Workspaces.COURSE;
 
 import bench.support.ExitCodes;
 import cli.Bench;
+import cli.Check;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,6 +32,21 @@ class WorkspaceToolsTest {
 
     @TempDir
     Path temp;
+
+    @Test
+    @FullRun
+    void mavenRunsTheExampleAndASavedTestWithNothingInstalled() throws Exception {
+        Path folder = temp.resolve("my workspace");
+        Check.line("start", folder).exitsWith(ExitCodes.PASS);
+        Check.line("check --save-test", folder.resolve("test/LostTest.java"), folder.resolve("src/Stage3c.java"))
+                .exitsWith(ExitCodes.FAIL);
+
+        runIn(folder, "mvn", "--batch-mode", "test")
+                .assertExitsWith(1, "Tests run: 7, Failures: 1, Errors: 0, Skipped: 1", "lost");
+
+        Files.delete(folder.resolve(WorkspacePom.SIMULATOR_JAR));
+        runIn(folder, "mvn", "--batch-mode", "test").assertExitsWith(1, "run ./jbang start");
+    }
 
     @Test
     @FullRun

@@ -4,8 +4,7 @@
 
     src/ holds your exercises, and given/ the code that those of stages 8 and 9 build on.
     shared/ holds a copy of the kernel's sources, for completion and javadoc.
-    test/ holds JUnit tests of your nodes. To run them with `mvn test` or in an IDE, first run ./jbang install.
-    That needs a clone of the course.
+    test/ holds JUnit tests of your nodes, for `mvn test` or your IDE.
 -->
 <project xmlns="http://maven.apache.org/POM/4.0.0"
          xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
@@ -20,6 +19,8 @@
     <properties>
         <maven.compiler.release>25</maven.compiler.release>
         <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
+        <!-- `./jbang start` writes this jar, and Git ignores it. -->
+        <simulator.jar>${project.basedir}/.workshop/simulator.jar</simulator.jar>
     </properties>
 
     <dependencies>
@@ -29,11 +30,23 @@
             <artifactId>jackson-databind</artifactId>
             <version>3.3.0</version>
         </dependency>
-        <!-- The simulator and JUnit, for test/. `./jbang install` puts this in your local Maven repository. -->
+        <!-- For test/: JUnit, and the libraries that the simulator uses. -->
         <dependency>
-            <groupId>gossip-glomers</groupId>
-            <artifactId>simulator</artifactId>
-            <version>1.0</version>
+            <groupId>org.junit.jupiter</groupId>
+            <artifactId>junit-jupiter</artifactId>
+            <version>6.1.3</version>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>info.picocli</groupId>
+            <artifactId>picocli</artifactId>
+            <version>4.7.7</version>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>org.webjars.npm</groupId>
+            <artifactId>uplot</artifactId>
+            <version>1.6.30</version>
             <scope>test</scope>
         </dependency>
     </dependencies>
@@ -58,6 +71,21 @@
                                     <version>[25,)</version>
                                     <message>The exercises need JDK 25 or newer, but Maven is running on Java ${java.version}. Set JAVA_HOME to a newer JDK.</message>
                                 </requireJavaVersion>
+                            </rules>
+                        </configuration>
+                    </execution>
+                    <execution>
+                        <id>require-simulator</id>
+                        <phase>process-test-sources</phase>
+                        <goals>
+                            <goal>enforce</goal>
+                        </goals>
+                        <configuration>
+                            <rules>
+                                <requireActiveProfile>
+                                    <profiles>simulator</profiles>
+                                    <message>The tests need the simulator. To add it, run ./jbang start in this folder.</message>
+                                </requireActiveProfile>
                             </rules>
                         </configuration>
                     </execution>
@@ -95,4 +123,35 @@
             </plugin>
         </plugins>
     </build>
+
+    <profiles>
+        <!-- A copy of this folder that lacks the jar can still compile the exercises. -->
+        <profile>
+            <id>simulator</id>
+            <activation>
+                <file>
+                    <exists>${basedir}/.workshop/simulator.jar</exists>
+                </file>
+            </activation>
+            <dependencies>
+                <dependency>
+                    <groupId>gossip-glomers</groupId>
+                    <artifactId>simulator</artifactId>
+                    <version>1.0</version>
+                    <scope>system</scope>
+                    <systemPath>${simulator.jar}</systemPath>
+                </dependency>
+            </dependencies>
+        </profile>
+        <!-- Lets Jackson read a class with final fields without a warning (JEP 500). -->
+        <profile>
+            <id>final-fields</id>
+            <activation>
+                <jdk>[26,)</jdk>
+            </activation>
+            <properties>
+                <argLine>--enable-final-field-mutation=ALL-UNNAMED</argLine>
+            </properties>
+        </profile>
+    </profiles>
 </project>

@@ -53,6 +53,7 @@ public record Executable(Path script, Path jar, Optional<String> whyNoCache) {
             "-XX:TrimNativeHeapInterval=10000", // what compiling took is given back, when all have started
             "-XX:-UsePerfData",
             "-XX:+IgnoreUnrecognizedVMOptions", // some of these may be gone from a later JDK
+            "--enable-final-field-mutation=ALL-UNNAMED", // for Jackson; unknown before JDK 26 (JEP 500)
             "-XX:+UnlockDiagnosticVMOptions",
             "-XX:ArchiveRelocationMode=0", // the cache stays where it was made for, and the nodes share its pages
             "-XX:-AOTReplayTraining", // profiles of the training are read in vain where there is one tier

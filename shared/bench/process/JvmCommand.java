@@ -10,7 +10,7 @@ public final class JvmCommand {
     /** Other options, such as a debugger's, would not work twice. */
     private static final Pattern INHERITED_OPTION = Pattern.compile(
             "-Xmx.*|-Xlog:.*|-XX:(AOTCache|SharedArchiveFile)=.*|-XX:.*GC.*|--enable-native-access=.*|-Dbench\\..*"
-                    + "|-XX:(NewRatio|Tier.*|.*Inline.*)=.*"
+                    + "|--enable-final-field-mutation=.*|-XX:(NewRatio|Tier.*|.*Inline.*)=.*"
                     + "|-XX:.(UseCompactObjectHeaders|UseTransparentHugePages|IgnoreUnrecognizedVMOptions)");
 
     private JvmCommand() {}

@@ -110,8 +110,11 @@ public final class TestFile {
 
     /** Returns the command that runs the test. */
     public static String command(String launcher, Path test) {
-        String note = Repository.isArchive() ? "   # needs a clone of the course" : "";
-        return launcher + " test-node " + Shell.quoted(test.toString()) + note;
+        if (Repository.isArchive()) {
+            String className = test.getFileName().toString().replace(EXTENSION, "");
+            return "mvn test -Dtest=" + className + "   # in a workspace, with the file in test/";
+        }
+        return launcher + " test-node " + Shell.quoted(test.toString());
     }
 
     private void write(Reproduction run, Path nodeFile) throws IOException {

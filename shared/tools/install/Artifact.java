@@ -2,6 +2,7 @@ package tools.install;
 
 import java.util.List;
 import java.util.stream.Collectors;
+import tools.library.Contents;
 
 /** A library that is ready to be installed. */
 record Artifact(Coordinates coordinates, String description, List<Coordinates> dependencies, Contents contents) {

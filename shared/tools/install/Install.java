@@ -1,8 +1,6 @@
 ///usr/bin/env jbang "$0" "$@" ; exit $?
 //JAVA 25+
-//DEPS org.junit.jupiter:junit-jupiter-api:6.1.3
 //SOURCES *.java
-//SOURCES ../../junit/*.java
 //SOURCES ../../../config/parts/Core.java
 //MAIN tools.install.Install
 
@@ -15,17 +13,16 @@ import bench.support.ExitCodes;
 import bench.support.Repository;
 import bench.support.UserError;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.Callable;
-import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
+import tools.library.Contents;
+import tools.library.SimulatorLibrary;
 
 /** The {@code install} verb. It packs the classes that it runs from. */
 @Command(
@@ -38,9 +35,6 @@ import picocli.CommandLine.Spec;
         exitCodeOnInvalidInput = ExitCodes.USAGE,
         usageHelpAutoWidth = true)
 public final class Install implements Callable<Integer> {
-    /** The packages of the judge that only the verbs use. */
-    private static final Set<String> NOT_INSTALLED = Set.of("bench/debug", "bench/launch", "bench/maelstrom");
-
     @Option(
             names = "--repository",
             paramLabel = "DIR",
@@ -94,13 +88,9 @@ public final class Install implements Callable<Integer> {
             Path installed = repository.install(artifact);
             spec.commandLine().getOut().println("Installed " + artifact.coordinates() + " in " + installed);
         }
-        spec.commandLine()
-                .getOut()
-                .println("If a workspace is older than the course, run ./jbang start in it to update its kernel.");
     }
 
     private static List<Artifact> artifacts(Path shared) throws IOException, SourceProblem {
-        NodeSource script = NodeSource.read(shared.resolve("tools/install/Install.java"));
         NodeSource core = NodeSource.read(shared.resolveSibling("config/parts/Core.java"));
         var kernel = new Artifact(
                 ours("kernel"),
@@ -112,20 +102,11 @@ public final class Install implements Callable<Integer> {
                 "A deterministic simulator for testing distributed systems with JUnit",
                 List.of(
                         kernel.coordinates(),
-                        library(script, "junit-jupiter-api"),
+                        library(core, "junit-jupiter-api"),
                         library(core, "picocli"),
                         library(core, "uplot")),
-                Contents.of(shared, simulatorFolders(shared)));
+                SimulatorLibrary.contents(shared));
         return List.of(kernel, simulator);
-    }
-
-    private static List<String> simulatorFolders(Path shared) throws IOException {
-        try (Stream<Path> entries = Files.list(shared.resolve("bench"))) {
-            Stream<String> judge = entries.filter(entry -> Files.exists(entry.resolve("package-info.java")))
-                    .map(entry -> "bench/" + entry.getFileName())
-                    .filter(name -> !NOT_INSTALLED.contains(name));
-            return Stream.concat(Stream.of("junit", "sim"), judge).toList();
-        }
     }
 
     private static Coordinates ours(String name) {

@@ -3,16 +3,11 @@ package tools.install;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import bench.support.UserError;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.time.LocalDateTime;
 import java.util.Map;
 import java.util.Optional;
-import java.util.jar.JarEntry;
-import java.util.jar.JarOutputStream;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.xml.XMLConstants;
@@ -22,14 +17,12 @@ import javax.xml.parsers.ParserConfigurationException;
 import org.w3c.dom.Node;
 import org.xml.sax.SAXException;
 import org.xml.sax.helpers.DefaultHandler;
+import tools.library.Jars;
 
 /** A folder with the layout of Maven's local repository. */
 record LocalRepository(Path folder) {
     private static final Pattern OPTION = Pattern.compile("-Dmaven\\.repo\\.local=(?:\"([^\"]+)\"|(\\S+))");
     private static final Pattern PLACEHOLDER = Pattern.compile("\\$\\{([^}]*)}");
-
-    /** With a fixed time, the same sources give the same jar. */
-    private static final LocalDateTime ENTRY_TIME = LocalDateTime.of(2000, 1, 1, 0, 0);
 
     /** Returns the repository that Maven would use: from its options, from the user's settings, or the default. */
     static LocalRepository ofUser(Path home, Map<String, String> environment) throws IOException {
@@ -87,34 +80,9 @@ record LocalRepository(Path folder) {
                 .resolve(coordinates.name())
                 .resolve(coordinates.version()));
         String name = coordinates.name() + "-" + coordinates.version();
-        replace(target.resolve(name + ".jar"), jar(artifact.contents().binaries()));
-        replace(target.resolve(name + "-sources.jar"), jar(artifact.contents().sources()));
-        replace(target.resolve(name + ".pom"), artifact.pom().getBytes(UTF_8));
+        Jars.write(target.resolve(name + ".jar"), artifact.contents().binaries());
+        Jars.write(target.resolve(name + "-sources.jar"), artifact.contents().sources());
+        Jars.replace(target.resolve(name + ".pom"), artifact.pom().getBytes(UTF_8));
         return target;
-    }
-
-    private static byte[] jar(Map<String, byte[]> entries) throws IOException {
-        var bytes = new ByteArrayOutputStream();
-        try (var jar = new JarOutputStream(bytes)) {
-            for (Map.Entry<String, byte[]> file : entries.entrySet()) {
-                var entry = new JarEntry(file.getKey());
-                entry.setTimeLocal(ENTRY_TIME);
-                jar.putNextEntry(entry);
-                jar.write(file.getValue());
-            }
-        }
-        return bytes.toByteArray();
-    }
-
-    /** A build that runs meanwhile sees either the old file or the new one. */
-    private static void replace(Path file, byte[] content) throws IOException {
-        Path partial = file.resolveSibling(
-                file.getFileName() + "." + ProcessHandle.current().pid() + ".part");
-        try {
-            Files.write(partial, content);
-            Files.move(partial, file, StandardCopyOption.ATOMIC_MOVE);
-        } finally {
-            Files.deleteIfExists(partial);
-        }
     }
 }

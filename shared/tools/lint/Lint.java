@@ -1,6 +1,6 @@
 ///usr/bin/env jbang "$0" "$@" ; exit $?
 //JAVA 25+
-//DEPS com.puppycrawl.tools:checkstyle:14.4.0
+//DEPS com.puppycrawl.tools:checkstyle:14.6.0
 //DEPS info.picocli:picocli:4.7.7
 // The linted sources are compiled against this script's class path, so it includes their libraries:
 //DEPS com.palantir.javaformat:palantir-java-format:2.103.0
@@ -11,18 +11,18 @@
 //DEPS org.apache.ratis:ratis-grpc:3.3.0
 //DEPS org.apache.ratis:ratis-metrics-default:3.3.0
 //DEPS io.scalecube:scalecube-cluster:2.7.10
-//DEPS io.projectreactor:reactor-core:3.9.0
+//DEPS io.projectreactor:reactor-core:3.9.1
 //DEPS io.javalin:javalin:7.3.0
-//DEPS io.micrometer:micrometer-registry-prometheus:1.18.0
+//DEPS io.micrometer:micrometer-registry-prometheus:1.18.1
 //DEPS org.asciidoctor:asciidoctorj:3.0.1
-//DEPS org.commonmark:commonmark:0.24.0
-//DEPS org.commonmark:commonmark-ext-gfm-tables:0.24.0
+//DEPS org.commonmark:commonmark:0.33.0
+//DEPS org.commonmark:commonmark-ext-gfm-tables:0.33.0
 //DEPS org.jetbrains.lets-plot:lets-plot-kotlin-jvm:4.5.0
-//DEPS org.jline:jline-terminal:4.6.0
+//DEPS org.jline:jline-terminal:4.7.0
 //DEPS org.jsoup:jsoup:1.24.1
 //DEPS org.junit.jupiter:junit-jupiter-api:6.1.3
 //DEPS org.junit.platform:junit-platform-launcher:6.1.3
-//DEPS org.slf4j:slf4j-nop:2.0.18
+//DEPS org.slf4j:slf4j-nop:2.0.20
 //DEPS org.apache.kafka:kafka-clients:4.4.0
 //DEPS org.webjars.npm:uplot:1.6.30
 //DEPS tools.jackson.core:jackson-databind:3.3.0

@@ -1,4 +1,4 @@
-package tools.install;
+package tools.library;
 
 import java.io.IOException;
 import java.lang.classfile.Attributes;
@@ -20,18 +20,15 @@ import node.Node;
  *
  * @param binaries the class files, and resources such as the report's page
  */
-record Contents(SortedMap<String, byte[]> binaries, SortedMap<String, byte[]> sources) {
+public record Contents(SortedMap<String, byte[]> binaries, SortedMap<String, byte[]> sources) {
     /** Gathers the files in some folders of {@code shared}, and the classes that this JVM has of them. */
-    static Contents of(Path shared, List<String> folders) throws IOException {
+    public static Contents of(Path shared, List<String> folders) throws IOException {
         var contents = new Contents(new TreeMap<>(), new TreeMap<>());
         readAll(shared, folders).forEach((name, bytes) -> {
             Map<String, byte[]> jar = name.endsWith(".java") ? contents.sources : contents.binaries;
             jar.put(name, bytes);
         });
-        // The launcher keeps the part Core in a jar of its own.
-        var classes = new TreeMap<>(classPathEntryOf(Node.class, folders));
-        classes.putAll(classPathEntryOf(Contents.class, folders));
-        classes.forEach((name, bytes) -> {
+        classPathEntryOf(Node.class, folders).forEach((name, bytes) -> {
             if (name.endsWith(".class") && contents.sources.containsKey(sourceOf(name, bytes))) {
                 contents.binaries.put(name, bytes);
             }
