@@ -99,11 +99,8 @@ public final class CarryForward {
     }
 
     private static boolean isLearners(String comment, Exercise exercise) {
-        var starter = new JavaText(ExerciseSource.starter(exercise));
-        Type starterClass =
-                starter.topLevelType(ExerciseSource.className(exercise)).orElseThrow();
-        return Stream.of("", starter.javadoc(starterClass), heading(exercise))
-                .noneMatch(ours -> ours.strip().equals(comment.strip()));
+        return Stream.of(heading(exercise), ExerciseSource.starter(exercise), ExerciseSource.solution(exercise))
+                .noneMatch(ours -> ours.contains(comment.strip()));
     }
 
     /** A starter's comment describes the starter's design, so it would be false of the learner's code. */

@@ -32,12 +32,27 @@ final class ProvenViolationTest {
 
     @Test
     void forMaelstromAMalformedReplyIsOnlyAnOperationThatDidNotSucceed() throws IOException {
-        Path sometimes = Check.echoNode(folder, "return new EchoOk(random().nextBoolean() ? m.echo() : null);");
-        Check.line("check --seed 1 --official", sometimes)
+        checkIds("random().nextBoolean() ? new GenerateOk(random().nextLong(), null) : new GenerateOk(1, 1)")
                 .passesWith("warning: malformed answer", "Without --official, the verdict is fail.");
+        checkIds("new GenerateOk(1, 1)").failsWith("never ok", "warning: malformed answer");
+    }
 
-        Path always = Check.echoNode(folder, "return new EchoOk(null);");
-        Check.line("check --seed 1 --official", always).failsWith("never ok", "warning: malformed answer");
+    private Check checkIds(String reply) throws IOException {
+        Path file = Check.source(folder, "Ids.java", """
+            import com.fasterxml.jackson.annotation.JsonInclude;
+
+            final class Ids extends node.Node {
+                record Generate() implements node.Request<GenerateOk> {}
+
+                @JsonInclude(JsonInclude.Include.NON_NULL)
+                record GenerateOk(long id, Integer unknownField) {}
+
+                Ids() {
+                    on(Generate.class, request -> %s);
+                }
+            }
+            """.formatted(reply));
+        return Check.line("check -w unique-ids --time-limit 5 --seed 1 --official", file);
     }
 
     @ParameterizedTest
