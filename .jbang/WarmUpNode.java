@@ -81,6 +81,7 @@ final class WarmUpNode extends Node {
     private void converseAndExit() {
         try {
             converse();
+            ProcessHandle.current().info().totalCpuDuration(); // The kernel calls this when its input ends.
         } finally {
             System.exit(0);
         }
