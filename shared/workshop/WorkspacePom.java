@@ -57,8 +57,8 @@ public final class WorkspacePom {
             lines.add("    " + SIMULATOR_JAR + " and its libraries, for the tests in test/");
         }
         if (!lines.isEmpty()) {
-            lines.addFirst("You have changed pom.xml, so it was kept. Maven and IDEs may miss:");
-            lines.add("To repair it, rename it, run start again, and copy your changes into the new pom.xml.");
+            lines.addFirst("You have changed pom.xml, so it was kept. It lacks:");
+            lines.add("To add that, rename pom.xml, run ./jbang start, and copy your changes into the new one.");
         }
         return lines;
     }

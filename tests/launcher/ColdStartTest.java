@@ -112,6 +112,12 @@ class ColdStartTest {
     @Test
     void nodesShareOneBuildWhenCold() throws Exception {
         assertEquals(1, compilationsToStart(3));
+
+        for (String option : List.of("-Xshare:auto", "-XX:+UseZGC")) { // Neither suits the ahead-of-time cache.
+            clone.set("JAVA_TOOL_OPTIONS", option);
+            Clone.Result result = start(Command.STAGE).finish(INIT);
+            assertTrue(result.out().startsWith("{") && !result.err().contains("[error]"), result.toString());
+        }
     }
 
     @Test
