@@ -20,10 +20,10 @@
 //SOURCES ../../shared/brokercheck/*.${part.Core:java}
 //SOURCES ../../shared/workshop/**.${part.Core:java}
 //SOURCES ../../shared/tools/dist/*.${part.Core:java}
-//SOURCES ../../shared/tools/gallery/*.${part.Core:java}
+//SOURCES ../../shared/gallery/*.${part.Core:java}
 //SOURCES ../../shared/tools/measure/**.${part.Core:java}
-//SOURCES ../../shared/tools/notebook/*.${part.Core:java}
-//SOURCES ../../shared/tools/plot/*.${part.Core:java}
+//SOURCES ../../shared/notebook/*.${part.Core:java}
+//SOURCES ../../shared/plot/*.${part.Core:java}
 //SOURCES ../../shared/score/*.${part.Core:java}
 //SOURCES ../../shared/tools/soak/*.${part.Core:java}
 

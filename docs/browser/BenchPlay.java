@@ -5,6 +5,7 @@
 //RUNTIME_OPTIONS -XX:TieredStopAtLevel=1
 //SOURCES Exhibition.java
 //SOURCES PlayPage.java
+//SOURCES ../../shared/bench/support/Grid.java
 //SOURCES ../../shared/bench/support/TextTable.java
 //SOURCES ../../shared/bench/support/WordWrap.java
 //SOURCES ../../shared/tools/measure/kit/*.java

@@ -9,6 +9,7 @@
 //SOURCES ../../shared/bench/support/ExitCodes.java
 //SOURCES ../../shared/bench/support/Exports.java
 //SOURCES ../../shared/bench/support/MarkedText.java
+//SOURCES ../../shared/bench/support/Grid.java
 //SOURCES ../../shared/bench/support/TextTable.java
 //SOURCES ../../shared/bench/support/WordWrap.java
 //SOURCES ../../shared/tools/measure/kit/*.java
@@ -16,10 +17,11 @@
 
 package browser;
 
-import static tools.measure.kit.Grid.number;
+import static bench.support.Grid.number;
 
 import bench.support.ExitCodes;
 import bench.support.Exports;
+import bench.support.Grid;
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.SelectOption;
@@ -37,7 +39,6 @@ import java.util.function.Consumer;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
-import tools.measure.kit.Grid;
 import tools.measure.kit.LiveTable;
 import tools.measure.kit.Samples;
 

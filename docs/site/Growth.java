@@ -4,11 +4,11 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.stream.Stream;
+import plot.Chart;
+import plot.Chart.Point;
 import score.Figure;
 import score.RunOption;
 import tools.jackson.databind.JsonNode;
-import tools.plot.Chart;
-import tools.plot.Chart.Point;
 
 /** Shows how the cost of one or two solutions grows with an option of the run. */
 public final class Growth implements RunPicture {

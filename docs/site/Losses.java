@@ -5,10 +5,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
+import plot.Chart;
+import plot.Chart.Axis;
+import plot.Chart.Point;
 import tools.jackson.databind.JsonNode;
-import tools.plot.Chart;
-import tools.plot.Chart.Axis;
-import tools.plot.Chart.Point;
 
 /**
  * How many updates nodes lose, by how much they are asked.

@@ -11,10 +11,10 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import notebook.WriteUp;
 import org.jsoup.nodes.Document;
 import org.jsoup.nodes.Element;
 import score.Row;
-import tools.notebook.WriteUp;
 import workshop.MergeConflict;
 import workshop.Workspace;
 

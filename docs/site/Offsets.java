@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import plot.Chart;
 import tools.jackson.databind.JsonNode;
-import tools.plot.Chart;
 
 /** How a log grows, and how far each of its readers has come. */
 public final class Offsets implements RunPicture {

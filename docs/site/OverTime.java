@@ -5,10 +5,10 @@ import java.util.List;
 import java.util.SequencedMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import plot.Chart;
+import plot.Chart.Axis;
+import plot.Chart.Point;
 import tools.jackson.databind.JsonNode;
-import tools.plot.Chart;
-import tools.plot.Chart.Axis;
-import tools.plot.Chart.Point;
 
 /** How many operations nodes answer from second to second, with the times shaded at which the network was cut. */
 public final class OverTime implements RunPicture {

@@ -10,8 +10,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import tools.plot.PictureStyle;
-import tools.plot.Plot;
+import plot.PictureStyle;
+import plot.Plot;
 
 /** Draws the pictures that need no run: those made from stored scores, and the lattice of models. */
 public final class Pictures {

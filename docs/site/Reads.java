@@ -6,10 +6,10 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import plot.Chart;
+import plot.Chart.Axis;
+import plot.Chart.Point;
 import tools.jackson.databind.JsonNode;
-import tools.plot.Chart;
-import tools.plot.Chart.Axis;
-import tools.plot.Chart.Point;
 
 /** How many values reads have carried up to each second, and how many of them the reader did not have yet. */
 public final class Reads implements RunPicture {

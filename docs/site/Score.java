@@ -3,11 +3,11 @@ package site;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import plot.Plot;
 import score.Figure;
 import score.Row;
 import score.Samples;
 import tools.jackson.databind.JsonNode;
-import tools.plot.Plot;
 
 /**
  * What was measured for one solution.

@@ -2,7 +2,7 @@ package site;
 
 import java.util.ArrayList;
 import java.util.List;
-import tools.plot.Chart;
+import plot.Chart;
 
 /** Which answers to a stage survive which faults, of those that pass its official run. */
 public final class Survival {

@@ -8,10 +8,10 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import plot.Chart;
+import plot.Chart.Axis;
+import plot.Chart.Point;
 import tools.jackson.databind.JsonNode;
-import tools.plot.Chart;
-import tools.plot.Chart.Axis;
-import tools.plot.Chart.Point;
 
 /** How long clients wait for their answers: the share of them that has come after so many milliseconds. */
 public final class Waits implements RunPicture {

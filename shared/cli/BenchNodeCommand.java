@@ -1,6 +1,6 @@
 package cli;
 
-import static tools.measure.kit.Grid.number;
+import static bench.support.Grid.number;
 
 import bench.launch.Executable;
 import bench.process.Children;

@@ -1,12 +1,13 @@
 package cli;
 
-import static tools.measure.kit.Grid.number;
+import static bench.support.Grid.number;
 
 import bench.check.Target;
 import bench.report.Excerpt;
 import bench.run.Stage;
 import bench.source.SourceProblem;
 import bench.support.ExitCodes;
+import bench.support.Grid;
 import bench.support.Repository;
 import bench.support.UserError;
 import bench.workload.KafkaWorkload;
@@ -27,7 +28,6 @@ import picocli.CommandLine.Spec;
 import score.Capacity;
 import score.Entrant;
 import tools.measure.LongLog;
-import tools.measure.kit.Grid;
 import tools.measure.kit.LiveTable;
 
 /** Measures what a stage's answers serve as processes, beside each other. */

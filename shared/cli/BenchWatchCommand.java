@@ -1,12 +1,13 @@
 package cli;
 
-import static tools.measure.kit.Grid.number;
+import static bench.support.Grid.number;
 
 import bench.process.Children;
 import bench.process.JvmCommand;
 import bench.run.Stage;
 import bench.support.ExitCodes;
 import bench.support.Folders;
+import bench.support.Grid;
 import bench.support.Repository;
 import bench.support.UserError;
 import java.io.IOException;
@@ -22,7 +23,6 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
-import tools.measure.kit.Grid;
 import tools.measure.kit.Stopwatch;
 import workshop.ExerciseSource;
 import workshop.Setup;

@@ -7,6 +7,12 @@ import bench.source.SourceProblem;
 import bench.support.ExitCodes;
 import bench.support.Repository;
 import bench.support.UserError;
+import gallery.Exhibit;
+import gallery.Gallery;
+import gallery.Gallery.Catch;
+import gallery.Gallery.Clearance;
+import gallery.Gallery.LookAlike;
+import gallery.Report;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -17,12 +23,6 @@ import java.util.concurrent.Future;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import tools.gallery.Exhibit;
-import tools.gallery.Gallery;
-import tools.gallery.Gallery.Catch;
-import tools.gallery.Gallery.Clearance;
-import tools.gallery.Gallery.LookAlike;
-import tools.gallery.Report;
 
 /** Judges the judge by nodes of which it is known what is wrong with them. */
 @Command(

@@ -23,6 +23,7 @@ import bench.source.NodeSource;
 import bench.source.OwnThreads;
 import bench.source.SourceProblem;
 import bench.support.ExitCodes;
+import bench.support.Grid;
 import bench.support.Repository;
 import bench.support.UserError;
 import java.io.FileNotFoundException;
@@ -37,7 +38,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import tools.measure.kit.Grid;
 
 /** Lets real Maelstrom judge a stage, and shows its verdict beside the bench's own. */
 @Command(

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.stream.Collectors;
+import notebook.Notebook;
 import score.Comparisons;
 import score.Contest;
 import score.Deltas;
@@ -27,7 +28,6 @@ import score.Scoring;
 import score.Sweep;
 import score.SweepArgument;
 import score.Sweeps;
-import tools.notebook.Notebook;
 
 /** Measures and prints for {@code score}. If it is interrupted, it still prints and writes what is finished. */
 record ScoreSession(Scoring scoring, NodeBuilder builder, Runs runs, ScoreFiles files, PrintWriter out) {

@@ -1,12 +1,12 @@
 package score;
 
+import bench.support.Grid;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import tools.measure.kit.Grid;
 
 /** Describes several nodes for one stage. Each is compared with the nearest earlier one that passes. */
 public record Comparison(List<Row> versions, Markup markup) {

@@ -4,14 +4,14 @@ import bench.check.Target;
 import bench.run.Stage;
 import bench.source.SourceProblem;
 import bench.support.UserError;
+import gallery.Exhibit;
+import gallery.Variant;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import tools.gallery.Exhibit;
-import tools.gallery.Variant;
 
 /**
  * A node to measure: a stage's solution, one of its variants, or a user's file or program.

@@ -1,6 +1,7 @@
 package score;
 
 import bench.report.Excerpt;
+import bench.support.Grid;
 import bench.support.Shell;
 import bench.support.TextTable;
 import bench.support.WordWrap;
@@ -10,7 +11,6 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import tools.measure.kit.Grid;
 
 /**
  * Writes blocks of text for a terminal or a page. Each block ends with a line break. Anything that a user has named must

@@ -1,8 +1,8 @@
 package score;
 
+import bench.support.Grid;
 import java.util.List;
 import java.util.stream.Stream;
-import tools.measure.kit.Grid;
 
 /**
  * What an author has published of an answer, measured on another machine with real time: it cannot be measured again here, so it

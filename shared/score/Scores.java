@@ -1,13 +1,13 @@
 package score;
 
-import static tools.measure.kit.Grid.number;
+import static bench.support.Grid.number;
 
 import bench.run.Stage;
+import bench.support.Grid;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
-import tools.measure.kit.Grid;
 
 /**
  * What was measured, stage by stage.

@@ -1,6 +1,7 @@
 package score;
 
 import bench.run.Limits;
+import bench.support.Grid;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -8,7 +9,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import tools.measure.kit.Grid;
 
 /** Describes a sweep: its figures at each value and, for a constant, which value to choose. */
 public record SweepTable(Sweeps.OfAnswer sweep, Markup markup) {

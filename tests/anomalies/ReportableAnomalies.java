@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import bench.workload.JepsenModel;
 import bench.workload.Options;
 import bench.workload.Workloads;
+import gallery.Exhibit;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,7 +16,6 @@ import java.util.TreeSet;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import tools.gallery.Exhibit;
 
 /** Finds the anomalies that the judge can report: those that its checkers declare, and those that its sources create. */
 final class ReportableAnomalies {

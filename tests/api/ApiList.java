@@ -26,6 +26,7 @@ final class ApiList {
                 list.add(heading, List.of(line.strip()));
             } else if (!line.isBlank() && !line.startsWith("#")) {
                 heading = line;
+                list.add(heading, List.of());
             }
         }
         return list;
@@ -33,6 +34,13 @@ final class ApiList {
 
     void add(String heading, Collection<String> entries) {
         entriesByHeading.computeIfAbsent(heading, _ -> new TreeSet<>()).addAll(entries);
+    }
+
+    /** Drops the headings with this prefix that {@code chosen} does not have. */
+    void keepOnlyChosen(String prefix, ApiList chosen) {
+        entriesByHeading
+                .keySet()
+                .removeIf(heading -> heading.startsWith(prefix) && !chosen.entriesByHeading.containsKey(heading));
     }
 
     /** Returns the entries that {@code other} lacks, each as {@code heading: entry}. */

@@ -2,6 +2,7 @@ package architecture;
 
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.fields;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -49,7 +50,7 @@ class DependencyTest {
         PROCESS("bench.process"),
         SOURCE("bench.source", "sim.runtime", "node"),
         LAUNCH("bench.launch", "bench.workload", "bench.source", "bench.process", "sim.service", "node", "kv"),
-        MEASURE_KIT("tools.measure.kit", "class bench.support.TextTable"),
+        MEASURE_KIT("tools.measure.kit", "class bench.support.Grid"),
         MEASURE("tools.measure", "tools.measure.kit", "bench.support", "bench.launch", "bench.process", "node"),
         MEASURE_JUDGE("tools.measure.judge", "tools.measure.kit", "bench..", "sim..", "node"),
         DIST("tools.dist", "bench.launch", "bench.source", "bench.process", "bench.support", "node"),
@@ -68,15 +69,14 @@ class DependencyTest {
                 "bench.checker.election",
                 "bench.history",
                 "node"),
-        GALLERY("tools.gallery", "bench..", "sim..", "node"),
-        SCORE("score", "tools.measure.kit", "tools.gallery", "bench..", "sim..", "node"),
-        PLOT("tools.plot", "score", "bench.run"),
+        GALLERY("gallery", "bench..", "sim..", "node"),
+        SCORE("score", "gallery", "bench..", "sim..", "node"),
+        PLOT("plot", "score", "bench.run"),
         NOTEBOOK(
-                "tools.notebook",
-                "tools.plot",
+                "notebook",
+                "plot",
                 "workshop.watch",
                 "score",
-                "tools.measure.kit",
                 "workshop",
                 "workshop.exercise",
                 "workshop.judge",
@@ -285,7 +285,18 @@ class DependencyTest {
         SOAK("tools.soak", "workshop", "workshop.exercise", "bench..", "sim..", "node"),
         WORKSHOP_JUDGE("workshop.judge", "score", "workshop.exercise", "bench..", "sim..", "node"),
         WATCH("workshop.watch", "score", "workshop", "workshop.exercise", "workshop.judge", "bench..", "sim..", "node"),
-        VERBS("cli", "score", "workshop..", "play", "brokercheck", "tools..", "bench..", "sim..", "node"),
+        VERBS(
+                "cli",
+                "score",
+                "notebook",
+                "gallery",
+                "workshop..",
+                "play",
+                "brokercheck",
+                "tools..",
+                "bench..",
+                "sim..",
+                "node"),
         CATALOG("tools.catalog"),
         FORMAT("tools.format");
 
@@ -310,6 +321,9 @@ class DependencyTest {
                     "bench..",
                     "cli..",
                     "score..",
+                    "notebook..",
+                    "plot..",
+                    "gallery..",
                     "workshop..",
                     "play..",
                     "brokercheck..",
@@ -357,6 +371,17 @@ class DependencyTest {
     }
 
     @Test
+    void onlyTheVerbsUseTheMaintainersTools() {
+        noClasses()
+                .that()
+                .resideOutsideOfPackages("cli..", "tools..")
+                .should()
+                .dependOnClassesThat(JavaClass.Predicates.resideInAPackage("tools..")
+                        .and(JavaClass.Predicates.resideOutsideOfPackage("tools.jackson..")))
+                .check(SharedClasses.ALL);
+    }
+
+    @Test
     void packagesFormNoCycle() {
         slices().matching("(**)").should().beFreeOfCycles().check(OURS);
     }
@@ -371,7 +396,7 @@ class DependencyTest {
     void onlyWhatAPersonSeesUsesOtherLibraries() {
         var others = new TreeMap<String, List<String>>();
         for (var type : OURS) {
-            if (List.of("cli", "bench.report", "bench.launch", "workshop.watch", "tools.format", "tools.plot")
+            if (List.of("cli", "bench.report", "bench.launch", "workshop.watch", "tools.format", "plot")
                     .contains(type.getPackageName())) continue;
             for (var dependency : type.getDirectDependenciesFromSelf()) {
                 var target = dependency.getTargetClass().getBaseComponentType();

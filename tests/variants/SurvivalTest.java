@@ -12,6 +12,7 @@ import bench.source.NodeSource;
 import bench.source.Nodes;
 import bench.source.SourceProblem;
 import bench.workload.Options;
+import gallery.Variant;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
@@ -26,7 +27,6 @@ import sim.fault.Fault;
 import sim.service.Services;
 import testing.Matrix;
 import testing.Runs;
-import tools.gallery.Variant;
 
 /**
  * Runs each variant under every fault in its {@code // survives:} header, one fault at a time. The runs are smaller

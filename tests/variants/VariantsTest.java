@@ -14,6 +14,10 @@ import bench.run.Trial;
 import bench.run.Verdict;
 import bench.source.NodeSource;
 import bench.source.SourceProblem;
+import gallery.Exhibit;
+import gallery.Gallery;
+import gallery.Gallery.LookAlike;
+import gallery.Variant;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Supplier;
@@ -27,10 +31,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import testing.Matrix;
 import testing.Runs;
-import tools.gallery.Exhibit;
-import tools.gallery.Gallery;
-import tools.gallery.Gallery.LookAlike;
-import tools.gallery.Variant;
 
 /** Each variant is what its header says: right, or wrong in the way that stands there. */
 @Execution(ExecutionMode.CONCURRENT)

@@ -1,7 +1,8 @@
 package tools.benchmark;
 
-import static tools.measure.kit.Grid.number;
+import static bench.support.Grid.number;
 
+import bench.support.Grid;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumMap;
@@ -10,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.ToDoubleFunction;
 import tools.benchmark.Load.Throughput;
-import tools.measure.kit.Grid;
 import tools.measure.kit.Samples;
 
 /** The throughput of our broker and of Apache Kafka under the same load, over several runs. */

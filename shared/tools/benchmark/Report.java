@@ -1,8 +1,8 @@
 package tools.benchmark;
 
+import bench.support.Grid;
 import java.util.Map;
 import java.util.TreeMap;
-import tools.measure.kit.Grid;
 
 /**
  * The result of a measurement, for a terminal and for the book.

@@ -1,8 +1,9 @@
 package tools.benchmark;
 
-import static tools.measure.kit.Grid.number;
+import static bench.support.Grid.number;
 
 import bench.support.ExitCodes;
+import bench.support.Grid;
 import bench.support.UserError;
 import brokercheck.BrokerProgram;
 import brokercheck.LocalCluster;
@@ -23,7 +24,6 @@ import java.util.concurrent.Future;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
-import tools.measure.kit.Grid;
 
 /**
  * Compares the broker's two profiles: what an idle cluster costs, and how quickly it recovers from a crash. The two

@@ -1,6 +1,6 @@
 package tools.measure;
 
-import static tools.measure.kit.Grid.number;
+import static bench.support.Grid.number;
 
 import bench.process.Children;
 import bench.process.Launcher;

@@ -17,6 +17,7 @@ import bench.slice.Recording;
 import bench.source.NodeSource;
 import bench.source.SourceProblem;
 import bench.workload.Workload;
+import gallery.Exhibit;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,7 +31,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import sim.event.Trace;
 import testing.Runs;
-import tools.gallery.Exhibit;
 
 /** Each test breaks the path of a value at one point. The statements of its node start at line 2. */
 class DataFlowTest {

@@ -14,6 +14,7 @@ import bench.run.Outcome;
 import bench.run.Trial;
 import bench.source.NodeSource;
 import bench.source.SourceProblem;
+import gallery.Exhibit;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,7 +26,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sim.event.Trace;
 import testing.Runs;
-import tools.gallery.Exhibit;
 
 /** Each test breaks the handler of an echo node in one way. Its statements start at line 13. */
 class FailedRequestsTest {

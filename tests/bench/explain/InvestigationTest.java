@@ -11,6 +11,7 @@ import bench.run.Trial;
 import bench.source.NodeSource;
 import bench.source.Nodes;
 import bench.source.SourceProblem;
+import gallery.Exhibit;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -20,7 +21,6 @@ import node.Node;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import testing.Runs;
-import tools.gallery.Exhibit;
 
 /** An investigation shrinks to the same failure, tests its claims, and can be stopped at any time. */
 class InvestigationTest {

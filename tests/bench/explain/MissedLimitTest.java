@@ -13,6 +13,7 @@ import bench.run.Limits;
 import bench.run.Trial;
 import bench.source.NodeSource;
 import bench.source.SourceProblem;
+import gallery.Exhibit;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -22,7 +23,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import sim.event.Trace;
 import testing.Runs;
-import tools.gallery.Exhibit;
 
 /** Each node is correct, but sends too many messages or is too slow for one reason. */
 class MissedLimitTest {

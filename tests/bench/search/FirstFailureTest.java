@@ -10,6 +10,7 @@ import bench.run.Trial;
 import bench.source.NodeSource;
 import bench.source.Nodes;
 import bench.source.SourceProblem;
+import gallery.Exhibit;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
@@ -22,7 +23,6 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import sim.fault.Fault;
 import testing.FullRun;
-import tools.gallery.Exhibit;
 
 /** Which failure a search finds, and that it finds none where a node only looks like a wrong one. */
 @Tag("long")

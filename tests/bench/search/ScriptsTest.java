@@ -9,10 +9,10 @@ import bench.run.Script;
 import bench.source.NodeSource;
 import bench.source.SourceProblem;
 import bench.workload.Workloads;
+import gallery.Exhibit;
 import java.nio.file.Path;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
-import tools.gallery.Exhibit;
 
 /** Which operations are searched. */
 final class ScriptsTest {

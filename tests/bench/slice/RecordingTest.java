@@ -11,6 +11,8 @@ import bench.slice.Step.Kind;
 import bench.source.NodeSource;
 import bench.source.SourceProblem;
 import bench.workload.Options;
+import gallery.Exhibit;
+import gallery.Gallery;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,8 +27,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 import sim.event.Trace;
 import testing.Matrix;
 import testing.Runs;
-import tools.gallery.Exhibit;
-import tools.gallery.Gallery;
 
 class RecordingTest {
     /** Each entry of {@code ways} gets {@code value} by another way, past a decoy that is equal to it. */

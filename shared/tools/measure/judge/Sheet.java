@@ -1,6 +1,6 @@
 package tools.measure.judge;
 
-import static tools.measure.kit.Grid.number;
+import static bench.support.Grid.number;
 
 import java.io.PrintWriter;
 import tools.measure.kit.LiveTable;

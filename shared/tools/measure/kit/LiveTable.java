@@ -1,5 +1,6 @@
 package tools.measure.kit;
 
+import bench.support.Grid;
 import java.io.PrintWriter;
 
 /** A table that prints each row as soon as it has been measured. The format of a row fixes the columns' widths. */

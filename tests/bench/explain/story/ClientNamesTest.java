@@ -7,6 +7,7 @@ import bench.history.Op;
 import bench.run.Trial;
 import bench.source.NodeSource;
 import bench.source.SourceProblem;
+import gallery.Exhibit;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -14,7 +15,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 import sim.event.Event;
 import sim.event.Trace;
 import testing.Runs;
-import tools.gallery.Exhibit;
 
 /** The checker's sentences and the timeline use the same name for the same client. */
 class ClientNamesTest {

@@ -1,0 +1,204 @@
+package notebook;
+
+import bench.report.Excerpt;
+import bench.support.Grid;
+import bench.support.WordWrap;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import plot.Plot;
+import plot.SweepPlot;
+import score.Figure;
+import score.Markup;
+import score.Row;
+import score.Scoring;
+import score.SweepTable;
+import score.Sweeps;
+import workshop.FirstFailure;
+import workshop.watch.SourceWatcher;
+import workshop.watch.WatchedProgram;
+
+/** The generated part of a stage's page. It has no includes, which GitHub does not follow. */
+record StagePage(StageResults results, List<Sweeps.OfAnswer> sweeps, Optional<FirstFailure> failure) {
+    private static final Markup MARKUP = Markup.ASCIIDOC;
+    private static final int TRACE_COLUMNS = 96;
+
+    /** @param plots receives the plots that the text shows */
+    String text(PlotFiles plots) {
+        var blocks = new ArrayList<String>();
+        failure.map(StagePage::failure).ifPresent(blocks::add);
+        blocks.add(MARKUP.heading("Measurements"));
+        results.cautions(MARKUP).forEach(caution -> blocks.add("WARNING: " + caution + "\n"));
+        blocks.add(new Findings(results).text());
+        blocks.add(table());
+        blocks.add(StageResults.provenance(results.rows()) + " The reference is the course's own solution.\n");
+        blocks.add(tradeOffs(plots));
+        blocks.add(folded("Method, and how to repeat these figures", method(), addedFaults(), commands()));
+        sweeps.forEach(sweep -> blocks.add(sweep(sweep, plots)));
+        return Markup.join(blocks);
+    }
+
+    /** Each line of the trace is indented, so that a node's text cannot be a directive, a marker or the block's end. */
+    private static String failure(FirstFailure first) {
+        String trace = Stream.concat(Stream.of(first.run(), first.example(), ""), first.trace().stream())
+                .flatMap(text -> Stream.of(text.split("\\R")))
+                .flatMap(line -> line.isBlank()
+                        ? Stream.of("")
+                        : new WordWrap(TRACE_COLUMNS).rows(Excerpt.escaped(line), 4).stream())
+                .map(line -> (" " + line).stripTrailing() + "\n")
+                .collect(Collectors.joining());
+        return "My first failed run had an anomaly that the judge calls __" + MARKUP.literal(first.anomaly())
+                + "__.\n\n"
+                + folded(
+                        "The judge's trace of that run, with the code as it was then",
+                        "[subs=specialchars]\n....\n" + trace + "....\n");
+    }
+
+    private static String folded(String title, String... blocks) {
+        return "." + title + "\n[%collapsible]\n====\n" + Markup.join(List.of(blocks)) + "====\n";
+    }
+
+    private String table() {
+        var lines = new ArrayList<List<String>>();
+        lines.add(line("verdict", Row::verdictCell));
+        for (Figure figure : Figure.comparedIn(
+                results.withReference().stream().map(Row::cost).toList())) {
+            lines.add(line(figure.label(), row -> figure.cell(row.cost().figures())));
+        }
+        lines.add(line(
+                "seeds",
+                row -> row.samples().seeds() == 0
+                        ? ""
+                        : String.valueOf(row.samples().seeds())));
+        List<String> header = line("version", row -> name(row) + results.caveat(row));
+        return "[%autowidth,options=\"header\"]\n" + new Grid("", header, lines).asciiDocCells();
+    }
+
+    private List<String> line(String heading, Function<Row, String> cell) {
+        return Stream.concat(
+                        Stream.of(heading), results.withReference().stream().map(cell))
+                .toList();
+    }
+
+    /** Links to the version's source. A compiled program is not in the repository. */
+    private String name(Row row) {
+        boolean hasSource = row != results.reference()
+                && SourceWatcher.isSource(Path.of(row.origin().file()));
+        return hasSource ? MARKUP.link("../" + row.origin().file(), row.name()) : MARKUP.literal(row.name());
+    }
+
+    /** Returns nothing if no design sends messages, as in a stage with one node. */
+    private String tradeOffs(PlotFiles plots) {
+        List<Row> rows = results.withReference();
+        if (rows.stream().allMatch(row -> row.cost().serverMsgsPerOp().mean() == 0)) {
+            return "";
+        }
+        var plot =
+                new Plot(results.stage().id(), rows.stream().map(this::design).toList());
+        String image = plot.hasTimes()
+                ? plots.add("trade-offs", "Server messages against delay, for each version", plot.front())
+                : plots.add("trade-offs", "Server messages of each version", plot.messages());
+        String legend = plot.hasTimes()
+                ? "Lower and further left is better. A dashed line joins the designs that no other beats."
+                : "Further left is better.";
+        String hollow = rows.stream().allMatch(Row::isRight) ? "" : " A hollow point fails or has a warning.";
+        return image + "\n" + legend + hollow + "\n";
+    }
+
+    private Plot.Design design(Row row) {
+        String name = Excerpt.escaped(row.name()) + results.caveat(row);
+        return new Plot.Design(
+                name, row == results.reference(), row.isRight(), row.cost().figures(), row.samples());
+    }
+
+    private String method() {
+        return """
+            Each version ran the workload `+%s+` once per _seed_, a number that fixes a simulated run's random choices.
+            _Server messages_ are those between nodes and stores, and an _operation_ is one request of a client.
+            _Latency_ and _lag_ are the time until readers see a write, and _client wait_ is the time until a reply.
+            In the table, a max is that of the worst seed, and the other figures are means.
+            A change compares the means, and the number after ± is its margin of error.
+            The figures describe the code as it was when `score --notebook` last wrote this page.
+            """.formatted(results.stage().runs().getFirst().arguments());
+    }
+
+    /** A single node cannot serve clients while it is down, so its failures under faults say nothing. */
+    private String addedFaults() {
+        if (results.stage().runs().getLast().with(List.of()).options().nodeCount() == 1) {
+            return "";
+        }
+        Map<List<String>, String> namesByFaults = results.withReference().stream()
+                .filter(row -> !row.failedUnder().isEmpty())
+                .collect(Collectors.groupingBy(
+                        Row::failedUnder,
+                        LinkedHashMap::new,
+                        Collectors.mapping(row -> MARKUP.literal(row.name()), Collectors.joining(", "))));
+        return namesByFaults.entrySet().stream()
+                .map(broken -> "Added faults (not part of the verdict) that broke " + broken.getValue() + ": "
+                        + String.join(", ", broken.getKey()) + ".\n")
+                .collect(Collectors.joining());
+    }
+
+    /** The reference is not named, because another contender could change the number of seeds. */
+    private String commands() {
+        var blocks = new ArrayList<>(
+                List.of("Set up the course as the README says, and run this in the repository's top folder:\n"));
+        var files = new ArrayList<String>();
+        for (Row row : results.rows()) {
+            String file = row.origin().file();
+            results.versions()
+                    .programAt(file)
+                    .ifPresentOrElse(program -> blocks.add(commands(program)), () -> files.add(file));
+        }
+        if (!files.isEmpty()) {
+            blocks.add(MARKUP.command(
+                    Stream.concat(Stream.of("./jbang", "score"), files.stream()).toList()));
+        }
+        return Markup.join(blocks);
+    }
+
+    private String commands(WatchedProgram program) {
+        String launcher = Summary.launcher(results.versions().workspace());
+        var words = new ArrayList<>(List.of(launcher, "score", results.stage().id(), "--bin", program.path()));
+        program.arguments().forEach(argument -> words.addAll(List.of("--bin-arg", argument)));
+        String build = program.build().isEmpty() ? "" : MARKUP.command(List.of("sh", "-c", program.build()));
+        return Markup.join(List.of(build, MARKUP.command(words)));
+    }
+
+    private String sweep(Sweeps.OfAnswer sweep, PlotFiles plots) {
+        String[] headingAndTable = sweep.text(MARKUP).split("(?<=\n)\n", 2);
+        var blocks = new ArrayList<>(List.of(headingAndTable[0]));
+        if (!results.versions().isCurrent(sweep)) {
+            blocks.add("WARNING: The code has changed since this sweep, so its table and plots are out of date.\n");
+        }
+        blocks.add(headingAndTable[1]);
+        new SweepPlot(sweep)
+                .svgs()
+                .forEach((subject, svg) -> blocks.add(
+                        plots.add(sweep.dimension() + "-" + subject, "The " + subject + " at each value", svg)));
+        String method = SweepTable.method(sweep.constant().seeds()) + " A hollow point fails or has a warning.\n";
+        blocks.add(folded("How to repeat this sweep", method, MARKUP.command(commandOf(sweep))));
+        return Markup.join(blocks);
+    }
+
+    private static List<String> commandOf(Sweeps.OfAnswer sweep) {
+        Sweeps.Varied constant = sweep.constant();
+        String values =
+                sweep.rows().stream().map(row -> row.value().toPlainString()).collect(Collectors.joining(","));
+        var words = new ArrayList<>(
+                List.of("./jbang", "score", constant.file(), "--sweep", sweep.dimension() + "=" + values));
+        if (constant.seeds() != Scoring.QUICK.seeds()) {
+            words.addAll(List.of("--seeds", String.valueOf(constant.seeds())));
+        }
+        if (constant.asProcesses()) {
+            words.add("--processes");
+        }
+        return words;
+    }
+}

@@ -1,0 +1,75 @@
+package notebook;
+
+import bench.run.Stage;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import score.Change;
+import score.Figure;
+import score.Markup;
+import score.Row;
+
+/**
+ * What is stored about one stage, checked against the code as it is now.
+ *
+ * @param rows those of the learner's versions; never empty
+ * @param stale the rows whose code has changed since they were measured
+ */
+record StageResults(Versions versions, Row reference, List<Row> rows, List<Row> stale) {
+    static Optional<StageResults> of(Versions versions, Measurements measured) {
+        List<Row> stored = measured.rows(versions.stage());
+        List<Row> rows =
+                stored.stream().skip(1).filter(row -> row.origin() != null).toList();
+        if (rows.isEmpty()) {
+            return Optional.empty();
+        }
+        Row reference = stored.getFirst().with("reference", stored.getFirst().origin());
+        List<Row> stale =
+                rows.stream().filter(row -> !versions.isCurrent(row, reference)).toList();
+        return Optional.of(new StageResults(versions, reference, rows, stale));
+    }
+
+    Stage stage() {
+        return versions.stage();
+    }
+
+    List<Row> withReference() {
+        return Stream.concat(rows.stream(), Stream.of(reference)).toList();
+    }
+
+    /** The latest correct version wins, unless the seeds show that another sends fewer messages. */
+    Row best() {
+        Comparator<Row> bestFirst = Comparator.comparing((Row row) -> !row.passes())
+                .thenComparing(row -> !row.problem().isEmpty())
+                .thenComparing(row -> rows.stream()
+                        .anyMatch(other ->
+                                other.isRight() && Change.improves(Figure.SERVERS, row.samples(), other.samples())));
+        return rows.reversed().stream().min(bestFirst).orElseThrow();
+    }
+
+    /** Returns what must follow a version's name wherever its figures appear. */
+    String caveat(Row row) {
+        boolean ranAsProcesses = row.origin() != null && row.origin().asProcesses();
+        return (ranAsProcesses ? " (real time)" : "") + (stale.contains(row) ? " (out of date)" : "");
+    }
+
+    /** Says which figures do not describe the present code, and which code has no figures. */
+    List<String> cautions(Markup markup) {
+        return Stream.concat(
+                        stale.stream()
+                                .map(row -> "The code of " + markup.literal(row.name())
+                                        + " has changed since it was measured, so its figures are out of date."),
+                        versions.unmeasured(rows, reference).stream()
+                                .map(name -> markup.literal(name) + " is left out, because it is new or does not run."))
+                .toList();
+    }
+
+    /** Says where the figures of these versions come from. */
+    static String provenance(List<Row> rows) {
+        return rows.stream().anyMatch(row -> row.origin().asProcesses())
+                ? "Figures marked \"real time\" are from real processes on a simulated network, and vary from run to"
+                        + " run. The others are simulated in virtual time. None is from Maelstrom."
+                : "The figures are simulated: they come from the course's deterministic simulator, not from Maelstrom.";
+    }
+}
